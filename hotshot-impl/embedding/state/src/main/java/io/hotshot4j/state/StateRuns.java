@@ -40,7 +40,7 @@ import io.hotshot4j.state.internal.front.Scheduler;
 import io.hotshot4j.state.internal.front.SystemScheduler;
 import io.hotshot4j.state.internal.receipt.Subscriptions;
 import io.hotshot4j.state.internal.store.Batching;
-import io.hotshot4j.state.internal.store.Checkpointer;
+import io.hotshot4j.state.internal.store.Flusher;
 import io.hotshot4j.state.internal.store.Retention;
 import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.state.machine.StateMachine;
@@ -215,7 +215,7 @@ final class StateRuns<R> implements NodeExtension {
     run.find(Members.class)
         .ifPresent(sharing -> application.readHeadersWith(sharing::applicationData));
     run.own(
-        Checkpointer.start(
+        Flusher.start(
             application.decided().versions(),
             backend instanceof JdbcBackend ? Batching.DATABASE : Batching.SMALL,
             time.orElse(io.hotshot4j.support.internal.time.Scheduler.SYSTEM),

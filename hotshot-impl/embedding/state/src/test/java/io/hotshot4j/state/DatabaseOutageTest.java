@@ -88,7 +88,7 @@ class DatabaseOutageTest {
   }
 
   /** Waits until the head table shows the node's height. */
-  private static void awaitCheckpoint(ReplicatedState<Long> node, Connection host)
+  private static void awaitFlush(ReplicatedState<Long> node, Connection host)
       throws SQLException {
     while (!hasHeight(host, node.summary().height().value())) {
       LockSupport.parkNanos(20_000_000);
@@ -153,7 +153,7 @@ class DatabaseOutageTest {
     try (Connection host = DriverManager.getConnection(sqlite);
         ReplicatedState<Long> node = builder(Backend.jdbc(sqlite)).start()) {
       assertEquals(1, tick(node).join());
-      awaitCheckpoint(node, host);
+      awaitFlush(node, host);
       execute(
           host,
           "BEGIN IMMEDIATE",
@@ -162,7 +162,7 @@ class DatabaseOutageTest {
           "COMMIT");
       assertEquals(2, tick(node).join());
       HotShotNode engine = node.engine();
-      awaitCheckpoint(node, host);
+      awaitFlush(node, host);
       execute(
           host,
           "BEGIN IMMEDIATE",

@@ -50,7 +50,7 @@ class PowerLossTest {
     "memory, 0, false, true",
     "OFF, 1000, true, true"
   })
-  void keepsBlocksUnlessACheckpointIsDurableOrReplaceable(
+  void keepsBlocksUnlessAFlushIsDurableOrReplaceable(
       String kind, long snapshotEvery, boolean isLogOnDisk, boolean releasesBlocks) {
     Home home = Home.of(directory.resolve("home"));
     CompletableFuture<Application> application = new CompletableFuture<>();

@@ -71,7 +71,7 @@ public interface Store extends StateView {
 
   /**
    * Names the members that should run the network. They take over once they are ready. Naming the
-   * current members withdraws a change. Check who asks for this first: any node can submit a
+   * current members cancels a change. Check who asks for this first: any node can submit a
    * transaction, including a faulty one.
    *
    * <p>On a rollup, and any other network with the {@code Members} extension, only that extension

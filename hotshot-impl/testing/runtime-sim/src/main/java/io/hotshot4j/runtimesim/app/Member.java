@@ -99,7 +99,7 @@ final class Member<A extends Application> {
             universe.time::nowNanos);
     // The backends lag by different amounts, so that a restart executes blocks again.
     var versions = next.decided().versions();
-    versions.writeBehind(Batching.of(4_000L * index), versions::writeCheckpoint);
+    versions.writeBehind(Batching.of(4_000L * index), versions::writeFlush);
     next.initialize();
     run.settings.l1Messages.ifPresent(any -> next.l1().follow(run.inbox));
     machine = next;

@@ -6,7 +6,7 @@ import io.hotshot4j.runtimesim.committee.BlockBytes.Role;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Holds the traffic of 10 members to what doc/network/deploy.md says, in copies of the payload. */
+/** Holds the traffic of 10 members to what the manual says, in copies of the payload. */
 @Tag("slow")
 class BlockBytesTest {
   private static final int KIB = 256;

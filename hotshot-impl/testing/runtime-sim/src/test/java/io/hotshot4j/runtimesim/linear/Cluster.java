@@ -64,7 +64,7 @@ final class Cluster {
   private static final int BYZANTINE = 5;
   private static final long PATIENCE_SECONDS = 90;
 
-  /** Whether most nodes write checkpoints instead of every block. */
+  /** Whether most nodes write flushes instead of every block. */
   boolean backendsLag = true;
 
   final Universe universe;

@@ -46,23 +46,23 @@ class LinearizableStateTest {
     run(1_321_839_437_006L, 1, false);
   }
 
-  /** The acknowledgement of the checkpoint that precedes a restore is lost. */
+  /** The acknowledgement of the flush that precedes a restore is lost. */
   @Test
   @Tag("slow")
-  void aFailedCheckpointDoesNotPreventLaterRestores() {
+  void aFailedFlushDoesNotPreventLaterRestores() {
     run(1_258_550_201_004L, 1);
   }
 
   @Test
   @Tag("slow")
-  void theRegimeMatchesTheStateIfTheCheckpointOfASwitchFails() {
+  void theRegimeMatchesTheStateIfTheFlushOfASwitchFails() {
     run(860_466_141_002L, 1);
   }
 
   /** The node has fallen behind, so no further block would stop it. */
   @Test
   @Tag("slow")
-  void aFailedCheckpointStopsTheNode() {
+  void aFailedFlushStopsTheNode() {
     run(5_000_205L, 1);
   }
 

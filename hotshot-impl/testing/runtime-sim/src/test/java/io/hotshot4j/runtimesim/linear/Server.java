@@ -154,12 +154,12 @@ final class Server {
     }
   }
 
-  /** Stands in for the thread that writes checkpoints, whose failure stops the node. */
+  /** Stands in for the thread that writes flushes, whose failure stops the node. */
   private void write(Versions versions) {
     try {
-      versions.writeCheckpoint();
+      versions.writeFlush();
     } catch (BackendException e) {
-      log(() -> "cannot write a checkpoint: " + e.getMessage());
+      log(() -> "cannot write a flush: " + e.getMessage());
       close();
     }
   }

@@ -59,7 +59,7 @@ public final class DecidedState<R> {
     return versions.current();
   }
 
-  /** Returns the store, for the code that writes its checkpoints. */
+  /** Returns the store, for the code that writes its flushes. */
   public Versions versions() {
     return versions;
   }

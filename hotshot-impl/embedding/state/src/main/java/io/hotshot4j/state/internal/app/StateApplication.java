@@ -505,7 +505,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     if (isAhead) {
       throw new IOException("the stored state is already at height " + decided.height());
     }
-    versions.beginCheckpoint(); // The log is pruned only up to both.
+    versions.beginFlush(); // The log is pruned only up to both.
     return decided.openSnapshot();
   }
 

@@ -23,7 +23,7 @@ final class BackendWriter {
   private static final NodeLog LOG = new NodeLog(BackendWriter.class);
 
   /** The flush that waits to be written, or is being written. */
-  private volatile @Nullable Checkpoint begun;
+  private volatile @Nullable Flush begun;
 
   private final StateBackend backend;
   private final StoredNodes nodes;
@@ -71,13 +71,13 @@ final class BackendWriter {
   }
 
   /** Queues a flush for {@link #writeBegun}. The caller ensures that the writer is idle. */
-  void begin(Checkpoint next) {
+  void begin(Flush next) {
     begun = next;
   }
 
   /** Returns a record, other than a node, that the unwritten flush adds. Any thread. */
   @Nullable Bytes unwrittenRecord(Long id) {
-    Checkpoint next = begun;
+    Flush next = begun;
     return next == null ? null : next.changes().record(id);
   }
 
@@ -85,7 +85,7 @@ final class BackendWriter {
     writing.lock();
     try {
       requireNoFailure();
-      Checkpoint next = begun;
+      Flush next = begun;
       if (next != null) {
         write(next);
         begun = null;
@@ -116,15 +116,15 @@ final class BackendWriter {
     }
   }
 
-  void write(Checkpoint checkpoint) {
-    Map<Long, Bytes> added = checkpoint.changes().copyOfAdded();
-    for (Ref ref : checkpoint.nodes()) {
+  void write(Flush flush) {
+    Map<Long, Bytes> added = flush.changes().copyOfAdded();
+    for (Ref ref : flush.nodes()) {
       added.put(ref.id(), nodes.load(ref).record());
     }
-    List<Range> removed = Stale.read(nodes, checkpoint.before(), checkpoint.after());
-    removed.addAll(checkpoint.changes().removed());
-    write(checkpoint.head(), removed, added);
-    checkpoint.nodes().forEach(nodes::onSaved);
+    List<Range> removed = Stale.read(nodes, flush.before(), flush.after());
+    removed.addAll(flush.changes().removed());
+    write(flush.head(), removed, added);
+    flush.nodes().forEach(nodes::onSaved);
   }
 
   void write(Head next, List<Range> ranges, Map<Long, Bytes> added) {

@@ -5,18 +5,18 @@ import java.time.Duration;
 /**
  * How much work is collected for one call to a backend.
  *
- * @param checkpointBytes the heap that unwritten changes take when a checkpoint begins
- * @param checkpointsPerSweep the checkpoints that a {@link Sweep} of a small state takes; with 1,
+ * @param flushBytes the heap that unwritten changes take when a flush begins
+ * @param flushesPerSweep the flushes that a {@link Sweep} of a small state takes; with 1,
  *     that of any state
  * @param idsPerRead the most records in one read
  */
-public record Batching(long checkpointBytes, int checkpointsPerSweep, int idsPerRead) {
-  /** A checkpoint sweeps about so much of a large state. */
+public record Batching(long flushBytes, int flushesPerSweep, int idsPerRead) {
+  /** A flush sweeps about so much of a large state. */
   private static final long SWEPT_BYTES = 4 << 20;
 
   private static final long MAX_DATABASE_BYTES = 96 << 20;
 
-  /** Each block is a checkpoint. */
+  /** Each block is a flush. */
   static final Batching NONE = of(0);
 
   /** For any backend, including one that keeps its records on the heap. */
@@ -27,20 +27,20 @@ public record Batching(long checkpointBytes, int checkpointsPerSweep, int idsPer
       new Batching(Math.min(MAX_DATABASE_BYTES, Runtime.getRuntime().maxMemory() / 16), 4, 512);
 
   /** Returns settings that any backend accepts. */
-  public static Batching of(long checkpointBytes) {
-    return new Batching(checkpointBytes, 1, StoredNodes.BATCH);
+  public static Batching of(long flushBytes) {
+    return new Batching(flushBytes, 1, StoredNodes.BATCH);
   }
 
   /** Returns the age at which changes are written, which limits the replay after a crash. */
   Duration maxAge() {
     return Duration.ofSeconds(
-        Math.max(5, 15 * Math.min(checkpointBytes, MAX_DATABASE_BYTES) / MAX_DATABASE_BYTES));
+        Math.max(5, 15 * Math.min(flushBytes, MAX_DATABASE_BYTES) / MAX_DATABASE_BYTES));
   }
 
-  /** Returns how many stripes a checkpoint sweeps. */
+  /** Returns how many stripes a flush sweeps. */
   int stripes(long stateBytes) {
-    long checkpoints =
-        checkpointsPerSweep == 1 ? 1 : Math.max(checkpointsPerSweep, stateBytes / SWEPT_BYTES);
-    return (int) Math.max(1, Sweep.STRIPES / checkpoints);
+    long flushes =
+        flushesPerSweep == 1 ? 1 : Math.max(flushesPerSweep, stateBytes / SWEPT_BYTES);
+    return (int) Math.max(1, Sweep.STRIPES / flushes);
   }
 }

@@ -60,14 +60,14 @@ final class History {
    * A retained version.
    *
    * @param version with the trie of its flush
-   * @param checkpoint the height of the last flush that is not above it
+   * @param flush the height of the last flush that is not above it
    * @param firstList the first list of stale records that it needs
    * @param bytes the most space that it takes in addition to its successor
    * @param leaf that of its decision, since one proof may need the leaves of all versions
    */
   record Entry(
       Version version,
-      long checkpoint,
+      long flush,
       Hash commitment,
       long firstList,
       long bytes,
@@ -153,16 +153,16 @@ final class History {
   void supersede(
       Head head, Version old, Optional<Bytes> writes, long replacedBytes, Unwritten changes) {
     long height = old.height().value();
-    long checkpoint = head.version().height().value();
+    long flush = head.version().height().value();
     CanonicalWriter decision = new CanonicalWriter(1024);
     old.decision().ifPresent(it -> it.proof().write(it.block().write(decision)));
     Bytes decided = decision.toBytes();
-    long writesBytes = height > checkpoint ? writes.orElseThrow().length() : 0;
+    long writesBytes = height > flush ? writes.orElseThrow().length() : 0;
     long size = replacedBytes + writesBytes + VERSION_OVERHEAD + decided.length();
     Entry entry =
         new Entry(
             old.with(head.version().trie()),
-            checkpoint,
+            flush,
             old.trie().commitment(),
             head.nextStale(),
             size,
@@ -175,8 +175,8 @@ final class History {
     recentBytes += size;
 
     CanonicalWriter record = new CanonicalWriter(200 + decided.length());
-    if (height > checkpoint) {
-      record.hash(entry.commitment()).i64(checkpoint).i64(-1).i64(-1);
+    if (height > flush) {
+      record.hash(entry.commitment()).i64(flush).i64(-1).i64(-1);
       changes.add(writesId(height), writes.orElseThrow());
     }
     entry.version().write(record).i64(head.nextStale()).i64(size).raw(decided);
@@ -211,10 +211,10 @@ final class History {
     }
     CanonicalReader reader = Checksum.open(record);
     Hash commitment = null;
-    long checkpoint = FIRST_ID - id;
+    long flush = FIRST_ID - id;
     if (reader.remaining() > MARK_OFFSET && record.get(MARK_OFFSET) == -1) {
       commitment = reader.hash();
-      checkpoint = reader.i64();
+      flush = reader.i64();
       reader.raw(2 * Long.BYTES);
     }
     Version version = Version.read(reader, records);
@@ -227,7 +227,7 @@ final class History {
     Entry entry =
         new Entry(
             version,
-            checkpoint,
+            flush,
             commitment != null ? commitment : version.trie().commitment(),
             firstList,
             size,

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/** Rebuilds past versions from a checkpoint and the {@link Writes} after it. Thread-safe. */
+/** Rebuilds past versions from a flush and the {@link Writes} after it. Thread-safe. */
 final class Rebuilder {
   private static final int CACHE_BYTES = 16 << 20;
 
@@ -50,13 +50,13 @@ final class Rebuilder {
   }
 
   private Rebuilt nearest(History.Entry entry) {
-    for (long height = entry.version().height().value(); height > entry.checkpoint(); height--) {
+    for (long height = entry.version().height().value(); height > entry.flush(); height--) {
       Rebuilt known = cache.get(height);
       if (known != null) {
         return known;
       }
     }
-    return new Rebuilt(entry.checkpoint(), entry.version().trie(), 0);
+    return new Rebuilt(entry.flush(), entry.version().trie(), 0);
   }
 
   /** Collects the writes of some blocks, and returns the length of their records. */

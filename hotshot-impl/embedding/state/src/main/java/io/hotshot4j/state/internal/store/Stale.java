@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.LongStream;
 
 /**
- * Lists of the records that a checkpoint has replaced. Readers of older versions still need those,
+ * Lists of the records that a flush has replaced. Readers of older versions still need those,
  * so a later write deletes them. List n is stored as record -n.
  */
 final class Stale {

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes since the last checkpoint. New nodes are held only by their trie, so one that a later
+ * The changes since the last flush. New nodes are held only by their trie, so one that a later
  * block replaces is never written. The caller synchronizes.
  */
 final class Unwritten {
@@ -27,7 +27,7 @@ final class Unwritten {
 
   private final List<Range> removed = new ArrayList<>();
 
-  /** The nodes of the last checkpoint that have been replaced. */
+  /** The nodes of the last flush that have been replaced. */
   private final List<Range> stale = new ArrayList<>();
 
   private long bytes;

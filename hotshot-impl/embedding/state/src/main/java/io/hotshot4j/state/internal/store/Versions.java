@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * The decided state. Records are never changed, and those of a pinned or retained version are not
  * deleted, so readers and the writer do not wait for each other.
  *
- * <p>The backend holds a checkpoint, and the consensus log the blocks above it. A checkpoint
+ * <p>The backend holds a flush, and the consensus log the blocks above it. A flush
  * <i>begins</i> by numbering the new nodes of the latest version, and is then written while further
  * blocks are committed. At most one is unwritten at a time.
  */
@@ -55,7 +55,7 @@ public final class Versions {
   /** The record of the latest block's writes, if the history needs one and they fit. */
   private Optional<Bytes> latestWrites = Optional.empty();
 
-  /** That of the last checkpoint that has begun. */
+  /** That of the last flush that has begun. */
   private Head head;
 
   private Sweep sweep;
@@ -66,7 +66,7 @@ public final class Versions {
   private volatile Version current;
 
   private volatile Batching batching = Batching.NONE;
-  private volatile Runnable onWork = this::writeCheckpoint;
+  private volatile Runnable onWork = this::writeFlush;
 
   /** Keeps a version, and the records of all later ones, until it is closed. Any thread. */
   public final class Pin implements AutoCloseable {
@@ -178,15 +178,15 @@ public final class Versions {
   }
 
   /**
-   * Makes checkpoints durable, and relies only on those that are.
+   * Makes flushes durable, and relies only on those that are.
    *
-   * @param isOnlyCopy whether no snapshot could replace a checkpoint that is lost
+   * @param isOnlyCopy whether no snapshot could replace a flush that is lost
    */
   public void syncIf(BooleanSupplier isOnlyCopy) {
     writer.syncIf(isOnlyCopy);
   }
 
-  /** Returns the records, including those that a commit has added since the last checkpoint. */
+  /** Returns the records, including those that a commit has added since the last flush. */
   public Records records() {
     return records;
   }
@@ -194,7 +194,7 @@ public final class Versions {
   /**
    * Stops writing each block within its commit. Call it before the first commit.
    *
-   * @param listener is told when a checkpoint has begun, and of the first block after it
+   * @param listener is told when a flush has begun, and of the first block after it
    */
   public void writeBehind(Batching limits, Runnable listener) {
     batching = limits;
@@ -255,9 +255,9 @@ public final class Versions {
 
   /**
    * Continues with a trie that these writes have derived from the current one, and changes other
-   * records along with it. Waits if a checkpoint is due before the last one is written.
+   * records along with it. Waits if a flush is due before the last one is written.
    *
-   * @throws BackendException if a checkpoint has failed. The state must then be opened again
+   * @throws BackendException if a flush has failed. The state must then be opened again
    */
   public void commit(
       DecidedBlock decided,
@@ -279,16 +279,16 @@ public final class Versions {
       if (history.isKept()) {
         long before = firstRetained();
         history.supersede(head, current, latestWrites, space, unwritten);
-        history.limitRecent(batching.checkpointBytes() / 4);
+        history.limitRecent(batching.flushBytes() / 4);
         sweepLists += firstRetained() - before;
       }
       latestWrites = record;
       current = Version.after(decided.block(), trie, Optional.of(Decision.of(decided)));
       isDue =
-          unwritten.bytes() >= batching.checkpointBytes() || history.isKept() && record.isEmpty();
+          unwritten.bytes() >= batching.flushBytes() || history.isKept() && record.isEmpty();
     }
     while (isDue && !tryBegin()) {
-      writeCheckpoint();
+      writeFlush();
     }
     if (isDue || isFirst) {
       onWork.run();
@@ -306,36 +306,36 @@ public final class Versions {
     return current.height().isAfter(head.version().height());
   }
 
-  /** Returns whether a checkpoint would be cheap now. Any thread. */
+  /** Returns whether a flush would be cheap now. Any thread. */
   boolean hasFewChanges() {
     synchronized (lock) {
-      return unwritten.bytes() <= batching.checkpointBytes() / 16;
+      return unwritten.bytes() <= batching.flushBytes() / 16;
     }
   }
 
-  /** Begins a checkpoint, unless the last one is still unwritten. Any thread. */
-  public void beginCheckpoint() {
+  /** Begins a flush, unless the last one is still unwritten. Any thread. */
+  public void beginFlush() {
     if (tryBegin()) {
       onWork.run();
     }
   }
 
   /**
-   * Writes the checkpoint that has begun, if any, or waits for the thread that does. Any thread.
+   * Writes the flush that has begun, if any, or waits for the thread that does. Any thread.
    */
-  public void writeCheckpoint() {
+  public void writeFlush() {
     writer.writeBegun();
   }
 
   /** Brings the backend up to date. Any thread. */
   public void flush() {
     while (!tryBegin()) {
-      writeCheckpoint();
+      writeFlush();
     }
-    writeCheckpoint();
+    writeFlush();
   }
 
-  /** Returns whether the checkpoint of the current version has begun. */
+  /** Returns whether the flush of the current version has begun. */
   private boolean tryBegin() {
     synchronized (lock) {
       if (writer.isIdle() && hasChanges()) {
@@ -343,7 +343,7 @@ public final class Versions {
         history
             .recordsBetween(head.version().height().value(), current.height().value())
             .forEach(unwritten::markStale);
-        Checkpoint next =
+        Flush next =
             plan(current, head.nextId(), unwritten, batching.stripes(current.trie().size()));
         sweep = next.after();
         head = next.head();
@@ -355,9 +355,9 @@ public final class Versions {
   }
 
   /** Numbers the new nodes and the lists of stale records, and chooses the lists to delete. */
-  private Checkpoint plan(Version version, long firstId, Unwritten changes, int stripes) {
+  private Flush plan(Version version, long firstId, Unwritten changes, int stripes) {
     List<Ref> created = new ArrayList<>();
-    Checkpoint.number(version.trie().root(), firstId, created);
+    Flush.number(version.trie().root(), firstId, created);
     long nextStale = changes.addStaleLists(head.nextStale());
     sweepLists += 2 * (nextStale - head.nextStale()) + 2;
     long needed = firstNeeded();
@@ -366,7 +366,7 @@ public final class Versions {
     boolean isBacklog = until < needed && sweep.oldest() == sweep.newest();
     Sweep after = sweep.advance(isBacklog ? Sweep.STRIPES : stripes, until);
     sweepLists = 0;
-    return new Checkpoint(
+    return new Flush(
         head.next(version, firstId + created.size(), after.oldest(), nextStale),
         created,
         changes,
@@ -419,14 +419,14 @@ public final class Versions {
     } finally {
       writer.endRestore();
       if (writer.hasFailed()) {
-        onWork.run(); // The thread for checkpoints stops the node.
+        onWork.run(); // The thread for flushes stops the node.
       }
     }
   }
 
   /** Writes a version that no block leads to, and only then shows it to readers. */
   private void switchTo(Version version, long firstId, Unwritten changes) {
-    Checkpoint next;
+    Flush next;
     synchronized (lock) {
       sweepLists += head.nextStale() - firstRetained();
       history.clear();
@@ -446,7 +446,7 @@ public final class Versions {
     }
   }
 
-  /** The last checkpoint counts as retained, because the current version builds on it. */
+  /** The last flush counts as retained, because the current version builds on it. */
   private long firstRetained() {
     return history.oldest().map(History.Entry::firstList).orElse(head.nextStale());
   }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The record of a block's writes, from which a version between two checkpoints is rebuilt. */
+/** The record of a block's writes, from which a version between two flushes is rebuilt. */
 final class Writes {
   private static final int MAX_BYTES = StateBackend.MAX_RECORD_BYTES - Hash.LENGTH;
 

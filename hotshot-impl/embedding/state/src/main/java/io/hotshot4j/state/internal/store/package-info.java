@@ -1,6 +1,6 @@
 /**
  * Keeps the decided versions of the trie in a backend. The application thread commits blocks,
- * another writes checkpoints, and any thread reads.
+ * another writes flushes, and any thread reads.
  */
 @NullMarked
 package io.hotshot4j.state.internal.store;

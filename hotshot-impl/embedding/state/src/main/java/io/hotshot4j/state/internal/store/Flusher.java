@@ -10,10 +10,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * The thread that writes checkpoints. It also begins one when the changes are old or have ceased.
+ * The thread that writes flushes. It also begins one when the changes are old or have ceased.
  */
-public final class Checkpointer implements AutoCloseable {
-  private static final NodeLog LOG = new NodeLog(Checkpointer.class);
+public final class Flusher implements AutoCloseable {
+  private static final NodeLog LOG = new NodeLog(Flusher.class);
 
   private static final Duration QUIET = Duration.ofSeconds(1);
 
@@ -28,20 +28,20 @@ public final class Checkpointer implements AutoCloseable {
   private volatile boolean isClosing;
   private volatile Scheduler.Task task = () -> {};
 
-  private Checkpointer(Versions versions, Scheduler time, Consumer<Throwable> onFailure) {
+  private Flusher(Versions versions, Scheduler time, Consumer<Throwable> onFailure) {
     this.versions = versions;
     this.time = time;
     this.onFailure = onFailure;
   }
 
   /** Takes over the writing, before the first block. The thread ends with its first failure. */
-  public static Checkpointer start(
+  public static Flusher start(
       Versions versions, Batching batching, Scheduler time, Consumer<Throwable> onFailure) {
-    Checkpointer checkpointer = new Checkpointer(versions, time, onFailure);
-    versions.writeBehind(batching, () -> checkpointer.signal.complete(null));
-    checkpointer.task =
-        time.daemons().start("hotshot-checkpoints", () -> checkpointer.run(batching.maxAge()));
-    return checkpointer;
+    Flusher flusher = new Flusher(versions, time, onFailure);
+    versions.writeBehind(batching, () -> flusher.signal.complete(null));
+    flusher.task =
+        time.daemons().start("hotshot-flushes", () -> flusher.run(batching.maxAge()));
+    return flusher;
   }
 
   private void run(Duration maxAge) {
@@ -66,7 +66,7 @@ public final class Checkpointer implements AutoCloseable {
   private void writeUntilClosed(Duration maxAge) throws InterruptedException {
     long sinceNanos = time.nanoTime();
     while (!isClosing) {
-      versions.writeCheckpoint();
+      versions.writeFlush();
       BlockHeight seen = versions.current().height();
       if (await(signal, seen.equals(versions.storedHeight()) ? IDLE : QUIET)) {
         signal = new CompletableFuture<>();
@@ -75,7 +75,7 @@ public final class Checkpointer implements AutoCloseable {
         // Under load, a quiet second is only a slow block.
         versions.flush();
       } else if (time.nanoTime() - sinceNanos >= maxAge.toNanos()) {
-        versions.beginCheckpoint();
+        versions.beginFlush();
       }
     }
   }
@@ -89,7 +89,7 @@ public final class Checkpointer implements AutoCloseable {
     }
   }
 
-  /** Writes a last checkpoint, but waits only briefly for it, because the log has its blocks. */
+  /** Writes a last flush, but waits only briefly for it, because the log has its blocks. */
   @Override
   public void close() {
     isClosing = true;

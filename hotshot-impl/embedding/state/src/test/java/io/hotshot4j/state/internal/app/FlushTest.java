@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node whose backend lags, beside a leader that writes each block. */
-class CheckpointTest {
+class FlushTest {
   private static final int AMPLE = 1 << 30;
 
   private final Driver leader = new Driver(1);
@@ -55,7 +55,7 @@ class CheckpointTest {
   }
 
   @Test
-  void withoutSnapshotsOnlyASyncedCheckpointReleasesBlocks() {
+  void withoutSnapshotsOnlyASyncedFlushReleasesBlocks() {
     versions().syncIf(() -> true);
     node.backend.syncs = true;
     extend("add a 1");
@@ -95,7 +95,7 @@ class CheckpointTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(ints = {1, 2, 3})
-  void everyRetainedVersionSurvivesCheckpointsCrashesAndRestores(int seed) throws Exception {
+  void everyRetainedVersionSurvivesFlushesCrashesAndRestores(int seed) throws Exception {
     Random random = new Random(seed);
     Batching batching = new Batching(8_000L * seed, seed, 32);
     int heights = 4 * seed;
@@ -108,8 +108,8 @@ class CheckpointTest {
               .formatted(random.nextInt(40), random.nextInt(40), random.nextInt(40)));
       switch (random.nextInt(20)) {
         case 0 -> versions().flush();
-        case 1, 2 -> versions().beginCheckpoint();
-        case 3, 4, 5 -> versions().writeCheckpoint();
+        case 1, 2 -> versions().beginFlush();
+        case 3, 4, 5 -> versions().writeFlush();
         case 6, 7 -> pins.add(pin(Math.max(oldest, chain.size() - random.nextInt(heights + 1))));
         case 8 -> {
           pins.forEach(this::requireComplete);
@@ -144,7 +144,7 @@ class CheckpointTest {
       versions().flush();
       records.add(node.backend.records.size());
     }
-    // The first 4,096 ids have their turn in checkpoints 1, 9 and 17.
+    // The first 4,096 ids have their turn in flushes 1, 9 and 17.
     assertTrue(records.get(7) > 8 * 300 && records.get(8) < 4 * 400, records.toString());
     restart(batching, 100);
     requireComplete(pin(20));
@@ -164,7 +164,7 @@ class CheckpointTest {
   }
 
   @Test
-  void nodesThatAreReplacedBeforeACheckpointAreNeverWritten() {
+  void nodesThatAreReplacedBeforeAFlushAreNeverWritten() {
     restart(Batching.of(AMPLE), 0);
     node.backend.writesLeft = 1;
     IntStream.range(0, 20).forEach(i -> extend("fill big 10000"));
@@ -175,7 +175,7 @@ class CheckpointTest {
   }
 
   @Test
-  void aStalledWriterLeavesAtMostTwoCheckpointsOnTheHeap() {
+  void aStalledWriterLeavesAtMostTwoFlushesOnTheHeap() {
     restart(Batching.of(30_000), 0);
     for (int i = 0; i < 20; i++) {
       extend("fill big" + i + " 10000");
@@ -184,18 +184,18 @@ class CheckpointTest {
   }
 
   @Test
-  void aBlockWhoseWritesFitNoRecordIsACheckpoint() {
+  void aBlockWhoseWritesFitNoRecordIsAFlush() {
     restart(Batching.of(AMPLE), 10);
     extend("fill a 1048576; fill b 1048576");
     extend("clear a");
-    versions().writeCheckpoint();
+    versions().writeFlush();
     assertEquals(1, versions().storedHeight().value());
   }
 
   @Test
   void writesThatChangeNothingCountInTheHistory() {
     versions().retain(new Retention(1_000, 100_000));
-    versions().writeBehind(Batching.of(100_000), versions()::writeCheckpoint);
+    versions().writeBehind(Batching.of(100_000), versions()::writeFlush);
     String call =
         IntStream.range(0, 100)
             .mapToObj(i -> "fill " + "k".repeat(200) + i + " 0; ")
@@ -206,7 +206,7 @@ class CheckpointTest {
   }
 
   @Test
-  void aFailedCheckpointFailsTheNextBlockAndLosesNothing() {
+  void aFailedFlushFailsTheNextBlockAndLosesNothing() {
     restart(Batching.of(AMPLE), 10);
     extend("add a 1");
     node.backend.writesLeft = 0;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One write to the backend: its head, its new nodes, its other changes and its step of the sweep.
  */
-record Checkpoint(Head head, List<Ref> nodes, Unwritten changes, Sweep before, Sweep after) {
+record Flush(Head head, List<Ref> nodes, Unwritten changes, Sweep before, Sweep after) {
   /**
    * Collects the unsaved nodes of a trie, and gives them consecutive ids in the order of their
    * keys.

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.state.internal.store.Batching;
-import io.hotshot4j.state.internal.store.Checkpointer;
+import io.hotshot4j.state.internal.store.Flusher;
 import io.hotshot4j.state.internal.store.Versions;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.time.Duration;
@@ -23,10 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * When checkpoints are written. The rest of the node runs, in ticks of 100 ms, while their thread
+ * When flushes are written. The rest of the node runs, in ticks of 100 ms, while their thread
  * waits.
  */
-class CheckpointerTest implements Scheduler {
+class FlusherTest implements Scheduler {
   private final Driver node = new Driver(0);
   private final Versions versions = node.application.decided().versions();
   private final List<Throwable> failures = new ArrayList<>();
@@ -41,13 +41,13 @@ class CheckpointerTest implements Scheduler {
   private boolean isInterrupted;
 
   private void run(int ticks, IntConsumer script) {
-    Checkpointer checkpointer = Checkpointer.start(versions, batching, this, failures::add);
+    Flusher flusher = Flusher.start(versions, batching, this, failures::add);
     onTick =
         now -> {
           if (now < ticks) {
             script.accept(now);
           } else if (now == ticks) {
-            checkpointer.close();
+            flusher.close();
           }
         };
     thread.run();
@@ -62,7 +62,7 @@ class CheckpointerTest implements Scheduler {
 
   @ParameterizedTest
   @CsvSource({"32,51", "64,101", "96,151", "1024,151"})
-  void largerCheckpointsAreRarer(long mebibytes, long firstHeight) {
+  void largerFlushesAreRarer(long mebibytes, long firstHeight) {
     batching = Batching.of(mebibytes << 20);
     run(160, now -> node.next());
     assertEquals(firstHeight, List.copyOf(stored.keySet()).get(1));
@@ -81,7 +81,7 @@ class CheckpointerTest implements Scheduler {
   }
 
   @Test
-  void slowBlocksWithManyChangesShareACheckpoint() {
+  void slowBlocksWithManyChangesShareAFlush() {
     run(
         58,
         now -> {
@@ -94,7 +94,7 @@ class CheckpointerTest implements Scheduler {
 
   @Test
   void aThreadThatOutlastsTheCloseIsInterruptedByAnother() {
-    Checkpointer.start(versions, Batching.SMALL, this, failures::add).close();
+    Flusher.start(versions, Batching.SMALL, this, failures::add).close();
     assertFalse(isInterrupted);
     thread.run();
     assertTrue(isInterrupted);
@@ -108,7 +108,7 @@ class CheckpointerTest implements Scheduler {
   }
 
   @Test
-  void aRestoreIsRepeatedAfterTheCheckpointBeforeItHasFailed() {
+  void aRestoreIsRepeatedAfterTheFlushBeforeItHasFailed() {
     versions.writeBehind(Batching.SMALL, () -> {});
     Driver source = new Driver(1);
     node.decide(source.next(source.request("add a 1")));
