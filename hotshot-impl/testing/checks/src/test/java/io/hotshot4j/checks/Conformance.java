@@ -30,7 +30,7 @@ final class Conformance {
 
   private static final Pattern ROW =
       Pattern.compile("\\| ([A-Z]{1,2}-?\\d+) \\| (.*) \\| (.*) \\|");
-  private static final Pattern LINK = Pattern.compile("\\[[^]]+]\\(\\.\\./\\.\\./([^)]+)\\)");
+  private static final Pattern LINK = Pattern.compile("\\[[^]]+]\\(([^)]+)\\)");
   private static final Pattern FIGURES =
       Pattern.compile(
           "Of (\\d+) cases (\\d+) are covered, (\\d+) are not applicable and (\\d+) are open");
@@ -202,7 +202,7 @@ final class Conformance {
     boolean isFast = false;
     Matcher links = LINK.matcher(column);
     while (links.find()) {
-      Path file = root.resolve(links.group(1));
+      Path file = root.resolve(PAGE).resolveSibling(links.group(1)).normalize();
       if (!Files.isRegularFile(file)) {
         complaints.add(id + " names " + file + ", which is not there");
       } else if (!Claims.of(file).all().contains(id)) {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * Makes states that no rule can tell apart equal. Each step is argued for in {@code
- * doc/spec/safety.md}; without {@link Bounds#reduced} only the first is taken.
+ * hotshot-impl/testing/explore/README.md}; without {@link Bounds#reduced} only the first is taken.
  */
 final class Canonicalizer {
   private final Bounds bounds;
