@@ -42,8 +42,8 @@ public record NodeOptions(
    * application that starts without state is restored from the stored snapshot, even if all blocks
    * are still there; with an explicit snapshot interval, only once there are more than 10,000.
    *
-   * <p>It takes a snapshot once the blocks since the last one have twice that snapshot's size, and
-   * otherwise hourly, but never for less than 8 MiB of blocks.
+   * <p>It takes a snapshot once the blocks since the last one have about 2 to 4 times that
+   * snapshot's size, and otherwise hourly, but never for less than 8 MiB of blocks.
    *
    * <p>A block counts its payload and 1 KiB, or only the 1 KiB if it was applied before the node's
    * start. A storage that reports no free space keeps the minimum of blocks.
