@@ -209,8 +209,8 @@ public final class Node implements AutoCloseable {
               LOG.get()
                   .warn(
                       "leaving the network until the CDN server admits this process: {}."
-                          + " Two processes have this key, so stop one. If that one has signed"
-                          + " from a copy of the state, restart the other once with {}", reason, Setting.REJOIN));
+                          + " Two processes have this key, so stop one. If the stopped one has signed"
+ + " from a copy of the state, restart the remaining one once with {}", reason, Setting.REJOIN));
     }
 
     @Override

@@ -154,20 +154,20 @@ final class Worker {
     } catch (ClientState.Refusal e) {
       stop(e.reason());
     } catch (PeerSync.Underway e) {
-      retry(String.valueOf(e.getMessage()));
+      retry(String.valueOf(e.getMessage()), "");
       usable.complete(null); // The client's target must follow the decided blocks.
     } catch (JsonException | HotShotException | UncheckedIOException e) {
       failures.incrementAndGet();
-      retry("the execution client is unavailable: " + e.getMessage()
-              + ". The node tries again; check the client, %s and %s".formatted(Setting.ENGINE_URL, Setting.JWT_SECRET));
+      retry("the execution client is unavailable: " + e.getMessage(),
+          ". The node tries again; check the client, %s and %s".formatted(Setting.ENGINE_URL, Setting.JWT_SECRET));
     } catch (RuntimeException e) {
       // Failure policy: a defect stops the member. Otherwise it would wait for ever in silence.
       stop(e);
     }
   }
 
-  private void retry(String problem) {
-    report(problem);
+  private void retry(String problem, String advice) {
+    report(problem, advice);
     if (!retrying) {
       retrying = true;
       retryLater(new Backoff(FIRST_RETRY_MILLIS, LONGEST_RETRY_MILLIS));
@@ -188,11 +188,15 @@ final class Worker {
 
   /** Marks the client as unusable until synchronization has succeeded. On the thread. */
   void report(String problem) {
+    report(problem, "");
+  }
+
+  private void report(String problem, String advice) {
     long now = System.nanoTime();
     if (!thread.isShutdown() && (trouble.isEmpty() || now - loggedNanos >= LOG_INTERVAL_NANOS)) {
       // The client may start after the node.
       boolean isExpected = !hasBeenUsable && now - beganNanos < WaitLog.AT_START.toNanos();
-      LOG.atLevel(isExpected ? Level.INFO : Level.WARN).log("{}", problem);
+      LOG.atLevel(isExpected ? Level.INFO : Level.WARN).log("{}{}", problem, isExpected ? "" : advice);
       loggedNanos = now;
     }
     trouble = Optional.of(problem);

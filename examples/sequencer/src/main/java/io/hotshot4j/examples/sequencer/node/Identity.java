@@ -157,9 +157,9 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
         if ((knowsMembers || settings.startMode() == StartMode.EXISTING) && !state.get().hasRun()) {
           LOG.warn(
               "the new key in {} is not in the genesis, so this node is an observer; if it"
-                  + " should be a member, check --key and --storage, and that the disk is"
-                  + " mounted, then stop the node and delete this new key. A new observer or a"
-                  + " future member needs no action",
+                  + " should be a member, stop it and delete this new key first, then"
+                  + " check --key and --storage, and that the disk is mounted. A new observer or"
+                  + " a future member needs no action",
               file);
         } else if (settings.startMode() == StartMode.EXISTING) {
           LOG.warn("the key in {} is new; if this node is a member, restore its key", file);

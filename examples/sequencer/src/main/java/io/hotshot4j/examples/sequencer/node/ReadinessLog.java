@@ -30,7 +30,8 @@ final class ReadinessLog implements Runnable, AutoCloseable {
   ReadinessLog(RunState state, LongSupplier nanoClock) {
     this.state = state;
     this.nanoClock = nanoClock;
-    this.waiting = new WaitLog(nanoClock, LOG::info, LOG::warn);
+    this.waiting = new WaitLog(nanoClock, LOG::info, 
+ cause -> LOG.warn("{}. See doc/reference/monitoring.md#why-a-node-is-not-ready", cause));
   }
 
   ReadinessLog begin() {
@@ -49,8 +50,7 @@ final class ReadinessLog implements Runnable, AutoCloseable {
     } else if (!hasBeenReady && WORK.matcher(now.detail()).find()) {
       waiting.postpone();
     } else {
-      waiting.warn("not ready: " + now.detail()
-              + ". See doc/reference/monitoring.md#why-a-node-is-not-ready");
+      waiting.warn("not ready: " + now.detail());
     }
   }
 

@@ -30,6 +30,7 @@ import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.Collections;
@@ -167,7 +168,7 @@ record DispersedMode(
       return log.block(block.commitment());
     } catch (UncheckedIOException e) {
       node.reports().trouble("cannot read a stored block: " + Problems.message(e)
-              + ". Check the disk, and verify the stored chain");
+              + ". Check the disk, and verify the stored chain with " + Setting.CHECK);
       return Optional.of(new BlockRecord(block, Optional.empty(), Bytes.EMPTY));
     }
   }

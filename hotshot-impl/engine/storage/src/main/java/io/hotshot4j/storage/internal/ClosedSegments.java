@@ -1,6 +1,7 @@
 package io.hotshot4j.storage.internal;
 
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -291,8 +292,7 @@ final class ClosedSegments {
     LOG.get()
         .warn(
             "the index of {} was missing or damaged and has been rebuilt: {}. If you"
-                + " suspect the disk, verify the stored chain",
-            disk.describe(Segment.name(segment)),
-            why.getMessage());
+                + " suspect the disk, verify the stored chain with {}",
+ disk.describe(Segment.name(segment)), why.getMessage(), Setting.CHECK);
   }
 }

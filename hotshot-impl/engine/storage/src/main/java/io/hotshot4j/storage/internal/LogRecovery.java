@@ -1,5 +1,6 @@
 package io.hotshot4j.storage.internal;
 
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -153,7 +154,7 @@ final class LogRecovery {
         checkpoint = index.restore(Segment.number(names.get(0)), number);
       } catch (IOException e) {
         LOG.get().warn("ignoring an unusable index and rebuilding it: {}. If you suspect the disk,"
-                + " verify the stored chain", e.getMessage());
+                + " verify the stored chain with {}", e.getMessage(), Setting.CHECK);
       }
       if (checkpoint != null) {
         for (String name : names.subList(0, i + 1)) {
@@ -330,7 +331,7 @@ final class LogRecovery {
         notes.add(
             "a stored block in %s is damaged at offset %d and cannot be read"
                 .formatted(disk.describe(segment.name()), each.position())
-                + ". Check the disk, and verify the stored chain");
+                + ". Check the disk, and verify the stored chain with " + Setting.CHECK);
         return;
       }
     }

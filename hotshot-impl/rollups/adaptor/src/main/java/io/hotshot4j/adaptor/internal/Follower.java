@@ -176,16 +176,15 @@ public final class Follower implements AutoCloseable {
         if (hasLostBlocks.getAsBoolean()) {
           throw e;
         }
-        warn(reason, e.getCause() instanceof RuntimeException defect ? defect : null);
+        warn(reason, "that the rollup node is running and correctly configured", e.getCause() instanceof RuntimeException defect ? defect : null);
       }
       time.sleep(Duration.ofMillis(pauses.next()));
     }
   }
 
-  private void warn(String reason, @Nullable RuntimeException defect) {
+  private void warn(String reason, String suspect, @Nullable RuntimeException defect) {
     if (time.nanoTime() - warnedAt >= WARNING_INTERVAL.toNanos()) {
-      LOG.warn("cannot feed the rollup node, retrying: {}. No block is skipped; check that the"
-              + " rollup node is running and correctly configured", reason, defect);
+      LOG.warn("cannot feed the rollup node, retrying: {}. No block is skipped; check {}", reason, suspect, defect);
       warnedAt = time.nanoTime();
       warned = true;
     }
@@ -203,7 +202,7 @@ public final class Follower implements AutoCloseable {
     } catch (ClientException e) {
       // A block from before a DA committee's settlement tree can never be verified.
       nodeProblem = "cannot feed the rollup node: " + Problems.text(e);
-      warn(Problems.text(e), null);
+      warn(Problems.text(e), "the sequencers and the rollup's first height", null);
       return WARNING_INTERVAL;
     } catch (Error e) {
       // Failure policy: the node's state is unknown, so the thread ends.

@@ -260,8 +260,8 @@ public final class ApplicationLane {
 
   private void reject(Block block, String reason) {
     trouble.accept(block + " was rejected: " + reason
-            + ". Its leader may be faulty; check that all members run the same version of the"
-            + " application");
+            + ". If this repeats, check that all members have correct clocks and the same version"
+            + " of the application. If they do, the leader may be faulty");
     replica.accept(new Input.Validated(block.commitment(), false));
   }
 

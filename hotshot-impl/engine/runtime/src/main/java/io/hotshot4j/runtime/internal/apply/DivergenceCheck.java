@@ -214,8 +214,8 @@ public final class DivergenceCheck implements Execution {
     if (mayBeRepeat || mayBeStub && actual.isEmpty() && !hasAccepted) {
       if (doubt.isEmpty()) {
         setting.trouble().accept("cannot confirm the application's state yet: " + what
-                + ". No action is needed if the node becomes ready. Otherwise check that all"
-                + " members run the same application version, and that it is deterministic");
+                + ". No action is needed if the node becomes ready. Otherwise its state may have"
+                + " diverged; see doc/embedding/recovery.md#a-diverged-state");
       }
       doubt = Optional.of(what);
       return Optional.empty();

@@ -164,7 +164,8 @@ public final class TransactionHandover {
       node.reports()
           .trouble(
               ("cannot hand over %d accepted transactions, because this node's key %s. Clients must"
-                      + " resubmit them to a member")
+                      + " resubmit them to a member. For a sequencer, see"
+                      + " doc/network/members.md#transactions-of-a-removed-member")
                   .formatted(left.size(), removal));
     }
     var lost =

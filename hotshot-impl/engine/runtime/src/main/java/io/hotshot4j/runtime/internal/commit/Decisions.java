@@ -25,6 +25,7 @@ import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.Setting;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -423,7 +424,7 @@ public final class Decisions {
     } catch (UncheckedIOException e) {
       misread = e;
       node.reports().trouble("cannot read a stored block: " + Problems.message(e)
-              + ". Check the disk, and verify the stored chain");
+              + ". Check the disk, and verify the stored chain with " + Setting.CHECK);
       return Optional.empty();
     }
   }

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.runtime.internal.context.Reports;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.support.internal.text.Setting;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -66,7 +67,7 @@ public final class RecentDecisionLoader {
       reports.warn(
           "Transactions decided earlier may be accepted again: "
               + unreadable.element().why().getMessage()
-              + ". Check the disk, and verify the stored chain");
+              + ". Check the disk, and verify the stored chain with " + Setting.CHECK);
     }
     newestLast.forEach(pool::remember);
   }

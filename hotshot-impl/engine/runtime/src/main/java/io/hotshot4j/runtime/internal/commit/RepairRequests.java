@@ -10,6 +10,7 @@ import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.repair.DamagedBlocks;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.Setting;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -58,7 +59,7 @@ public final class RepairRequests implements BlockRepair {
             + height
             + "; requesting it from peers: "
             + Problems.describe(why)
-                + ". Check the disk, and verify the stored chain");
+                + ". Check the disk, and verify the stored chain with " + Setting.CHECK);
   }
 
   /**

@@ -124,7 +124,7 @@ public final class JointRecovery implements EpochSink {
     } else if (isDurable()) {
       String progress = "joint recovery: " + obstacle().orElseGet(this::continueRound);
       readiness.setRecovery(Optional.of(progress));
-      log.warn(progress);
+      log.warn(progress + ". See doc/network/recovery.md#several-lost-disks");
     }
     loop.after(TICK_NANOS, this::tick);
   }

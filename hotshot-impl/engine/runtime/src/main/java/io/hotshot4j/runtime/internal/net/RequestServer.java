@@ -4,6 +4,7 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.TokenBucket;
 import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.PeerId;
@@ -133,7 +134,7 @@ public final class RequestServer {
       answer = answers.answer(request.message(), Math.min(rangeBytes, outbound.maxPayloadBytes()));
     } catch (UncheckedIOException e) {
       LOG.get().warn("Cannot read a block requested by peer {}: {}. Check the disk, and verify the"
-              + " stored chain", peer, Problems.message(e));
+              + " stored chain with {}", peer, Problems.message(e), Setting.CHECK);
       answer = Optional.empty();
     }
     long bytes = REQUEST_WORK;

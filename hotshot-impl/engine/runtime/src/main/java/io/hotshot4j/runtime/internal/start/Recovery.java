@@ -283,7 +283,7 @@ public final class Recovery {
         records.add(BlockRecord.decode(encoded));
       } catch (DecodeException e) {
         node.reports().trouble("cannot read a stored block: " + e.getMessage()
-                + ". Check the disk, and verify the stored chain");
+                + ". Check the disk, and verify the stored chain with " + Setting.CHECK);
       }
     }
     return records;

@@ -22,6 +22,7 @@ import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshots;
 import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.Topic;
 import java.util.List;
@@ -220,7 +221,7 @@ public final class Startup {
                 + last
                 + "; requesting it from peers: "
                 + Problems.describe(why)
-                    + ". Check the disk, and verify the stored chain");
+                    + ". Check the disk, and verify the stored chain with " + Setting.CHECK);
     LastBlockRepair repair = new LastBlockRepair(node, log, last);
     loop.add(repair);
     listenEarly(false);

@@ -26,6 +26,7 @@ public enum Setting {
   PEER_OBSERVERS("MeshOptions.withObservers"),
   MEMBER_ENTRY("ChangeFile.format(Seat.of(key))"),
   CHANGE_FILE("ChangeFile.write"),
+  CHECK("ChainTools.check"),
   BACKUP_WITH_KEY("ChainTools.backupWithKey"),
   IMPORT_CHECKPOINT("ChainTools.checkpoint", " at %s"),
   QUERY_DATABASE("QueryStore.onServer"),

@@ -74,6 +74,7 @@ public record ProgramNames(
       case PEER_OBSERVERS -> "--peer-observers";
       case MEMBER_ENTRY -> "'" + keys + " --member'";
       case CHANGE_FILE -> "'members propose'";
+      case CHECK -> command("check");
       case BACKUP_WITH_KEY -> "--with-key";
       case QUERY_DATABASE -> "--query-db";
       case QUERY_PASSWORD -> "the variable " + prefix + "QUERY_DB_PASSWORD";

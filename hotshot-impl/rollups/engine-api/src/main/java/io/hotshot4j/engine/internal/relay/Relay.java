@@ -139,7 +139,7 @@ public final class Relay {
             (result, failure) -> {
               Throwable cause = failure == null ? null : Futures.cause(failure);
               if (cause instanceof NotAdmittedException && !refused.getAndSet(true)) {
-                LOG.warn("transactions stay in the execution client: {}. Point wallets at"
+                LOG.warn("transactions stay in the execution client: {}. If this lasts, point wallets at"
                         + " another node's client, and resend their pending transactions", cause.getMessage());
               }
               if (result == SubmitResult.TOO_LARGE) {

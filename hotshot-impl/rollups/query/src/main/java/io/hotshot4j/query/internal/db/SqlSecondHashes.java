@@ -12,6 +12,7 @@ import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.SecondHashes;
 import io.hotshot4j.query.TransactionPlace;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -265,9 +266,8 @@ public final class SqlSecondHashes implements SecondHashes {
         if (!gaps.contains(height - 1) && !gaps.contains(height)) {
           LOG.warn(
               "the index of second hashes skips block {} until it can be read: {}. Queries"
-                  + " for unknown second hashes fail meanwhile; verify the stored chain",
-              height,
-              block.failure().get());
+                  + " for unknown second hashes fail meanwhile; verify the stored chain with {}",
+ height, block.failure().get(), Setting.CHECK);
         }
         gaps.add(Range.closedOpen(height, height + 1));
       }

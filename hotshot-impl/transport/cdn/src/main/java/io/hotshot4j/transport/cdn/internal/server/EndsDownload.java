@@ -215,7 +215,7 @@ final class EndsDownload implements UnfinishedFrames.Holder {
     if (reached.isSupported() && hub.strangers().allowsLine()) {
       LOG.get()
           .warn("ignoring the end of epoch {} from {}: {}. If that client is one of your"
-                  + " nodes, verify its stored chain", reached.epoch(), client.key(), why);
+                  + " nodes, verify its stored chain; see doc/network/recovery.md#damaged-files", reached.epoch(), client.key(), why);
     }
   }
 }
