@@ -1,6 +1,7 @@
 package io.hotshot4j.storage.internal;
 
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -290,8 +291,8 @@ final class ClosedSegments {
     new IndexWriter(disk, scan.segment(), entries, leaves, new long[0], 1, null).write(scan.end());
     LOG.get()
         .warn(
-            "the index of {} was missing or damaged and has been rebuilt: {}",
-            disk.describe(Segment.name(segment)),
-            why.getMessage());
+            "the index of {} was missing or damaged and has been rebuilt: {}. If you"
+                + " suspect the disk, verify the stored chain with {}",
+ disk.describe(Segment.name(segment)), why.getMessage(), Setting.CHECK);
   }
 }

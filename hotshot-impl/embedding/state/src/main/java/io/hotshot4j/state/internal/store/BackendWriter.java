@@ -17,13 +17,13 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one head after the other to a backend. Only checkpoints are written by several threads.
+ * Writes one head after the other to a backend. Only flushes are written by several threads.
  */
 final class BackendWriter {
   private static final NodeLog LOG = new NodeLog(BackendWriter.class);
 
-  /** The checkpoint that waits to be written, or is being written. */
-  private volatile @Nullable Checkpoint begun;
+  /** The flush that waits to be written, or is being written. */
+  private volatile @Nullable Flush begun;
 
   private final StateBackend backend;
   private final StoredNodes nodes;
@@ -65,19 +65,19 @@ final class BackendWriter {
     return isOnlyCopy.getAsBoolean() ? durable : head.version().height();
   }
 
-  /** Returns whether the last checkpoint has been written. Any thread. */
+  /** Returns whether the last flush has been written. Any thread. */
   boolean isIdle() {
     return begun == null;
   }
 
-  /** Queues a checkpoint for {@link #writeBegun}. The caller ensures that the writer is idle. */
-  void begin(Checkpoint next) {
+  /** Queues a flush for {@link #writeBegun}. The caller ensures that the writer is idle. */
+  void begin(Flush next) {
     begun = next;
   }
 
-  /** Returns a record, other than a node, that the unwritten checkpoint adds. Any thread. */
+  /** Returns a record, other than a node, that the unwritten flush adds. Any thread. */
   @Nullable Bytes unwrittenRecord(Long id) {
-    Checkpoint next = begun;
+    Flush next = begun;
     return next == null ? null : next.changes().record(id);
   }
 
@@ -85,7 +85,7 @@ final class BackendWriter {
     writing.lock();
     try {
       requireNoFailure();
-      Checkpoint next = begun;
+      Flush next = begun;
       if (next != null) {
         write(next);
         begun = null;
@@ -116,15 +116,15 @@ final class BackendWriter {
     }
   }
 
-  void write(Checkpoint checkpoint) {
-    Map<Long, Bytes> added = checkpoint.changes().copyOfAdded();
-    for (Ref ref : checkpoint.nodes()) {
+  void write(Flush flush) {
+    Map<Long, Bytes> added = flush.changes().copyOfAdded();
+    for (Ref ref : flush.nodes()) {
       added.put(ref.id(), nodes.load(ref).record());
     }
-    List<Range> removed = Stale.read(nodes, checkpoint.before(), checkpoint.after());
-    removed.addAll(checkpoint.changes().removed());
-    write(checkpoint.head(), removed, added);
-    checkpoint.nodes().forEach(nodes::onSaved);
+    List<Range> removed = Stale.read(nodes, flush.before(), flush.after());
+    removed.addAll(flush.changes().removed());
+    write(flush.head(), removed, added);
+    flush.nodes().forEach(nodes::onSaved);
   }
 
   void write(Head next, List<Range> ranges, Map<Long, Bytes> added) {
@@ -172,8 +172,10 @@ final class BackendWriter {
       hasWarned = true;
       LOG.get()
           .warn(
-              "The log keeps all blocks above height {}, because snapshots are off and {} may lose its"
-                  + " checkpoints. To let it be pruned, set NodeOptions.withSnapshotEvery",
+              "The log keeps all blocks above height {}, because snapshots are off and {}"
+                  + " may lose its flushes. To let it be pruned, set"
+                  + " NodeOptions.withSnapshotEvery, or make the flushes durable. Otherwise the"
+                  + " disk fills up",
               durable,
               backend);
     }

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.runtime.internal.context.Reports;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.support.internal.text.Setting;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,7 +15,7 @@ import java.util.function.UnaryOperator;
 /**
  * Gives a new pool the transactions that were decided shortly before this start, so that a client's
  * retry is still recognized as a duplicate. The limits bound the start time;
- * doc/guide/application.md#transactions states them.
+ * doc/embedding/application.md#transactions states them.
  */
 public final class RecentDecisionLoader {
   private static final int MAX_BLOCKS = 2_048;
@@ -65,7 +66,8 @@ public final class RecentDecisionLoader {
     if (!unreadable.isEmpty()) {
       reports.warn(
           "Transactions decided earlier may be accepted again: "
-              + unreadable.element().why().getMessage());
+              + unreadable.element().why().getMessage()
+              + ". Check the disk, and verify the stored chain with " + Setting.CHECK);
     }
     newestLast.forEach(pool::remember);
   }

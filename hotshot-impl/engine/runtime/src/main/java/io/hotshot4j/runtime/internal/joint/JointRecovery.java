@@ -124,7 +124,7 @@ public final class JointRecovery implements EpochSink {
     } else if (isDurable()) {
       String progress = "joint recovery: " + obstacle().orElseGet(this::continueRound);
       readiness.setRecovery(Optional.of(progress));
-      log.warn(progress);
+      log.warn(progress + ". See doc/network/recovery.md#several-lost-disks");
     }
     loop.after(TICK_NANOS, this::tick);
   }
@@ -239,7 +239,8 @@ public final class JointRecovery implements EpochSink {
   }
 
   private void onSignerFailed(Throwable cause) {
-    log.warn("joint recovery: the signer failed: " + Problems.describe(cause));
+    log.warn("joint recovery: the signer failed: " + Problems.describe(cause)
+            + ". The node tries again; check the device that holds the key");
   }
 
   private String names(List<Integer> members) {

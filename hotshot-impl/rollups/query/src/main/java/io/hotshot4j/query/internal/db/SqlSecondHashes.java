@@ -12,6 +12,7 @@ import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.SecondHashes;
 import io.hotshot4j.query.TransactionPlace;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -139,7 +140,8 @@ public final class SqlSecondHashes implements SecondHashes {
               || database.trouble().isPresent();
       if (!isFailing && !isKnown && !thread.isShutdown()) {
         LOG.warn(
-            "cannot index transactions by their second hash; trying again: {}",
+            "cannot index transactions by their second hash; trying again: {}. New"
+                + " transactions cannot be found by that hash meanwhile; check the disk",
             Problems.describe(e));
         isFailing = true;
       }
@@ -263,9 +265,9 @@ public final class SqlSecondHashes implements SecondHashes {
       } else if (block.failure().isPresent()) {
         if (!gaps.contains(height - 1) && !gaps.contains(height)) {
           LOG.warn(
-              "the index of second hashes skips block {} until it can be read: {}",
-              height,
-              block.failure().get());
+              "the index of second hashes skips block {} until it can be read: {}. Queries"
+                  + " for unknown second hashes fail meanwhile; verify the stored chain with {}",
+ height, block.failure().get(), Setting.CHECK);
         }
         gaps.add(Range.closedOpen(height, height + 1));
       }

@@ -1,0 +1,108 @@
+package io.hotshot4j.state.internal.store;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.support.internal.time.Scheduler;
+import io.hotshot4j.support.internal.warmup.NodeLog;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/**
+ * The thread that writes flushes. It also begins one when the changes are old or have ceased.
+ */
+public final class Flusher implements AutoCloseable {
+  private static final NodeLog LOG = new NodeLog(Flusher.class);
+
+  private static final Duration QUIET = Duration.ofSeconds(1);
+
+  private static final Duration IDLE = Duration.ofHours(1);
+  private static final Duration CLOSE = Duration.ofSeconds(5);
+
+  private final Versions versions;
+  private final Scheduler time;
+  private final Consumer<Throwable> onFailure;
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private volatile CompletableFuture<Void> signal = new CompletableFuture<>();
+  private volatile boolean isClosing;
+  private volatile Scheduler.Task task = () -> {};
+
+  private Flusher(Versions versions, Scheduler time, Consumer<Throwable> onFailure) {
+    this.versions = versions;
+    this.time = time;
+    this.onFailure = onFailure;
+  }
+
+  /** Takes over the writing, before the first block. The thread ends with its first failure. */
+  public static Flusher start(
+      Versions versions, Batching batching, Scheduler time, Consumer<Throwable> onFailure) {
+    Flusher flusher = new Flusher(versions, time, onFailure);
+    versions.writeBehind(batching, () -> flusher.signal.complete(null));
+    flusher.task =
+        time.daemons().start("hotshot-flushes", () -> flusher.run(batching.maxAge()));
+    return flusher;
+  }
+
+  private void run(Duration maxAge) {
+    try {
+      writeUntilClosed(maxAge);
+      versions.flush();
+    } catch (Exception | VirtualMachineError | LinkageError | AssertionError e) {
+      // Failure policy: the node stops, and its next start replays the blocks.
+      if (isClosing) {
+        LOG.get()
+            .info(
+                "the next start replays the blocks above height {}: {}",
+                versions.storedHeight(),
+                e.getMessage());
+      } else {
+        onFailure.accept(e);
+      }
+    }
+    ended.complete(null);
+  }
+
+  private void writeUntilClosed(Duration maxAge) throws InterruptedException {
+    long sinceNanos = time.nanoTime();
+    while (!isClosing) {
+      versions.writeFlush();
+      BlockHeight seen = versions.current().height();
+      if (await(signal, seen.equals(versions.storedHeight()) ? IDLE : QUIET)) {
+        signal = new CompletableFuture<>();
+        sinceNanos = time.nanoTime();
+      } else if (seen.equals(versions.current().height()) && versions.hasFewChanges()) {
+        // Under load, a quiet second is only a slow block.
+        versions.flush();
+      } else if (time.nanoTime() - sinceNanos >= maxAge.toNanos()) {
+        versions.beginFlush();
+      }
+    }
+  }
+
+  private boolean await(CompletableFuture<Void> event, Duration limit) throws InterruptedException {
+    try {
+      time.await(event, limit);
+      return true;
+    } catch (TimeoutException | ExecutionException e) {
+      return false;
+    }
+  }
+
+  /** Writes a last flush, but waits only briefly for it, because the log has its blocks. */
+  @Override
+  public void close() {
+    isClosing = true;
+    signal.complete(null);
+    try {
+      if (await(ended, CLOSE)) {
+        task.stop();
+      } else {
+        // Another thread interrupts it and waits, because the backend may never return.
+        time.daemons().start("hotshot-closing-backend", task::stop);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
