@@ -248,17 +248,17 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
       view = entered.view();
       leader = entered.leader();
     } else if (event instanceof NodeEvent.ViewTimedOut timedOut && timedOut.view().equals(view)) {
-      of("hotshot.leader.failures", "leader", leader);
+      of("hotshot.leader.failures", "Views of a leader in which this node timed out.", "leader", leader);
     } else if (event instanceof NodeEvent.Equivocation equivocation) {
-      of("hotshot.contradictions", "member", equivocation.culprit());
+      of("hotshot.contradictions", "Conflicting statements that a member has signed.", "member", equivocation.culprit());
     }
   }
 
   /** There are as many of them as members, so no stranger makes meters. */
-  private void of(String name, String tag, @Nullable PublicKey key) {
+  private void of(String name, String description, String tag, @Nullable PublicKey key) {
     EpochMeters bound = members;
     if (bound != null && key != null) {
-      bound.count(name, tag, key);
+      bound.count(name, description, tag, key);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
+import io.hotshot4j.program.internal.cli.SqliteLibrary;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Bytes;
@@ -27,7 +28,8 @@ import java.util.OptionalLong;
 record SequencerWorkload(SequencerSettings real) implements Workload, NodeExtension {
   @Override
   public Client start(Network network) throws IOException, InterruptedException {
-    var cdn =
+    if (real.queryServer().isPresent()) { // Only the throwaway members need SQLite.
+ SqliteLibrary.place(Optional.of(network.homes().get(0))); } var cdn =
         new CdnAddress(
             HOST, network.startCdn(SpacedTiming.of(Timing.defaults(), Duration.ofMillis(1))));
     var token = new LoopbackToken();

@@ -1,5 +1,7 @@
 package io.hotshot4j.runtime.internal.commit;
 
+import java.util.HashMap;
+import java.util.Map;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.core.Input;
@@ -37,6 +39,9 @@ public final class PeerRepair {
 
   /** How many blocks at its start are confirmed. */
   private int confirmed;
+
+/** The proofs that have been derived from it, by index. */
+private final Map<Integer, CommitProof> proofs = new HashMap<>();
 
   private record Request(
       LoopEvent.BlockUnreadable wanted, BlockSearches.Search search, Confirmation confirmation) {}
@@ -131,7 +136,7 @@ public final class PeerRepair {
     }
     searches.onSupplied(from);
     latest = range;
-    confirmed = count;
+    confirmed = count; proofs.clear();
     FinalBlock block = supplied(height).orElseThrow();
     answered.forEach(request -> complete(request, block));
     return true;
@@ -148,20 +153,27 @@ public final class PeerRepair {
       return Optional.empty();
     }
     RangeResponse.Entry entry = range.blocks().get((int) index);
-    CommitProof proof =
-        log.readable(height.next())
-            .map(
-                child ->
-                    RangeProofs.shortest(range, (int) index, child.record().block(), child.proof()))
-            .orElseGet(() -> RangeProofs.of(range, (int) index));
     FinalBlock block =
         new FinalBlock(
-            entry.block(),
-            proof,
+            entry.block(), proofOf(range, (int) index),
             node.components().custody().isDispersed()
                 ? Optional.empty()
                 : Optional.of(entry.verifiedPayload()));
     decisions.rewrite(block);
     return Optional.of(block);
   }
+
+/** Prefers a proof that leads to the next intact block of the log, which no supplier can pad. */
+private CommitProof proofOf(RangeResponse range, int index) {
+CommitProof proof = proofs.get(index);
+if (proof != null) { return proof; }
+BlockHeight next = range.blocks().get(index).block().height().next();
+if (!log.isDamaged(next)) {
+ proof = log.readable(next).map(child -> RangeProofs.shortest(range, index, child.record().block(), child.proof())).orElseGet(() -> RangeProofs.of(range, index));
+} else if (index + 1 < confirmed) {
+ proof = RangeProofs.shortest(range, index, range.blocks().get(index + 1).block(), proofOf(range, index + 1));
+} else { proof = RangeProofs.of(range, index); }
+proofs.put(index, proof);
+return proof;
+}
 }

@@ -276,7 +276,7 @@ public final class HistoryFill implements Holdings {
     if (!first.needsParent()) {
       finish();
     } else if (isMember() && !node.components().storage().canPrepend()) {
-      giveUp("its storage does not support canPrepend");
+      if (first.isPruned()) { finish(); } else { giveUp("its storage does not support canPrepend"); }
     } else if (isMember()) {
       fetch(first);
     }

@@ -1,5 +1,7 @@
 package io.hotshot4j.program.internal.cli;
 
+import java.io.File;
+import java.util.stream.Stream;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.ProgramException;
@@ -29,8 +31,8 @@ public final class SqliteLibrary {
    */
   public static void place(Optional<Path> storage) {
     place(storage, System.getProperties(), SqliteLibrary::allowsExecution);
-    load();
-  }
+    if (File.separatorChar == '/') { // Windows cannot delete a loaded library.
+ load(); } }
 
   /** The driver deletes its copy only at a normal exit, so each kill would leave one behind. */
   private static synchronized void load() {
@@ -78,8 +80,7 @@ public final class SqliteLibrary {
   private static Path emptied(Path storage) {
     try (NodeHome state = Programs.expecting(NodeHome.of(storage)::lock, NodeException.class)) {
       Path directory = state.path().resolve(".native");
-      FileTrees.delete(directory);
-      Directories.create(directory);
+      Directories.create(directory); try (Stream<Path> files = Files.list(directory)) { for (Path file : files.toList()) { FileTrees.delete(file); } }
       return directory;
     } catch (IOException e) {
       throw new ProgramException(
