@@ -48,7 +48,12 @@ public final class Adaptor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Adaptor.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private final Resources parts = new Resources(e -> LOG.warn("closing failed; the shutdown continues. Please report this bug with the stack trace", e));
+  private final Resources parts =
+      new Resources(
+          e ->
+              LOG.warn(
+                  "closing failed; the shutdown continues. Please report this bug with the stack trace",
+                  e));
 
   private final RpcServer server;
 

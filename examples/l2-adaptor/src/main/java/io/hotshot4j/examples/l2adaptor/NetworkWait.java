@@ -39,8 +39,10 @@ final class NetworkWait implements AutoCloseable {
 
   private void report(String reason) {
     if (!reason.equals(problem)) {
-      LOG.warn("not ready: {}. The adaptor continues when a sequencer responds; if they are"
-              + " running, check --sequencer-url", reason);
+      LOG.warn(
+          "not ready: {}. The adaptor continues when a sequencer responds; if they are"
+              + " running, check --sequencer-url",
+          reason);
     }
     problem = reason;
     if (server.isEmpty()) {

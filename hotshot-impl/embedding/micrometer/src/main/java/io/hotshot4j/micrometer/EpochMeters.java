@@ -100,7 +100,12 @@ final class EpochMeters {
   }
 
   /** Increments a member's counter. */
-  synchronized void count(String name, String description, String tag, PublicKey member) { Counter counter = Counter.builder(name).description(description).tag(tag, member.toString()).register(registry);
+  synchronized void count(String name, String description, String tag, PublicKey member) {
+    Counter counter =
+        Counter.builder(name)
+            .description(description)
+            .tag(tag, member.toString())
+            .register(registry);
     counters.computeIfAbsent(member, key -> new HashSet<>()).add(counter);
     counter.increment();
   }

@@ -248,9 +248,17 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
       view = entered.view();
       leader = entered.leader();
     } else if (event instanceof NodeEvent.ViewTimedOut timedOut && timedOut.view().equals(view)) {
-      of("hotshot.leader.failures", "Views of a leader in which this node timed out.", "leader", leader);
+      of(
+          "hotshot.leader.failures",
+          "Views of a leader in which this node timed out.",
+          "leader",
+          leader);
     } else if (event instanceof NodeEvent.Equivocation equivocation) {
-      of("hotshot.contradictions", "Conflicting statements that a member has signed.", "member", equivocation.culprit());
+      of(
+          "hotshot.contradictions",
+          "Conflicting statements that a member has signed.",
+          "member",
+          equivocation.culprit());
     }
   }
 

@@ -142,7 +142,11 @@ final class DiskWatch implements Runnable, AutoCloseable {
   }
 
   private void leave(String why) {
-    LOG.get().error("leaving the network: {}. Free up space, or restart the node to retain fewer blocks ({})", why, Setting.RETENTION);
+    LOG.get()
+        .error(
+            "leaving the network: {}. Free up space, or restart the node to retain fewer blocks ({})",
+            why,
+            Setting.RETENTION);
     space = Space.FULL;
     untilReclaim = 0;
     reclaimFailed = false;

@@ -210,12 +210,22 @@ public final class Node implements AutoCloseable {
                   .warn(
                       "leaving the network until the CDN server admits this process: {}."
                           + " Two processes have this key, so stop one. If the stopped one has signed"
- + " from a copy of the state, restart the remaining one once with {}", reason, Setting.REJOIN));
+                          + " from a copy of the state, restart the remaining one once with {}",
+                      reason,
+                      Setting.REJOIN));
     }
 
     @Override
     public void restart(Run ending, String reason) {
-      replace(ending, reason, false, () -> LOG.get().warn("restarting the engine: {}. No action is needed unless this repeats", reason));
+      replace(
+          ending,
+          reason,
+          false,
+          () ->
+              LOG.get()
+                  .warn(
+                      "restarting the engine: {}. No action is needed unless this repeats",
+                      reason));
     }
 
     private void replace(Run ending, String reason, boolean wasDisplaced, Runnable log) {

@@ -108,7 +108,9 @@ final class Run implements NodeRun, AutoCloseable {
   }
 
   static Resources resources() {
-    return new Resources(e -> LOG.get().warn("Failed to close a component of the node; the stored state is safe", e));
+    return new Resources(
+        e ->
+            LOG.get().warn("Failed to close a component of the node; the stored state is safe", e));
   }
 
   /** Calls the transport factory, which may wait for the network. Closing interrupts it. */

@@ -14,8 +14,11 @@ record BackendCloser(StateBackend backend) implements AutoCloseable {
     Thread thread = DaemonThreads.start("hotshot-closing-backend", this::closeBackend);
     DaemonThreads.join(thread, CLOSE_NANOS);
     if (thread.isAlive()) {
-      LOG.get().warn("Closing {} is blocked; continuing without it. The stored state is as safe as"
-              + " after a crash", backend.getClass().getName());
+      LOG.get()
+          .warn(
+              "Closing {} is blocked; continuing without it. The stored state is as safe as"
+                  + " after a crash",
+              backend.getClass().getName());
     }
   }
 

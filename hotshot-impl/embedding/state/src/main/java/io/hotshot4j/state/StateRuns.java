@@ -222,9 +222,7 @@ final class StateRuns<R> implements NodeExtension {
             failure -> {
               if (!waiter.isOver()) {
                 run.fail(
-                    new NodeException(
-                        "Cannot flush the state: " + failure.getMessage(),
-                        failure));
+                    new NodeException("Cannot flush the state: " + failure.getMessage(), failure));
               }
             }));
     // A founder must fail before it stores a wrong genesis. Any other node may find a snapshot.

@@ -88,8 +88,7 @@ class DatabaseOutageTest {
   }
 
   /** Waits until the head table shows the node's height. */
-  private static void awaitFlush(ReplicatedState<Long> node, Connection host)
-      throws SQLException {
+  private static void awaitFlush(ReplicatedState<Long> node, Connection host) throws SQLException {
     while (!hasHeight(host, node.summary().height().value())) {
       LockSupport.parkNanos(20_000_000);
     }

@@ -75,7 +75,9 @@ class StreamedSnapshotsTest {
     node.snapshotUpTo(3);
 
     assertLinesMatch(
-        List.of("cannot take a snapshot at height 2: .*", ".* height 3: .*chunk 0 is wrong. The node tries again .*"),
+        List.of(
+            "cannot take a snapshot at height 2: .*",
+            ".* height 3: .*chunk 0 is wrong. The node tries again .*"),
         node.log);
     assertEquals(List.of(1L), node.files());
     assertEquals(1, node.snapshots.neededFrom());
@@ -158,7 +160,9 @@ class StreamedSnapshotsTest {
 
     assertEquals(SnapshotResponse.NONE, node.answer(new SnapshotRequest(node.offer().hash(), 0)));
     assertEquals(Optional.empty(), node.snapshots.load());
-    assertLinesMatch(List.of("cannot serve .*", "ignoring .* is missing or truncated. The node fetches .*"), node.log);
+    assertLinesMatch(
+        List.of("cannot serve .*", "ignoring .* is missing or truncated. The node fetches .*"),
+        node.log);
   }
 
   @ParameterizedTest

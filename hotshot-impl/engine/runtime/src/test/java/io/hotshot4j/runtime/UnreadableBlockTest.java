@@ -261,7 +261,8 @@ class UnreadableBlockTest {
   @ValueSource(ints = {3, STORED})
   void aFlippedBitInTheFileIsRepaired(int height, @TempDir Path directory) throws IOException {
     filled(FileStorage.open(directory));
-    flipBit(directory, height);HotShotNode node = start(FileStorage.open(directory), 0);
+    flipBit(directory, height);
+    HotShotNode node = start(FileStorage.open(directory), 0);
     assertCatchesUp(0);
     assertEquals(
         history.block(height), node.decided(new BlockHeight(height)).orElseThrow().block());
@@ -308,21 +309,24 @@ class UnreadableBlockTest {
   }
 
   @Test
-void consecutiveBlocksGetProofsThatEndAtTheNextIntactOne(@TempDir Path directory) throws IOException {
- filled(FileStorage.open(directory));
- flipBit(directory, 3); flipBit(directory, 4);
- HotShotNode node = start(FileStorage.open(directory), 0);
- assertCatchesUp(0);
- assertEquals(3, node.decided(new BlockHeight(3)).orElseThrow().proof().path().size());
-}
+  void consecutiveBlocksGetProofsThatEndAtTheNextIntactOne(@TempDir Path directory)
+      throws IOException {
+    filled(FileStorage.open(directory));
+    flipBit(directory, 3);
+    flipBit(directory, 4);
+    HotShotNode node = start(FileStorage.open(directory), 0);
+    assertCatchesUp(0);
+    assertEquals(3, node.decided(new BlockHeight(3)).orElseThrow().proof().path().size());
+  }
 
-private static void flipBit(Path directory, int height) throws IOException { Path log = directory.resolve("log-0000000000000001");
+  private static void flipBit(Path directory, int height) throws IOException {
+    Path log = directory.resolve("log-0000000000000001");
     byte[] bytes = Files.readAllBytes(log);
     bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf("transaction " + height)] ^= 1;
     Files.write(log, bytes);
-     }
+  }
 
-private static void assertIntact(Path directory, BlockHeight height) throws IOException {
+  private static void assertIntact(Path directory, BlockHeight height) throws IOException {
     try (StorageView view = StorageView.open(directory)) {
       view.checkLog(bytes -> {});
       assertTrue(view.decided(height).isPresent());

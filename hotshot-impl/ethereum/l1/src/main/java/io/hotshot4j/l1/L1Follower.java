@@ -246,7 +246,10 @@ public final class L1Follower implements L1Source {
           new WaitLog(
               time::nanoTime,
               cause -> LOG.info("waiting for L1: {}", cause),
-              cause -> LOG.warn("cannot follow L1: {}. See doc/rollups/l1.md#if-the-positions-age-rises", cause));
+              cause ->
+                  LOG.warn(
+                      "cannot follow L1: {}. See doc/rollups/l1.md#if-the-positions-age-rises",
+                      cause));
       polledNanos = time.nanoTime() - pollInterval.toNanos();
       requestedNanos = polledNanos;
       waitingSinceNanos = time.nanoTime();

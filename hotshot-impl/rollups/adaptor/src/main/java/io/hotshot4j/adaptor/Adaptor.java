@@ -129,8 +129,12 @@ public final class Adaptor implements AutoCloseable {
   }
 
   private static Resources resources() {
-    return new Resources(e -> LOG.warn("closing failed; the shutdown continues. Please report this bug with the stack"
-            + " trace", e));
+    return new Resources(
+        e ->
+            LOG.warn(
+                "closing failed; the shutdown continues. Please report this bug with the stack"
+                    + " trace",
+                e));
   }
 
   /**
@@ -156,8 +160,10 @@ public final class Adaptor implements AutoCloseable {
   }
 
   private static Duration tickFailed(RuntimeException defect) {
-    LOG.error("checking pending transactions failed; the adaptor continues. Please report this"
-            + " bug with the stack trace", defect);
+    LOG.error(
+        "checking pending transactions failed; the adaptor continues. Please report this"
+            + " bug with the stack trace",
+        defect);
     return AFTER_DEFECT;
   }
 

@@ -65,7 +65,8 @@ final class NetworkLink implements AutoCloseable {
       boolean isOutage = AdaptorClients.isOutage(e);
       String reason = (isOutage ? "waiting for" : "cannot use") + " HotShot: " + Problems.text(e);
       if (!closed && !reason.equals(problem)) {
-        LOG.warn("not ready: {}. If the sequencers are running, check {}", reason, Setting.NODE_URLS);
+        LOG.warn(
+            "not ready: {}. If the sequencers are running, check {}", reason, Setting.NODE_URLS);
       }
       problem = reason;
       firstAttempt.complete(isOutage ? Optional.empty() : Optional.of(e));

@@ -113,7 +113,8 @@ final class NodeFeed implements AutoCloseable {
       follower.follow(stored, this::take);
     } catch (IOException e) {
       if (!closed) {
-        LOG.warn("the rollup node has lost blocks; feeding it again. This is expected if it was"
+        LOG.warn(
+            "the rollup node has lost blocks; feeding it again. This is expected if it was"
                 + " restarted or rewound");
       }
       // A node that fails and rolls back each time must not cause a busy loop.

@@ -11,8 +11,11 @@ final class ListenerLog implements ClientListener {
 
   @Override
   public void nodeLeft(URI node, String reason) {
-    LOG.warn("switching away from node {}: {}. If this happens to every node in turn, check"
-            + " whether the network has halted", NodeUrls.shown(node), reason);
+    LOG.warn(
+        "switching away from node {}: {}. If this happens to every node in turn, check"
+            + " whether the network has halted",
+        NodeUrls.shown(node),
+        reason);
   }
 
   @Override

@@ -190,7 +190,11 @@ final class BlockProducer {
       long asked = clock.millis();
       ExecutionBlock block = parts.api().getPayload(id, attributes.beaconRoot(), fork, entry);
       long fetchMillis = clock.millis() - asked;
-      Optional<String> violation = parts.rules().violation(block, parent, place).or(() -> parts.rules().objectionToTimestamp(block, parent, place));
+      Optional<String> violation =
+          parts
+              .rules()
+              .violation(block, parent, place)
+              .or(() -> parts.rules().objectionToTimestamp(block, parent, place));
       if (violation.isPresent()) {
         throw new RpcException("the client has built the wrong block: " + violation.get());
       }

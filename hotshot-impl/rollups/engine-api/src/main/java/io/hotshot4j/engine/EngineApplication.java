@@ -466,7 +466,10 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
     return validate(block, false);
   }
 
-  /** Withholds the vote from an execution block that is dated over 12 s before its header, or that has its parent's timestamp although this member's block period is 1 s or more. */
+  /**
+   * Withholds the vote from an execution block that is dated over 12 s before its header, or that
+   * has its parent's timestamp although this member's block period is 1 s or more.
+   */
   @Override
   public CompletionStage<Verdict> validateForVote(ProposedBlock block, VoteContext vote) {
     return validate(block, true);

@@ -117,8 +117,10 @@ final class Fees {
         && found.isPresent()
         && warnings.begin()) {
       LOG.atLevel(address.isPresent() ? Level.WARN : Level.INFO)
-          .log("fee addresses are not in effect yet: {}. Complete the upgrade on those"
-                  + " members; see doc/upgrading.md#switch-an-evm-chain-to-fee-addresses", found.get());
+          .log(
+              "fee addresses are not in effect yet: {}. Complete the upgrade on those"
+                  + " members; see doc/upgrading.md#switch-an-evm-chain-to-fee-addresses",
+              found.get());
     }
   }
 }

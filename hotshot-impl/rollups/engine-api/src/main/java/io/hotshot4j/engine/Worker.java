@@ -158,8 +158,10 @@ final class Worker {
       usable.complete(null); // The client's target must follow the decided blocks.
     } catch (JsonException | HotShotException | UncheckedIOException e) {
       failures.incrementAndGet();
-      retry("the execution client is unavailable: " + e.getMessage(),
-          ". The node tries again; check the client, %s and %s".formatted(Setting.ENGINE_URL, Setting.JWT_SECRET));
+      retry(
+          "the execution client is unavailable: " + e.getMessage(),
+          ". The node tries again; check the client, %s and %s"
+              .formatted(Setting.ENGINE_URL, Setting.JWT_SECRET));
     } catch (RuntimeException e) {
       // Failure policy: a defect stops the member. Otherwise it would wait for ever in silence.
       stop(e);
@@ -196,7 +198,8 @@ final class Worker {
     if (!thread.isShutdown() && (trouble.isEmpty() || now - loggedNanos >= LOG_INTERVAL_NANOS)) {
       // The client may start after the node.
       boolean isExpected = !hasBeenUsable && now - beganNanos < WaitLog.AT_START.toNanos();
-      LOG.atLevel(isExpected ? Level.INFO : Level.WARN).log("{}{}", problem, isExpected ? "" : advice);
+      LOG.atLevel(isExpected ? Level.INFO : Level.WARN)
+          .log("{}{}", problem, isExpected ? "" : advice);
       loggedNanos = now;
     }
     trouble = Optional.of(problem);

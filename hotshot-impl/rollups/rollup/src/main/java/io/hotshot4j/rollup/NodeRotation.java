@@ -190,8 +190,11 @@ final class NodeRotation implements AutoCloseable {
 
   private void leave(URI node, String reason) {
     leftAt.put(node, time.nanoTime());
-    LOG.warn("switching away from node {}: {}. If this happens to every node in turn, check"
-            + " whether the network has halted", Http.origin(node), reason);
+    LOG.warn(
+        "switching away from node {}: {}. If this happens to every node in turn, check"
+            + " whether the network has halted",
+        Http.origin(node),
+        reason);
   }
 
   /** Makes one attempt at a node that is not in use, another each time. Empty if it fails. */

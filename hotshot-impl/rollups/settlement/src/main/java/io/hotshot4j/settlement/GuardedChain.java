@@ -63,8 +63,10 @@ record GuardedChain(Settlement node, LightClient.Settings settings, boolean isFo
         "hotshot-l1-guard",
         () -> rounds.run() ? poll : idle,
         defect -> {
-          LOG.error("comparing the chain with the light client failed. The node tries again, and"
-                  + " a held node stays held. Please report this bug with the stack trace", defect);
+          LOG.error(
+              "comparing the chain with the light client failed. The node tries again, and"
+                  + " a held node stays held. Please report this bug with the stack trace",
+              defect);
           return Duration.ofSeconds(10);
         });
   }

@@ -382,7 +382,8 @@ public final class Settlement implements NodeExtension {
     LOG.warn(
         "epoch {} may end even if too few members can sign for L1, which would freeze a"
             + " bridge; remove {} unless you accept that",
-        epoch, Setting.UNCERTIFIED_END);
+        epoch,
+        Setting.UNCERTIFIED_END);
   }
 
   /** Returns false while this node must sign nothing for contracts, as after a forced rejoin. */

@@ -141,8 +141,10 @@ final class Settling implements NodeExtension {
 
     Duration failed(RuntimeException defect) {
       if (!hasFailed) {
-        LOG.error("reading the bridge failed; the node continues. Please report this bug with the"
-                + " stack trace", defect);
+        LOG.error(
+            "reading the bridge failed; the node continues. Please report this bug with the"
+                + " stack trace",
+            defect);
       }
       hasFailed = true;
       monitor.failed(defect);

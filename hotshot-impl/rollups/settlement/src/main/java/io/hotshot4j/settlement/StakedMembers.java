@@ -189,9 +189,12 @@ public final class StakedMembers implements NodeExtension {
           new WaitLog(
               time::nanoTime,
               cause -> LOG.info("waiting for the stake table: {}", cause),
-              cause -> LOG.warn("cannot follow the stake table: {}. This node approves no change from the"
-                      + " table meanwhile; check its L1 provider, and see"
-                      + " doc/rollups/staking.md#status", cause));
+              cause ->
+                  LOG.warn(
+                      "cannot follow the stake table: {}. This node approves no change from the"
+                          + " table meanwhile; check its L1 provider, and see"
+                          + " doc/rollups/staking.md#status",
+                      cause));
       this.loggedNanos = time.nanoTime() - LOG_PAUSE.toNanos();
       this.engine = engine;
       this.settlement = run.find(Settlement.class);

@@ -66,8 +66,10 @@ final class TreeExtension implements NodeExtension {
   }
 
   private static Duration failed(RuntimeException failure) {
-    LOG.error("cannot store the settlement tree; trying again. The node signs no later state"
-            + " meanwhile; check the disk", failure);
+    LOG.error(
+        "cannot store the settlement tree; trying again. The node signs no later state"
+            + " meanwhile; check the disk",
+        failure);
     return Duration.ofSeconds(10);
   }
 }

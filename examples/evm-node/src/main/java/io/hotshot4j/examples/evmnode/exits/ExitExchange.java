@@ -111,8 +111,10 @@ public final class ExitExchange implements NodeExtension {
                   return isReady.getAsBoolean() ? round(fetch) : TICK;
                 },
                 defect -> {
-                  LOG.error("exchanging the proofs of withdrawals failed; the node tries again."
-                          + " Please report this bug with the stack trace", defect);
+                  LOG.error(
+                      "exchanging the proofs of withdrawals failed; the node tries again."
+                          + " Please report this bug with the stack trace",
+                      defect);
                   return Duration.ofSeconds(10);
                 }))
         .start();

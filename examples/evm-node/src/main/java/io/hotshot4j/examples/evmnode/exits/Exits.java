@@ -73,7 +73,8 @@ public final class Exits implements Pruner.Guard {
               LOG.warn(
                   "pruning waits, because the proofs of withdrawals cannot be copied: {}."
                       + " The node tries again; check its L1 provider, free disk space and file"
-                      + " permissions, and see doc/rollups/bridges.md#withdrawals-and-pruning", cause));
+                      + " permissions, and see doc/rollups/bridges.md#withdrawals-and-pruning",
+                  cause));
 
   /**
    * Creates the store. Its directory exists only once a chain that follows L1 is pruned.

@@ -110,8 +110,10 @@ final class AnvilMiner {
       unwanted = latest.hash(); // It may still be mining.
       throw new IOException("the rollup node has an unexpected block " + latest.number());
     }
-    LOG.warn("removing blocks after {} that the rollup node should not have; a delayed request"
-            + " or another program mined them. Make sure that only one adaptor can reach the node", head().number());
+    LOG.warn(
+        "removing blocks after {} that the rollup node should not have; a delayed request"
+            + " or another program mined them. Make sure that only one adaptor can reach the node",
+        head().number());
     rpc.call("anvil_rollback", latest.number() - head().number());
     return head();
   }

@@ -173,8 +173,10 @@ public final class AnvilNode implements BlockNode {
     Request empty = Request.of(time, request.miner(), List.of(), Map.of());
     tip = miner.finish(empty).tip(at, Optional.empty());
     rpc.call("anvil_dropAllTransactions");
-    LOG.warn("transaction {} was accepted but is missing from its block; check the rollup node's"
-            + " log", transaction.hash());
+    LOG.warn(
+        "transaction {} was accepted but is missing from its block; check the rollup node's"
+            + " log",
+        transaction.hash());
     return Optional.of(new Skip("the rollup node did not include it in the block", false));
   }
 

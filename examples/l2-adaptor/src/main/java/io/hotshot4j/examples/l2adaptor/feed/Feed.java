@@ -176,7 +176,8 @@ public final class Feed implements Progress, AutoCloseable {
         recover(builder, last.height());
       }
     } catch (IOException e) {
-      LOG.warn("the rollup node has lost blocks; feeding it again. This is expected if it was"
+      LOG.warn(
+          "the rollup node has lost blocks; feeding it again. This is expected if it was"
               + " restarted or rewound");
     }
   }

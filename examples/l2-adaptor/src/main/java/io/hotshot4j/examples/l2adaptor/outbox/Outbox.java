@@ -361,8 +361,10 @@ public final class Outbox implements FeedListener, AutoCloseable {
     } catch (RuntimeException e) {
       if (now() - quietUntilNanos >= 0) {
         quietUntilNanos = now() + OVERDUE_NANOS;
-        LOG.error("checking pending transactions failed; the adaptor continues. Please report"
-                + " this bug with the stack trace", e);
+        LOG.error(
+            "checking pending transactions failed; the adaptor continues. Please report"
+                + " this bug with the stack trace",
+            e);
       }
     }
   }

@@ -107,8 +107,11 @@ final class Requests {
           : Optional.of(failure(isId(id) ? id : NullNode.instance, e));
     } catch (RuntimeException e) {
       // A bug of ours must not take the others of a batch with it.
-      LOG.error("call to {} failed; the adaptor continues. Please report this bug with the stack"
-              + " trace", Methods.shown(request.path("method").asText()), e);
+      LOG.error(
+          "call to {} failed; the adaptor continues. Please report this bug with the stack"
+              + " trace",
+          Methods.shown(request.path("method").asText()),
+          e);
       return Optional.of(
           failure(id, new RpcError(RpcError.INTERNAL, "internal error in the adaptor")));
     }

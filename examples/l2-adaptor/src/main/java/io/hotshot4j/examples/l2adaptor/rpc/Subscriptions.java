@@ -241,8 +241,10 @@ final class Subscriptions implements AutoCloseable {
   }
 
   private static Duration failed(RuntimeException failure) {
-    LOG.error("cannot announce new blocks to subscribers; the adaptor continues. Please report"
-            + " this bug with the stack trace", failure);
+    LOG.error(
+        "cannot announce new blocks to subscribers; the adaptor continues. Please report"
+            + " this bug with the stack trace",
+        failure);
     return RETRY;
   }
 

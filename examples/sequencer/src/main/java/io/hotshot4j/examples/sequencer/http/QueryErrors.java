@@ -24,8 +24,11 @@ final class QueryErrors {
             // The log is told once that the server is away, not for each request.
             LOG.debug("query of {} failed", ApiError.echo(c.path()), e);
           } else if (!closing.getAsBoolean()) {
-            LOG.error("query of {} failed; check the query database and the disk, where a block"
-                    + " may be damaged", ApiError.echo(c.path()), e);
+            LOG.error(
+                "query of {} failed; check the query database and the disk, where a block"
+                    + " may be damaged",
+                ApiError.echo(c.path()),
+                e);
           }
           Errors.answer(
               c,

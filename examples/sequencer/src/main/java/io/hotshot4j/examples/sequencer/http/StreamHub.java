@@ -154,8 +154,10 @@ final class StreamHub {
       if (e.isTransient()) {
         LOG.debug("cannot read a stream from the query database", e);
       } else {
-        LOG.error("cannot read a stream from the query database; check that database and the"
-                + " disk, where a block may be damaged", e);
+        LOG.error(
+            "cannot read a stream from the query database; check that database and the"
+                + " disk, where a block may be damaged",
+            e);
       }
       close(reader, ApiError.unavailable("database", "the query database is unavailable"));
     } catch (RuntimeException e) {

@@ -43,8 +43,9 @@ final class StreamThread implements StreamTurns, AutoCloseable {
       try {
         task.run();
       } catch (RuntimeException e) {
-        LOG.error("a task on the stream thread failed. Please report this bug with the stack"
-                + " trace", e);
+        LOG.error(
+            "a task on the stream thread failed. Please report this bug with the stack" + " trace",
+            e);
       }
     };
   }

@@ -99,9 +99,12 @@ final class AcceptedRecords {
     if (damage.isFound()) {
       damages.incrementAndGet();
       lostRecords.addAndGet(damage.lostRecords());
-      LOG.warn("the accepted log {} was damaged, cut off or removed: {}. The node repairs the"
+      LOG.warn(
+          "the accepted log {} was damaged, cut off or removed: {}. The node repairs the"
               + " file. Unless it was killed or lost power during a write, check the disk, and"
-              + " that no other program changes the file", path, damage.describe());
+              + " that no other program changes the file",
+          path,
+          damage.describe());
     }
   }
 

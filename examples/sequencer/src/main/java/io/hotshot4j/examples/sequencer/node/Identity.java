@@ -144,7 +144,8 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
         return KeyFiles.read(settings.key().get(), settings.keyPassword());
       }
       if (state.isEmpty()) {
-        LOG.warn("no --key and no storage: this node's key will be lost when it exits; set --key"
+        LOG.warn(
+            "no --key and no storage: this node's key will be lost when it exits; set --key"
                 + " to keep its identity across restarts");
         return Ed25519.generate();
       }

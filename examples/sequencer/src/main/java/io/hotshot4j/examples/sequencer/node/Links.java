@@ -166,7 +166,8 @@ final class Links implements CdnStartup {
         // Nobody has asked for the mesh, and an upgrade must not stop a node that ran before.
         LOG.warn(
             "cannot open the mesh, so this node depends on the CDN server: {}. Set"
-                + " --peer-host and --peer-port, or --transport cdn", e.getMessage());
+                + " --peer-host and --peer-port, or --transport cdn",
+            e.getMessage());
         return Optional.empty();
       }
       throw new SequencerException(e.getMessage() + "; check --peer-port and --peer-host", e);

@@ -36,8 +36,10 @@ public final class MemberAddresses implements ApplicationGenesis {
               .filter(one -> seen.add(one.address()))
               .isPresent();
       if (!isItsOwn) {
-        LOG.warn("member {} has no Ethereum address, so contracts will not count its signature;"
-                + " no action is needed if the network uses no contracts", i);
+        LOG.warn(
+            "member {} has no Ethereum address, so contracts will not count its signature;"
+                + " no action is needed if the network uses no contracts",
+            i);
       }
       addresses.add(isItsOwn ? address : Optional.empty());
     }

@@ -30,8 +30,12 @@ final class ReadinessLog implements Runnable, AutoCloseable {
   ReadinessLog(RunState state, LongSupplier nanoClock) {
     this.state = state;
     this.nanoClock = nanoClock;
-    this.waiting = new WaitLog(nanoClock, LOG::info, 
- cause -> LOG.warn("{}. See doc/reference/monitoring.md#why-a-node-is-not-ready", cause));
+    this.waiting =
+        new WaitLog(
+            nanoClock,
+            LOG::info,
+            cause ->
+                LOG.warn("{}. See doc/reference/monitoring.md#why-a-node-is-not-ready", cause));
   }
 
   ReadinessLog begin() {

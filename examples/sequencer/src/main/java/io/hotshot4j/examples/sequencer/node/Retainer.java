@@ -163,8 +163,10 @@ final class Retainer implements AutoCloseable {
           e instanceof QueryException failure && failure.isTransient()
               || database.trouble().isPresent();
       if (!isFailing && !isKnown && !thread.isShutdown()) {
-        LOG.warn("cannot apply the retention; trying again: {}. Old blocks may not be pruned"
-                + " meanwhile; check the disk and the query database", Problems.describe(e));
+        LOG.warn(
+            "cannot apply the retention; trying again: {}. Old blocks may not be pruned"
+                + " meanwhile; check the disk and the query database",
+            Problems.describe(e));
         isFailing = true;
       }
     }

@@ -36,7 +36,8 @@ public final class Sequencer implements AutoCloseable {
   private final ApiServer api;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final Resources parts =
-      new Resources(e -> LOG.warn("Failed to close a component of the node; the stored state is safe", e));
+      new Resources(
+          e -> LOG.warn("Failed to close a component of the node; the stored state is safe", e));
 
   private Sequencer(
       SequencerSettings settings,

@@ -1,11 +1,11 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import io.hotshot4j.program.internal.cli.SqliteLibrary;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.node.NodeExtension;
+import io.hotshot4j.program.internal.cli.SqliteLibrary;
 import io.hotshot4j.program.internal.http.Access;
 import io.hotshot4j.program.internal.http.PageOrigins;
 import io.hotshot4j.program.internal.http.TrustedProxies;
@@ -29,7 +29,9 @@ record SequencerWorkload(SequencerSettings real) implements Workload, NodeExtens
   @Override
   public Client start(Network network) throws IOException, InterruptedException {
     if (real.queryServer().isPresent()) { // Only the throwaway members need SQLite.
- SqliteLibrary.place(Optional.of(network.homes().get(0))); } var cdn =
+      SqliteLibrary.place(Optional.of(network.homes().get(0)));
+    }
+    var cdn =
         new CdnAddress(
             HOST, network.startCdn(SpacedTiming.of(Timing.defaults(), Duration.ofMillis(1))));
     var token = new LoopbackToken();

@@ -19,7 +19,9 @@ public interface Restored {
   boolean hasKey();
 
   /**
-   * Returns whether the other members of that epoch are not a quorum without this node. It then cannot simply rejoin. Prefer a joint recovery or a recovery from backups to {@link io.hotshot4j.runtime.NodeBuilder#forceRejoin}; see doc/embedding/recovery.md.
+   * Returns whether the other members of that epoch are not a quorum without this node. It then
+   * cannot simply rejoin. Prefer a joint recovery or a recovery from backups to {@link
+   * io.hotshot4j.runtime.NodeBuilder#forceRejoin}; see doc/embedding/recovery.md.
    */
   boolean needsForce();
 }

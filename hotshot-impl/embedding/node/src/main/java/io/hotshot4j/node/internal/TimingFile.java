@@ -47,8 +47,12 @@ public final class TimingFile {
     try {
       return parse(file);
     } catch (IOException e) {
-      LOG.get().warn("ignoring the stored timing in {}: {}. The next start with the CDN server"
-              + " rewrites the file; check the disk", file, e.getMessage());
+      LOG.get()
+          .warn(
+              "ignoring the stored timing in {}: {}. The next start with the CDN server"
+                  + " rewrites the file; check the disk",
+              file,
+              e.getMessage());
       return Optional.empty();
     }
   }

@@ -18,8 +18,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * See {@code doc/embedding/spring.md}. Paths are strings, because Spring would look for a
- * relative {@code Path} among the application's resources.
+ * See {@code doc/embedding/spring.md}. Paths are strings, because Spring would look for a relative
+ * {@code Path} among the application's resources.
  */
 @ConfigurationProperties(prefix = "hotshot", ignoreUnknownFields = false)
 record HotShotProperties(

@@ -167,8 +167,12 @@ record DispersedMode(
     try {
       return log.block(block.commitment());
     } catch (UncheckedIOException e) {
-      node.reports().trouble("cannot read a stored block: " + Problems.message(e)
-              + ". Check the disk, and verify the stored chain with " + Setting.CHECK);
+      node.reports()
+          .trouble(
+              "cannot read a stored block: "
+                  + Problems.message(e)
+                  + ". Check the disk, and verify the stored chain with "
+                  + Setting.CHECK);
       return Optional.of(new BlockRecord(block, Optional.empty(), Bytes.EMPTY));
     }
   }

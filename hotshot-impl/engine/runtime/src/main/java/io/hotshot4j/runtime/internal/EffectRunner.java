@@ -199,8 +199,12 @@ final class EffectRunner implements ReplicaLoop.Effects {
   }
 
   private void onLate(Effect.Build effect, PendingBuild work) {
-    node.reports().trouble("the block for view " + effect.view() + " was not built in time, so this leader proposes an empty one. If this is frequent,"
-            + " use a faster machine");
+    node.reports()
+        .trouble(
+            "the block for view "
+                + effect.view()
+                + " was not built in time, so this leader proposes an empty one. If this is frequent,"
+                + " use a faster machine");
     work.onLate();
   }
 
@@ -273,7 +277,11 @@ final class EffectRunner implements ReplicaLoop.Effects {
   }
 
   private void payloadLost(Block block) {
-    node.reports().trouble("cannot read the payload of " + block + "; requesting it again. If this is frequent, check the disk");
+    node.reports()
+        .trouble(
+            "cannot read the payload of "
+                + block
+                + "; requesting it again. If this is frequent, check the disk");
     loop.step(new Input.PayloadLost(block.commitment()));
     readAgain(block, new Backoff(FIRST_RETRY_NANOS, MAX_RETRY_NANOS));
   }

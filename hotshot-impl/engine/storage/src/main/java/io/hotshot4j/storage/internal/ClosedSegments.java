@@ -293,6 +293,8 @@ final class ClosedSegments {
         .warn(
             "the index of {} was missing or damaged and has been rebuilt: {}. If you"
                 + " suspect the disk, verify the stored chain with {}",
- disk.describe(Segment.name(segment)), why.getMessage(), Setting.CHECK);
+            disk.describe(Segment.name(segment)),
+            why.getMessage(),
+            Setting.CHECK);
   }
 }

@@ -63,7 +63,8 @@ public final class LocalDisk implements Disk {
               "storage on Windows is untested: after a power loss, make this member rejoin"
                   + " its network, because {} may have lost its latest files. To rejoin, start it"
                   + " once with {}",
-              directory, Setting.REJOIN);
+              directory,
+              Setting.REJOIN);
     }
     return open(directory, windows);
   }

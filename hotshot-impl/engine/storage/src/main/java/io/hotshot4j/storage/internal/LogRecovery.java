@@ -153,8 +153,12 @@ final class LogRecovery {
       try {
         checkpoint = index.restore(Segment.number(names.get(0)), number);
       } catch (IOException e) {
-        LOG.get().warn("ignoring an unusable index and rebuilding it: {}. If you suspect the disk,"
-                + " verify the stored chain with {}", e.getMessage(), Setting.CHECK);
+        LOG.get()
+            .warn(
+                "ignoring an unusable index and rebuilding it: {}. If you suspect the disk,"
+                    + " verify the stored chain with {}",
+                e.getMessage(),
+                Setting.CHECK);
       }
       if (checkpoint != null) {
         for (String name : names.subList(0, i + 1)) {
@@ -330,8 +334,9 @@ final class LogRecovery {
         }
         notes.add(
             "a stored block in %s is damaged at offset %d and cannot be read"
-                .formatted(disk.describe(segment.name()), each.position())
-                + ". Check the disk, and verify the stored chain with " + Setting.CHECK);
+                    .formatted(disk.describe(segment.name()), each.position())
+                + ". Check the disk, and verify the stored chain with "
+                + Setting.CHECK);
         return;
       }
     }

@@ -320,7 +320,8 @@ final class StorageWriter {
     try {
       closeable.close();
     } catch (IOException e) {
-      LOG.get().warn("error while closing the storage: {}. The stored state is safe", e.getMessage());
+      LOG.get()
+          .warn("error while closing the storage: {}. The stored state is safe", e.getMessage());
     }
   }
 }

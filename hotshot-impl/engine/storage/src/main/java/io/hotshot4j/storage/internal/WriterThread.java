@@ -57,7 +57,8 @@ final class WriterThread implements Writing {
           lock.wait();
         } catch (InterruptedException e) {
           // Nobody may end this thread but close: what was appended has to be written.
-          LOG.get().warn("the storage thread was interrupted and continues; the stored state is safe");
+          LOG.get()
+              .warn("the storage thread was interrupted and continues; the stored state is safe");
         }
       }
       woken = false;

@@ -176,7 +176,10 @@ public final class Follower implements AutoCloseable {
         if (hasLostBlocks.getAsBoolean()) {
           throw e;
         }
-        warn(reason, "that the rollup node is running and correctly configured", e.getCause() instanceof RuntimeException defect ? defect : null);
+        warn(
+            reason,
+            "that the rollup node is running and correctly configured",
+            e.getCause() instanceof RuntimeException defect ? defect : null);
       }
       time.sleep(Duration.ofMillis(pauses.next()));
     }
@@ -184,7 +187,11 @@ public final class Follower implements AutoCloseable {
 
   private void warn(String reason, String suspect, @Nullable RuntimeException defect) {
     if (time.nanoTime() - warnedAt >= WARNING_INTERVAL.toNanos()) {
-      LOG.warn("cannot feed the rollup node, retrying: {}. No block is skipped; check {}", reason, suspect, defect);
+      LOG.warn(
+          "cannot feed the rollup node, retrying: {}. No block is skipped; check {}",
+          reason,
+          suspect,
+          defect);
       warnedAt = time.nanoTime();
       warned = true;
     }
@@ -196,8 +203,10 @@ public final class Follower implements AutoCloseable {
       return Duration.ZERO;
     } catch (UpgradeRequiredException e) {
       nodeProblem = "upgrade the adaptor: " + Problems.text(e);
-      LOG.error("the feed has stopped; upgrade the adaptor: {}. Until then it is not ready, but"
-              + " still answers reads", Problems.text(e));
+      LOG.error(
+          "the feed has stopped; upgrade the adaptor: {}. Until then it is not ready, but"
+              + " still answers reads",
+          Problems.text(e));
       return UNTIL_UPGRADED;
     } catch (ClientException e) {
       // A block from before a DA committee's settlement tree can never be verified.
@@ -260,8 +269,10 @@ public final class Follower implements AutoCloseable {
   }
 
   private Duration tickFailed(RuntimeException defect) {
-    LOG.error("submitting a heartbeat failed, so empty blocks may be late. Please report this bug"
-            + " with the stack trace", defect);
+    LOG.error(
+        "submitting a heartbeat failed, so empty blocks may be late. Please report this bug"
+            + " with the stack trace",
+        defect);
     return LONGEST_PAUSE;
   }
 

@@ -93,8 +93,11 @@ public final class OutboxLog<T> implements AutoCloseable {
     } catch (EOFException e) {
       // The end, perhaps of a record that was cut off.
     } catch (IOException | DecodeException e) {
-      LOG.warn("{} is corrupt; the remaining records are lost: {}. Senders must resubmit their"
-              + " pending transactions", file.get(), e.getMessage());
+      LOG.warn(
+          "{} is corrupt; the remaining records are lost: {}. Senders must resubmit their"
+              + " pending transactions",
+          file.get(),
+          e.getMessage());
     }
     List<T> stored = List.copyOf(found.values());
     damaged = true; // Until the end that may be cut off is gone.
@@ -185,7 +188,10 @@ public final class OutboxLog<T> implements AutoCloseable {
       if (damaged) {
         cannotWrite(e);
       } else {
-        LOG.warn("cannot compact {}; it will keep growing: {}. Check the disk", path, Problems.describe(e));
+        LOG.warn(
+            "cannot compact {}; it will keep growing: {}. Check the disk",
+            path,
+            Problems.describe(e));
       }
     }
   }

@@ -160,8 +160,12 @@ final class CdnConnection implements CdnClientListener {
 
   @Override
   public void onDisconnected(String reason) {
-    LOG.get().warn("lost the CDN server at {}: {}. The node reconnects; check the server if that takes"
-            + " more than a few seconds", options.address(), reason);
+    LOG.get()
+        .warn(
+            "lost the CDN server at {}: {}. The node reconnects; check the server if that takes"
+                + " more than a few seconds",
+            options.address(),
+            reason);
     startup.onDisconnected(reason);
   }
 
@@ -182,8 +186,12 @@ final class CdnConnection implements CdnClientListener {
       // The server may start after the node. The client repeats the notice if it does not.
       LOG.get().info("waiting for the CDN server at {}: {}", options.address(), text);
     } else {
-      LOG.get().warn("CDN server at {}: {}. If this lasts, check the server's address and release, and"
-              + " this node's chain ID, genesis and key", options.address(), text);
+      LOG.get()
+          .warn(
+              "CDN server at {}: {}. If this lasts, check the server's address and release, and"
+                  + " this node's chain ID, genesis and key",
+              options.address(),
+              text);
     }
     startup.onNotice(text);
     if (cause == Notice.REFUSED) {

@@ -263,7 +263,11 @@ public final class L1Entries {
 
   private void alert(String cause, @Nullable Throwable failure) {
     if (problem.isEmpty()) {
-      LOG.get().error("not proposing messages from L1: {}. See doc/rollups/l1.md#when-messages-wait", cause, failure);
+      LOG.get()
+          .error(
+              "not proposing messages from L1: {}. See doc/rollups/l1.md#when-messages-wait",
+              cause,
+              failure);
     }
     problem = Optional.of(cause);
   }

@@ -117,8 +117,12 @@ public final class Outage {
     reason = Optional.of("waiting for " + backend + ": " + failure.getMessage());
     if (isNew || now - loggedNanos >= LOG_NANOS) {
       loggedNanos = now;
-      LOG.get().warn("Waiting for the state backend: {}: {}. The node resumes once the database is"
-              + " usable", backend, failure.getMessage());
+      LOG.get()
+          .warn(
+              "Waiting for the state backend: {}: {}. The node resumes once the database is"
+                  + " usable",
+              backend,
+              failure.getMessage());
     }
   }
 

@@ -114,8 +114,12 @@ public final class Subscriptions {
       } catch (Throwable e) {
         // Failure policy: only this subscription ends. Its owner may not be watching.
         if (!isStopping) {
-          LOG.get().warn("A subscription to receipts has ended at height {}; fix the handler if it has"
-                  + " thrown, and subscribe again", height, e);
+          LOG.get()
+              .warn(
+                  "A subscription to receipts has ended at height {}; fix the handler if it has"
+                      + " thrown, and subscribe again",
+                  height,
+                  e);
         }
         end(e);
       } finally {

@@ -16,9 +16,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes one head after the other to a backend. Only flushes are written by several threads.
- */
+/** Writes one head after the other to a backend. Only flushes are written by several threads. */
 final class BackendWriter {
   private static final NodeLog LOG = new NodeLog(BackendWriter.class);
 

@@ -6,8 +6,8 @@ import java.time.Duration;
  * How much work is collected for one call to a backend.
  *
  * @param flushBytes the heap that unwritten changes take when a flush begins
- * @param flushesPerSweep the flushes that a {@link Sweep} of a small state takes; with 1,
- *     that of any state
+ * @param flushesPerSweep the flushes that a {@link Sweep} of a small state takes; with 1, that of
+ *     any state
  * @param idsPerRead the most records in one read
  */
 public record Batching(long flushBytes, int flushesPerSweep, int idsPerRead) {
@@ -39,8 +39,7 @@ public record Batching(long flushBytes, int flushesPerSweep, int idsPerRead) {
 
   /** Returns how many stripes a flush sweeps. */
   int stripes(long stateBytes) {
-    long flushes =
-        flushesPerSweep == 1 ? 1 : Math.max(flushesPerSweep, stateBytes / SWEPT_BYTES);
+    long flushes = flushesPerSweep == 1 ? 1 : Math.max(flushesPerSweep, stateBytes / SWEPT_BYTES);
     return (int) Math.max(1, Sweep.STRIPES / flushes);
   }
 }

@@ -9,9 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/**
- * The thread that writes flushes. It also begins one when the changes are old or have ceased.
- */
+/** The thread that writes flushes. It also begins one when the changes are old or have ceased. */
 public final class Flusher implements AutoCloseable {
   private static final NodeLog LOG = new NodeLog(Flusher.class);
 
@@ -39,8 +37,7 @@ public final class Flusher implements AutoCloseable {
       Versions versions, Batching batching, Scheduler time, Consumer<Throwable> onFailure) {
     Flusher flusher = new Flusher(versions, time, onFailure);
     versions.writeBehind(batching, () -> flusher.signal.complete(null));
-    flusher.task =
-        time.daemons().start("hotshot-flushes", () -> flusher.run(batching.maxAge()));
+    flusher.task = time.daemons().start("hotshot-flushes", () -> flusher.run(batching.maxAge()));
     return flusher;
   }
 

@@ -22,9 +22,9 @@ import java.util.stream.LongStream;
  * The retained versions, which are consecutive and end just below the latest. The caller
  * synchronizes everything except {@link #decision}.
  *
- * <p>A flush adds a record for each version that it supersedes, and the {@link Writes} of
- * those that were not flushed. It puts them first in its {@link Stale} lists, so they exist
- * exactly as long as the versions can be rebuilt.
+ * <p>A flush adds a record for each version that it supersedes, and the {@link Writes} of those
+ * that were not flushed. It puts them first in its {@link Stale} lists, so they exist exactly as
+ * long as the versions can be rebuilt.
  */
 final class History {
   private static final NodeLog LOG = new NodeLog(History.class);
@@ -35,10 +35,7 @@ final class History {
   /** The same for the writes of the block at height h. */
   private static final long FIRST_WRITES_ID = -(3L << 59);
 
-  /**
-   * The record of a version between flushes has -1 here, where that of a flush has its
-   * height.
-   */
+  /** The record of a version between flushes has -1 here, where that of a flush has its height. */
   private static final int MARK_OFFSET = 48;
 
   /** The bytes of a version in addition to its decision: its entry, its record and its list. */
@@ -93,8 +90,10 @@ final class History {
         entry = find(id, batch).map(Stored::entry);
       } catch (DecodeException e) {
         LOG.get()
-            .warn("the state's history is damaged at height {}, and now begins above it. Only"
-                    + " reads and proofs up to that height are lost; check the database's disk", height);
+            .warn(
+                "the state's history is damaged at height {}, and now begins above it. Only"
+                    + " reads and proofs up to that height are lost; check the database's disk",
+                height);
         return;
       }
       if (entry.isEmpty() || entry.get().bytes() > limits.bytes() - bytes) {

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.stream.LongStream;
 
 /**
- * Lists of the records that a flush has replaced. Readers of older versions still need those,
- * so a later write deletes them. List n is stored as record -n.
+ * Lists of the records that a flush has replaced. Readers of older versions still need those, so a
+ * later write deletes them. List n is stored as record -n.
  */
 final class Stale {
   private static final int RANGES_PER_LIST = 4096;

@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  * The decided state. Records are never changed, and those of a pinned or retained version are not
  * deleted, so readers and the writer do not wait for each other.
  *
- * <p>The backend holds a flush, and the consensus log the blocks above it. A flush
- * <i>begins</i> by numbering the new nodes of the latest version, and is then written while further
- * blocks are committed. At most one is unwritten at a time.
+ * <p>The backend holds a flush, and the consensus log the blocks above it. A flush <i>begins</i> by
+ * numbering the new nodes of the latest version, and is then written while further blocks are
+ * committed. At most one is unwritten at a time.
  */
 public final class Versions {
   private final StateBackend backend;
@@ -284,8 +284,7 @@ public final class Versions {
       }
       latestWrites = record;
       current = Version.after(decided.block(), trie, Optional.of(Decision.of(decided)));
-      isDue =
-          unwritten.bytes() >= batching.flushBytes() || history.isKept() && record.isEmpty();
+      isDue = unwritten.bytes() >= batching.flushBytes() || history.isKept() && record.isEmpty();
     }
     while (isDue && !tryBegin()) {
       writeFlush();
@@ -320,9 +319,7 @@ public final class Versions {
     }
   }
 
-  /**
-   * Writes the flush that has begun, if any, or waits for the thread that does. Any thread.
-   */
+  /** Writes the flush that has begun, if any, or waits for the thread that does. Any thread. */
   public void writeFlush() {
     writer.writeBegun();
   }

@@ -259,7 +259,10 @@ public final class ApplicationLane {
   }
 
   private void reject(Block block, String reason) {
-    trouble.accept(block + " was rejected: " + reason
+    trouble.accept(
+        block
+            + " was rejected: "
+            + reason
             + ". If this repeats, check that all members have correct clocks and the same version"
             + " of the application. If they do, the leader may be faulty");
     replica.accept(new Input.Validated(block.commitment(), false));

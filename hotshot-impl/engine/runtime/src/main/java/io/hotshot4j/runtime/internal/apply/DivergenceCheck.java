@@ -161,7 +161,11 @@ public final class DivergenceCheck implements Execution {
       if (!failing) {
         setting
             .trouble()
-            .accept("validation of " + block + " failed: " + Problems.describe(failure)
+            .accept(
+                "validation of "
+                    + block
+                    + " failed: "
+                    + Problems.describe(failure)
                     + ". If this repeats, check the application");
       }
       failing = true;
@@ -213,9 +217,13 @@ public final class DivergenceCheck implements Execution {
     boolean mayBeRepeat = !inStep && setting.resumption().mayInclude(block);
     if (mayBeRepeat || mayBeStub && actual.isEmpty() && !hasAccepted) {
       if (doubt.isEmpty()) {
-        setting.trouble().accept("cannot confirm the application's state yet: " + what
-                + ". No action is needed if the node becomes ready. Otherwise its state may have"
-                + " diverged; see doc/embedding/recovery.md#a-diverged-state");
+        setting
+            .trouble()
+            .accept(
+                "cannot confirm the application's state yet: "
+                    + what
+                    + ". No action is needed if the node becomes ready. Otherwise its state may have"
+                    + " diverged; see doc/embedding/recovery.md#a-diverged-state");
       }
       doubt = Optional.of(what);
       return Optional.empty();

@@ -24,7 +24,11 @@ public final class FailureReporter {
 
   void onFailure(String call, @Nullable Throwable failure) {
     String cause = Problems.describe(failure);
-    report(cause, call + " failed: " + cause
+    report(
+        cause,
+        call
+            + " failed: "
+            + cause
             + ". If this repeats, check the application, or the leader if only its blocks fail");
   }
 

@@ -107,8 +107,13 @@ public final class Attestations implements AttestLane.Outcome {
   @Override
   public void unsigned(Effect.Attest effect, Throwable cause) {
     View view = effect.statement().view();
-    node.reports().trouble("the signer failed in view " + view + ": " + Problems.describe(cause)
-            + ". Check the device that holds the key");
+    node.reports()
+        .trouble(
+            "the signer failed in view "
+                + view
+                + ": "
+                + Problems.describe(cause)
+                + ". Check the device that holds the key");
     if (effect.statement() instanceof Unsigned.UnsignedReport) {
       return; // The requester asks again, and by then the report has changed.
     }

@@ -315,7 +315,8 @@ public final class DueChange {
             failure ->
                 node.reports()
                     .trouble(
-                        "the signer failed to announce readiness: " + Problems.describe(failure)
+                        "the signer failed to announce readiness: "
+                            + Problems.describe(failure)
                             + ". The node tries again; check the device that holds the key"));
   }
 

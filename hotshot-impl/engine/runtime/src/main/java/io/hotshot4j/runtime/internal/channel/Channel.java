@@ -102,7 +102,7 @@ final class Channel implements MessageChannel {
       // too.
       failures.report(
           "the receiver of channel %s failed on a message from %s: %s"
-              .formatted(number, next.from(), Problems.describe(e))
+                  .formatted(number, next.from(), Problems.describe(e))
               + ". The node continues; fix the receiver");
     }
     return 0;

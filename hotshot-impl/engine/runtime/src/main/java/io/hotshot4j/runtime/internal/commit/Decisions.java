@@ -423,8 +423,12 @@ public final class Decisions {
       return read.get();
     } catch (UncheckedIOException e) {
       misread = e;
-      node.reports().trouble("cannot read a stored block: " + Problems.message(e)
-              + ". Check the disk, and verify the stored chain with " + Setting.CHECK);
+      node.reports()
+          .trouble(
+              "cannot read a stored block: "
+                  + Problems.message(e)
+                  + ". Check the disk, and verify the stored chain with "
+                  + Setting.CHECK);
       return Optional.empty();
     }
   }

@@ -1,7 +1,5 @@
 package io.hotshot4j.runtime.internal.commit;
 
-import java.util.HashMap;
-import java.util.Map;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.core.Input;
@@ -17,7 +15,9 @@ import io.hotshot4j.runtime.internal.repair.RangeProofs;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +40,8 @@ public final class PeerRepair {
   /** How many blocks at its start are confirmed. */
   private int confirmed;
 
-/** The proofs that have been derived from it, by index. */
-private final Map<Integer, CommitProof> proofs = new HashMap<>();
+  /** The proofs that have been derived from it, by index. */
+  private final Map<Integer, CommitProof> proofs = new HashMap<>();
 
   private record Request(
       LoopEvent.BlockUnreadable wanted, BlockSearches.Search search, Confirmation confirmation) {}
@@ -136,7 +136,8 @@ private final Map<Integer, CommitProof> proofs = new HashMap<>();
     }
     searches.onSupplied(from);
     latest = range;
-    confirmed = count; proofs.clear();
+    confirmed = count;
+    proofs.clear();
     FinalBlock block = supplied(height).orElseThrow();
     answered.forEach(request -> complete(request, block));
     return true;
@@ -155,7 +156,8 @@ private final Map<Integer, CommitProof> proofs = new HashMap<>();
     RangeResponse.Entry entry = range.blocks().get((int) index);
     FinalBlock block =
         new FinalBlock(
-            entry.block(), proofOf(range, (int) index),
+            entry.block(),
+            proofOf(range, (int) index),
             node.components().custody().isDispersed()
                 ? Optional.empty()
                 : Optional.of(entry.verifiedPayload()));
@@ -163,17 +165,28 @@ private final Map<Integer, CommitProof> proofs = new HashMap<>();
     return Optional.of(block);
   }
 
-/** Prefers a proof that leads to the next intact block of the log, which no supplier can pad. */
-private CommitProof proofOf(RangeResponse range, int index) {
-CommitProof proof = proofs.get(index);
-if (proof != null) { return proof; }
-BlockHeight next = range.blocks().get(index).block().height().next();
-if (!log.isDamaged(next)) {
- proof = log.readable(next).map(child -> RangeProofs.shortest(range, index, child.record().block(), child.proof())).orElseGet(() -> RangeProofs.of(range, index));
-} else if (index + 1 < confirmed) {
- proof = RangeProofs.shortest(range, index, range.blocks().get(index + 1).block(), proofOf(range, index + 1));
-} else { proof = RangeProofs.of(range, index); }
-proofs.put(index, proof);
-return proof;
-}
+  /** Prefers a proof that leads to the next intact block of the log, which no supplier can pad. */
+  private CommitProof proofOf(RangeResponse range, int index) {
+    CommitProof proof = proofs.get(index);
+    if (proof != null) {
+      return proof;
+    }
+    BlockHeight next = range.blocks().get(index).block().height().next();
+    if (!log.isDamaged(next)) {
+      proof =
+          log.readable(next)
+              .map(
+                  child ->
+                      RangeProofs.shortest(range, index, child.record().block(), child.proof()))
+              .orElseGet(() -> RangeProofs.of(range, index));
+    } else if (index + 1 < confirmed) {
+      proof =
+          RangeProofs.shortest(
+              range, index, range.blocks().get(index + 1).block(), proofOf(range, index + 1));
+    } else {
+      proof = RangeProofs.of(range, index);
+    }
+    proofs.put(index, proof);
+    return proof;
+  }
 }

@@ -67,7 +67,8 @@ public final class RecentDecisionLoader {
       reports.warn(
           "Transactions decided earlier may be accepted again: "
               + unreadable.element().why().getMessage()
-              + ". Check the disk, and verify the stored chain with " + Setting.CHECK);
+              + ". Check the disk, and verify the stored chain with "
+              + Setting.CHECK);
     }
     newestLast.forEach(pool::remember);
   }

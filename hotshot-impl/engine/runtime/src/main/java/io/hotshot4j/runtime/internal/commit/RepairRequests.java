@@ -59,7 +59,8 @@ public final class RepairRequests implements BlockRepair {
             + height
             + "; requesting it from peers: "
             + Problems.describe(why)
-                + ". Check the disk, and verify the stored chain with " + Setting.CHECK);
+            + ". Check the disk, and verify the stored chain with "
+            + Setting.CHECK);
   }
 
   /**

@@ -125,7 +125,7 @@ public final class SnapshotSync {
       node.reports()
           .trouble(
               "no reachable member retains the blocks above height %s, and this node %s"
-                  .formatted(decided, why)
+                      .formatted(decided, why)
                   + ". See doc/network/storage.md#pruning");
     }
   }
@@ -176,8 +176,11 @@ public final class SnapshotSync {
     } catch (IOException | RuntimeException e) {
       // Failure policy: a storage that cannot hold a snapshot may still hold blocks.
       if (!closed.isDone()) {
-        node.reports().trouble("cannot use another member's snapshot: " + Problems.describe(e)
-                + ". The node looks for another one");
+        node.reports()
+            .trouble(
+                "cannot use another member's snapshot: "
+                    + Problems.describe(e)
+                    + ". The node looks for another one");
       }
     } finally {
       fetch = null;

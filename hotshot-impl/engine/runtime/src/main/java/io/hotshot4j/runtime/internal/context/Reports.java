@@ -151,8 +151,13 @@ public final class Reports {
     }
     if (view.isAfter(warned.getOrDefault(equivocation.member(), View.GENESIS))) {
       warned.put(equivocation.member(), view);
-      LOG.get().warn("{} detected equivocation by member {}: {}. Two nodes use that key, or the member"
-              + " is malicious: stop it, and find out who has its key", node, culprit, what);
+      LOG.get()
+          .warn(
+              "{} detected equivocation by member {}: {}. Two nodes use that key, or the member"
+                  + " is malicious: stop it, and find out who has its key",
+              node,
+              culprit,
+              what);
     }
     events.publish(number -> new NodeEvent.Equivocation(number, culprit, view, what));
   }

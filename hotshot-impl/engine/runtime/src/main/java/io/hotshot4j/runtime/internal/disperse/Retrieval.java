@@ -479,8 +479,12 @@ public final class Retrieval implements RetrievalSink {
       if (copy != null) {
         return Optional.of(new BlockRecord(copy, Optional.empty(), Bytes.EMPTY));
       }
-      LOG.get().warn("Cannot retrieve the payload at height {}: {}. The node tries again; if this"
-              + " repeats, check the disk", height, Problems.message(e));
+      LOG.get()
+          .warn(
+              "Cannot retrieve the payload at height {}: {}. The node tries again; if this"
+                  + " repeats, check the disk",
+              height,
+              Problems.message(e));
       follower.onUnreadable(height);
       if (unreadable.isEmpty()) {
         if (!reread.contains(height)) {

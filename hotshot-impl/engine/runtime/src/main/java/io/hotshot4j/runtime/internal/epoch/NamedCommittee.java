@@ -43,7 +43,9 @@ public final class NamedCommittee {
     } catch (RuntimeException e) {
       // Failure policy: the current committee continues.
       if (!failing) {
-        trouble.accept("the application failed to name the committee: " + Problems.describe(e)
+        trouble.accept(
+            "the application failed to name the committee: "
+                + Problems.describe(e)
                 + ". The current committee continues; fix the application");
       }
       failing = true;
@@ -54,8 +56,11 @@ public final class NamedCommittee {
     if (last == null || !last.in().equals(membership) || !last.named().equals(named)) {
       Optional<String> objection = objection(membership, named);
       objection.ifPresent(
-          why -> trouble.accept("the application names a committee that cannot take over: " + why
-                  + ". The current committee continues until the application names a valid one"));
+          why ->
+              trouble.accept(
+                  "the application names a committee that cannot take over: "
+                      + why
+                      + ". The current committee continues until the application names a valid one"));
       last = new Checked(membership, named, objection.isEmpty() ? named : membership.committee());
       checked = last;
     }

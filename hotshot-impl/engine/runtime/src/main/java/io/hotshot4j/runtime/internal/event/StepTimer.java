@@ -85,8 +85,11 @@ public final class StepTimer {
       } catch (Exception e) {
         // Failure policy: a measurement must not stop the node.
         if (listeners.remove(listener)) {
-          LOG.get().warn("A step listener has failed and is removed. The node continues; fix the"
-                  + " listener", e);
+          LOG.get()
+              .warn(
+                  "A step listener has failed and is removed. The node continues; fix the"
+                      + " listener",
+                  e);
         }
       }
     }

@@ -81,7 +81,12 @@ public final class Watchdog {
     List<CallbackTracker.Overdue> overdue = callbacks.overdue(limitNanos);
     for (CallbackTracker.Overdue call : overdue) {
       if (loggedMethods.add(call.method())) {
-        node.reports().warn("stalled: " + call.describe() + ". Unblock the call, or restart the node" + call.stack());
+        node.reports()
+            .warn(
+                "stalled: "
+                    + call.describe()
+                    + ". Unblock the call, or restart the node"
+                    + call.stack());
       }
     }
     loggedMethods.retainAll(overdue.stream().map(CallbackTracker.Overdue::method).toList());

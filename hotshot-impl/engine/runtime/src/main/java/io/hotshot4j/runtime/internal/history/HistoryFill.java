@@ -276,7 +276,11 @@ public final class HistoryFill implements Holdings {
     if (!first.needsParent()) {
       finish();
     } else if (isMember() && !node.components().storage().canPrepend()) {
-      if (first.isPruned()) { finish(); } else { giveUp("its storage does not support canPrepend"); }
+      if (first.isPruned()) {
+        finish();
+      } else {
+        giveUp("its storage does not support canPrepend");
+      }
     } else if (isMember()) {
       fetch(first);
     }
@@ -391,7 +395,8 @@ public final class HistoryFill implements Holdings {
     if (reported != lowest) {
       reported = lowest;
       node.reports()
-          .trouble("gave up on the retained blocks below height %d: %s".formatted(lowest, why)
+          .trouble(
+              "gave up on the retained blocks below height %d: %s".formatted(lowest, why)
                   + ". If a member that has them is down, start it before you replace another"
                   + " disk");
     }

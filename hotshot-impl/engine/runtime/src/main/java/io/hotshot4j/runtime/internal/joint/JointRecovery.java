@@ -239,7 +239,9 @@ public final class JointRecovery implements EpochSink {
   }
 
   private void onSignerFailed(Throwable cause) {
-    log.warn("joint recovery: the signer failed: " + Problems.describe(cause)
+    log.warn(
+        "joint recovery: the signer failed: "
+            + Problems.describe(cause)
             + ". The node tries again; check the device that holds the key");
   }
 

@@ -96,8 +96,12 @@ public final class SystemScheduling implements Scheduling {
     Throwable stack = new Throwable("The stack of " + thread.getName());
     stack.setStackTrace(thread.getStackTrace());
     LOG.get()
-        .warn("{} is closing without thread {}, which is blocked. The stack trace shows why."
-                + " The stored state is as safe as after a crash", node, thread.getName(), stack);
+        .warn(
+            "{} is closing without thread {}, which is blocked. The stack trace shows why."
+                + " The stored state is as safe as after a crash",
+            node,
+            thread.getName(),
+            stack);
   }
 
   @Override

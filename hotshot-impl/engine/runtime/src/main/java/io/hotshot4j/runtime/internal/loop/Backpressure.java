@@ -47,7 +47,9 @@ public final class Backpressure {
   public boolean isOpen() {
     Optional<String> why = objection.get();
     if (open && why.isPresent()) {
-      trouble.accept(why.get() + ": pausing message processing to clear the backlog. If this is frequent, use a"
+      trouble.accept(
+          why.get()
+              + ": pausing message processing to clear the backlog. If this is frequent, use a"
               + " faster machine or disk");
     }
     open = why.isEmpty();

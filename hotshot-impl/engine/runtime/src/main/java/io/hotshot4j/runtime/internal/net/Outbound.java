@@ -137,7 +137,11 @@ public final class Outbound {
       return true;
     }
     // Only an answer to a peer can get that long, and the peer has others to ask.
-    LOG.get().warn("Dropped an oversized {} of {} bytes instead of sending it. Please report this bug", message.getClass(), frame.remaining());
+    LOG.get()
+        .warn(
+            "Dropped an oversized {} of {} bytes instead of sending it. Please report this bug",
+            message.getClass(),
+            frame.remaining());
     return false;
   }
 

@@ -133,8 +133,13 @@ public final class RequestServer {
     try {
       answer = answers.answer(request.message(), Math.min(rangeBytes, outbound.maxPayloadBytes()));
     } catch (UncheckedIOException e) {
-      LOG.get().warn("Cannot read a block requested by peer {}: {}. Check the disk, and verify the"
-              + " stored chain with {}", peer, Problems.message(e), Setting.CHECK);
+      LOG.get()
+          .warn(
+              "Cannot read a block requested by peer {}: {}. Check the disk, and verify the"
+                  + " stored chain with {}",
+              peer,
+              Problems.message(e),
+              Setting.CHECK);
       answer = Optional.empty();
     }
     long bytes = REQUEST_WORK;

@@ -88,7 +88,9 @@ public final class RefillMarker {
   }
 
   private void report(IOException why) {
-    trouble.accept("cannot keep track of the heights to retrieve: " + Problems.message(why)
+    trouble.accept(
+        "cannot keep track of the heights to retrieve: "
+            + Problems.message(why)
             + ". Check the disk. If this member has lost its storage, do not restart it before it"
             + " is ready");
   }

@@ -73,7 +73,11 @@ public record Restorer(
   }
 
   private Outcome refused(Block block, String why, Outcome outcome) {
-    warn.accept("Rejected the snapshot at height " + block.height() + ": " + why
+    warn.accept(
+        "Rejected the snapshot at height "
+            + block.height()
+            + ": "
+            + why
             + ". The node looks for another one; if this lasts, check that the other members are"
             + " ready");
     return outcome;

@@ -210,7 +210,9 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
     } catch (IOException | DecodeException e) {
       unreadable = true;
       lost = true;
-      trouble.accept("ignoring the unreadable stored snapshot: " + e.getMessage()
+      trouble.accept(
+          "ignoring the unreadable stored snapshot: "
+              + e.getMessage()
               + ". The node fetches or takes another one");
     }
     keptHeight = heightOf(loaded);
@@ -392,7 +394,10 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
 
   final void reportFailure(DecidedBlock at, @Nullable Throwable why) {
     trouble.accept(
-        "cannot take a snapshot at height " + at.height() + ": " + Problems.describe(why)
+        "cannot take a snapshot at height "
+            + at.height()
+            + ": "
+            + Problems.describe(why)
             + ". The node tries again at a later block; if this repeats, check the application"
             + " and the free disk space");
   }
@@ -409,7 +414,11 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
       keptHeight = height.value();
       distrusted = NONE;
     } catch (IOException e) {
-      trouble.accept("cannot store the snapshot at height " + height + ": " + e.getMessage()
+      trouble.accept(
+          "cannot store the snapshot at height "
+              + height
+              + ": "
+              + e.getMessage()
               + ". The node takes another one later; check the disk");
     }
     return true;

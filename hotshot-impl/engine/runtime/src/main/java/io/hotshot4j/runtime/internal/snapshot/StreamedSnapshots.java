@@ -313,8 +313,8 @@ public final class StreamedSnapshots extends Snapshots {
   }
 
   private void cannotDelete(IOException why) {
-    trouble.accept("cannot delete an unused snapshot: " + Problems.describe(why)
-            + ". Check the disk");
+    trouble.accept(
+        "cannot delete an unused snapshot: " + Problems.describe(why) + ". Check the disk");
   }
 
   @Override

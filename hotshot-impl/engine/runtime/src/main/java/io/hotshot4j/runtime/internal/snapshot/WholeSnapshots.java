@@ -131,7 +131,8 @@ public final class WholeSnapshots extends Snapshots {
               if (failure != null) {
                 trouble.accept(
                     "Rejected the snapshot at height %s: %s"
-                        .formatted(record.block().height(), Problems.describe(failure.getCause()))
+                            .formatted(
+                                record.block().height(), Problems.describe(failure.getCause()))
                         + ". The node looks for another one");
               }
               return failure == null;
@@ -177,7 +178,7 @@ public final class WholeSnapshots extends Snapshots {
     } else {
       trouble.accept(
           "discarded the snapshot at height %s: it has %d bytes, but at most %d are allowed"
-              .formatted(block.height(), state.length(), maxBytes)
+                  .formatted(block.height(), state.length(), maxBytes)
               + ". Make the application's snapshots smaller, or raise the limit");
     }
   }

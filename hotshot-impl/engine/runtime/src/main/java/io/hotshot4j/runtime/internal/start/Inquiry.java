@@ -88,9 +88,12 @@ final class Inquiry extends EarlyEnds {
         "%d of %d connected peers have answered".formatted(answered.size(), present.size());
     if (waited.compareTo(TIMEOUT) >= 0) {
       node.reports()
-          .warn("no longer waiting for the peers that are silent or unreachable; " + progress
+          .warn(
+              "no longer waiting for the peers that are silent or unreachable; "
+                  + progress
                   + (". If the network is not new and this node runs without %s, stop it: it may"
-                  + " be starting a second chain").formatted(Setting.EXISTING_NETWORK));
+                          + " be starting a second chain")
+                      .formatted(Setting.EXISTING_NETWORK));
       return false;
     }
     if (waited.compareTo(nextLog) >= 0) {

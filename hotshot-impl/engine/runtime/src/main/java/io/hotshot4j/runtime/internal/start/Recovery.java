@@ -110,9 +110,9 @@ public final class Recovery {
       node.reports()
           .warn(
               ("does not force a rejoin: its stored chain is in epoch %s, but the network"
-                  + " has reached epoch %s. It catches up and rejoins through the reports of the"
-                  + " members. Remove %s, and use it again only if the node's readiness asks for"
-                  + " it")
+                      + " has reached epoch %s. It catches up and rejoins through the reports of the"
+                      + " members. Remove %s, and use it again only if the node's readiness asks for"
+                      + " it")
                   .formatted(stored, node.epochs().latest(), Setting.FORCE_REJOIN));
     }
     return node.epochs().latest().equals(stored);
@@ -282,8 +282,12 @@ public final class Recovery {
       try {
         records.add(BlockRecord.decode(encoded));
       } catch (DecodeException e) {
-        node.reports().trouble("cannot read a stored block: " + e.getMessage()
-                + ". Check the disk, and verify the stored chain with " + Setting.CHECK);
+        node.reports()
+            .trouble(
+                "cannot read a stored block: "
+                    + e.getMessage()
+                    + ". Check the disk, and verify the stored chain with "
+                    + Setting.CHECK);
       }
     }
     return records;

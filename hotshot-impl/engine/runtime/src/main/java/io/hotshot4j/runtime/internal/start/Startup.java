@@ -221,7 +221,8 @@ public final class Startup {
                 + last
                 + "; requesting it from peers: "
                 + Problems.describe(why)
-                    + ". Check the disk, and verify the stored chain with " + Setting.CHECK);
+                + ". Check the disk, and verify the stored chain with "
+                + Setting.CHECK);
     LastBlockRepair repair = new LastBlockRepair(node, log, last);
     loop.add(repair);
     listenEarly(false);

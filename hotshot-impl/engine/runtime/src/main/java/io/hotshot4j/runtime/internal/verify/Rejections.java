@@ -25,7 +25,10 @@ public final class Rejections {
 
   /** Records a frame that was malformed, invalid or over a limit. */
   public void add(PeerId from, String reason) {
-    add(from, reason, "If this continues, check that peer: it may be faulty, or run a newer release");
+    add(
+        from,
+        reason,
+        "If this continues, check that peer: it may be faulty, or run a newer release");
   }
 
   /** Records a rejected frame, with the advice that the warning gives. */
@@ -35,7 +38,13 @@ public final class Rejections {
     long now = nanoTime.getAsLong();
     long due = nextLog.get();
     if (now - due >= 0 && nextLog.compareAndSet(due, now + LOG_INTERVAL_NANOS)) {
-      LOG.get().warn("Rejected a frame from peer {}: {} ({} rejected so far). {}", from, reason, total, advice);
+      LOG.get()
+          .warn(
+              "Rejected a frame from peer {}: {} ({} rejected so far). {}",
+              from,
+              reason,
+              total,
+              advice);
     } else {
       LOG.get().debug("Rejected a frame from peer {}: {}", from, reason);
     }

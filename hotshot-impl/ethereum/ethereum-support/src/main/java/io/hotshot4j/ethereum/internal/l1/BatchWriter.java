@@ -259,8 +259,10 @@ public final class BatchWriter implements AutoCloseable {
 
   /** Handles an unexpected exception: a bug, or a response that nothing has anticipated. */
   private Duration failed(RuntimeException defect) {
-    LOG.error("writing a batch failed; the writer continues. Please report this bug with the"
-            + " stack trace", defect);
+    LOG.error(
+        "writing a batch failed; the writer continues. Please report this bug with the"
+            + " stack trace",
+        defect);
     posting.raise(Kind.POST, "no batch was written: " + Problems.text(defect));
     return Duration.ofSeconds(10);
   }
@@ -425,8 +427,11 @@ public final class BatchWriter implements AutoCloseable {
     long used = receipt.field("gasUsed").counter();
     Hash hash = receipt.field("transactionHash").hash();
     if (receipt.field("status").quantity().signum() == 0) {
-      LOG.warn("L1 transaction {} reverted and used {} gas. No action is needed if another"
-              + " writer was faster; otherwise check that the contract belongs to this network", hash, used);
+      LOG.warn(
+          "L1 transaction {} reverted and used {} gas. No action is needed if another"
+              + " writer was faster; otherwise check that the contract belongs to this network",
+          hash,
+          used);
       alarm.failure =
           Optional.of(new L1Fault(Kind.REVERTED, "L1 transaction " + hash + " reverted"));
       return false;

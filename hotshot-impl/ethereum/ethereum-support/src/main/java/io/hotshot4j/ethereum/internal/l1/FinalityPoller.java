@@ -62,8 +62,10 @@ public final class FinalityPoller implements AutoCloseable {
               return interval.orElse(fault.isPresent() ? l1.pace() : L1Client.FASTEST_PACE);
             },
             defect -> {
-              LOG.error("reading L1 finality failed; polling continues. Please report this bug"
-                      + " with the stack trace", defect);
+              LOG.error(
+                  "reading L1 finality failed; polling continues. Please report this bug"
+                      + " with the stack trace",
+                  defect);
               fault = Optional.of(L1Fault.of(defect));
               return interval.orElse(l1.pace());
             });
@@ -141,8 +143,11 @@ public final class FinalityPoller implements AutoCloseable {
     if (!worker.isClosed()) {
       String now = "cannot read the finalized L1 block: " + Problems.text(failure);
       if (!Problems.isSame(now, problem())) {
-        LOG.warn("{}. The rollup's finalized block does not advance meanwhile; check that the"
-                + " provider ({}) is reachable and has finished syncing", now, Setting.L1_PROVIDER);
+        LOG.warn(
+            "{}. The rollup's finalized block does not advance meanwhile; check that the"
+                + " provider ({}) is reachable and has finished syncing",
+            now,
+            Setting.L1_PROVIDER);
       }
       fault = Optional.of(new L1Fault(L1Fault.of(failure).kind(), now));
     }

@@ -130,8 +130,11 @@ final class GasBudget {
   }
 
   private static void warn(Path file, IOException cause) {
-    LOG.warn("cannot keep the count of daily gas in {}: {}. The writer continues and replaces a"
-            + " damaged file, but may spend the daily limit again after a restart; check the disk", file, Problems.text(cause));
+    LOG.warn(
+        "cannot keep the count of daily gas in {}: {}. The writer continues and replaces a"
+            + " damaged file, but may spend the daily limit again after a restart; check the disk",
+        file,
+        Problems.text(cause));
   }
 
   private long counted(long nonce) {

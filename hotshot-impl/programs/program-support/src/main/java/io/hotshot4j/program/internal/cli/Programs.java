@@ -157,11 +157,15 @@ public final class Programs {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException e) {
-      LoggerFactory.getLogger(Programs.class).warn("cleanup at shutdown failed; the stored state is safe", e.getCause());
+      LoggerFactory.getLogger(Programs.class)
+          .warn("cleanup at shutdown failed; the stored state is safe", e.getCause());
     } catch (TimeoutException e) {
       e.setStackTrace(thread.getStackTrace());
-      LoggerFactory.getLogger(Programs.class).warn("cleanup at shutdown is blocked; exiting. The stored state is as safe as after a"
-              + " crash", e);
+      LoggerFactory.getLogger(Programs.class)
+          .warn(
+              "cleanup at shutdown is blocked; exiting. The stored state is as safe as after a"
+                  + " crash",
+              e);
     }
   }
 

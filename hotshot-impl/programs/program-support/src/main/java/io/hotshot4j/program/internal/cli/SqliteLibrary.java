@@ -1,19 +1,19 @@
 package io.hotshot4j.program.internal.cli;
 
-import java.io.File;
-import java.util.stream.Stream;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.file.Directories;
 import io.hotshot4j.support.internal.file.FileTrees;
 import io.hotshot4j.support.internal.text.Problems;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteJDBCLoader;
 
@@ -32,7 +32,9 @@ public final class SqliteLibrary {
   public static void place(Optional<Path> storage) {
     place(storage, System.getProperties(), SqliteLibrary::allowsExecution);
     if (File.separatorChar == '/') { // Windows cannot delete a loaded library.
- load(); } }
+      load();
+    }
+  }
 
   /** The driver deletes its copy only at a normal exit, so each kill would leave one behind. */
   private static synchronized void load() {
@@ -80,7 +82,12 @@ public final class SqliteLibrary {
   private static Path emptied(Path storage) {
     try (NodeHome state = Programs.expecting(NodeHome.of(storage)::lock, NodeException.class)) {
       Path directory = state.path().resolve(".native");
-      Directories.create(directory); try (Stream<Path> files = Files.list(directory)) { for (Path file : files.toList()) { FileTrees.delete(file); } }
+      Directories.create(directory);
+      try (Stream<Path> files = Files.list(directory)) {
+        for (Path file : files.toList()) {
+          FileTrees.delete(file);
+        }
+      }
       return directory;
     } catch (IOException e) {
       throw new ProgramException(

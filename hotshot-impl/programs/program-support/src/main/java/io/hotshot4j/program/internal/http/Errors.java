@@ -87,7 +87,11 @@ public final class Errors {
   }
 
   static void log(String method, String path, Throwable failure) {
-    LOG.error("request {} {} failed. Please report this bug with the stack trace", method, ApiError.echo(path), failure);
+    LOG.error(
+        "request {} {} failed. Please report this bug with the stack trace",
+        method,
+        ApiError.echo(path),
+        failure);
   }
 
   /** Calls a handler, and ends the request as the server would if it declines or throws. */

@@ -77,8 +77,11 @@ public final class SubmitTokens implements AutoCloseable {
       started = true;
       submitters = List.copyOf(read);
       if (!faults.isEmpty()) {
-        LOG.warn("ignoring {} invalid lines of the token file: {}. Their tokens are not accepted"
-                + " until you fix the lines", faults.size(), faults.get(0));
+        LOG.warn(
+            "ignoring {} invalid lines of the token file: {}. Their tokens are not accepted"
+                + " until you fix the lines",
+            faults.size(),
+            faults.get(0));
       }
       if (read.isEmpty()) {
         LOG.warn("{} contains no tokens, so nobody can submit; add lines of 'NAME TOKEN'", file);

@@ -88,8 +88,10 @@ final class WatchedFiles implements AutoCloseable {
       String consequence = use.onUnusable();
       if (!found.equals(fault)) {
         fault = found;
-        LOG.warn("cannot reload a file: {}; {}. Fix the file, which is then reloaded"
-                + " automatically", found, consequence);
+        LOG.warn(
+            "cannot reload a file: {}; {}. Fix the file, which is then reloaded" + " automatically",
+            found,
+            consequence);
       }
     }
     last = now;

@@ -77,8 +77,10 @@ public final class AgeRetention implements NodeExtension {
                         .map(it -> it.block().header().timestampMillis()));
           } catch (RuntimeException e) {
             if (!thread.isShutdown()) {
-              LOG.warn("cannot apply the retention; trying again: {}. Old blocks may not be"
-                      + " pruned meanwhile; check the disk", Problems.describe(e));
+              LOG.warn(
+                  "cannot apply the retention; trying again: {}. Old blocks may not be"
+                      + " pruned meanwhile; check the disk",
+                  Problems.describe(e));
             }
           }
         };

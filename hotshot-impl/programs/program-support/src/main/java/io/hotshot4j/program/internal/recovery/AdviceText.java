@@ -71,10 +71,12 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps) {
           new Parts(
               "a file is damaged: " + problem,
               "apply that remedy, if there is one. The node repairs what it can rebuild or fetch, so "
-                  + (facts.isCopy() ? startToRejoin() + " " : start("")) + "Only if it refuses to start, move its state aside:"
+                  + (facts.isCopy() ? startToRejoin() + " " : start(""))
+                  + "Only if it refuses to start, move its state aside:"
                   + steps.clear()
                   + AGAIN,
-              (facts.isCopy() ? "the safety record" : "nothing") + " by a start. Without its state, the node counts as a lost disk.");
+              (facts.isCopy() ? "the safety record" : "nothing")
+                  + " by a start. Without its state, the node counts as a lost disk.");
       case NO_KEY ->
           new Parts(
               "the key is missing.",
@@ -208,10 +210,15 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps) {
         NOTHING);
   }
 
-  private Parts rejoin(String situation) { return new Parts(situation, startToRejoin(), "the safety record, but no block."); }
+  private Parts rejoin(String situation) {
+    return new Parts(situation, startToRejoin(), "the safety record, but no block.");
+  }
 
-private String startToRejoin() { return "make sure that no other process uses its key, and " + start(("--rejoin " + checkpoint()).strip())
- + "Use --rejoin for this start only. Then run this command again, without --copied."; }
+  private String startToRejoin() {
+    return "make sure that no other process uses its key, and "
+        + start(("--rejoin " + checkpoint()).strip())
+        + "Use --rejoin for this start only. Then run this command again, without --copied.";
+  }
 
   private String join(Advice advice) {
     return "Every member needs the same options. Stop this node and start it with them:"

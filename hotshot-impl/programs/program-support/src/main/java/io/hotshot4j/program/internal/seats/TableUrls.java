@@ -137,8 +137,12 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
 
   private synchronized void report(String now) {
     if (!Problems.isSame(now, problem) && !worker.isClosed()) {
-      LOG.warn("cannot read the URLs in the stake table: {}. The earlier URLs stay in use; check"
-              + " {} and {}", now, Setting.L1_PROVIDER, Setting.STAKE_TABLE);
+      LOG.warn(
+          "cannot read the URLs in the stake table: {}. The earlier URLs stay in use; check"
+              + " {} and {}",
+          now,
+          Setting.L1_PROVIDER,
+          Setting.STAKE_TABLE);
     }
     problem = now;
   }

@@ -101,8 +101,10 @@ public final class LogOutput {
         file.reopen();
         LOG.info("reopened the log file");
       } catch (IOException e) {
-        LOG.warn("cannot reopen the log file; still writing to the old one: {}. Check the"
-                + " permissions of the file and its directory, then send SIGHUP again", e.getMessage());
+        LOG.warn(
+            "cannot reopen the log file; still writing to the old one: {}. Check the"
+                + " permissions of the file and its directory, then send SIGHUP again",
+            e.getMessage());
       }
     }
   }

@@ -52,8 +52,10 @@ final class ServerLines extends Filter<ILoggingEvent> {
     output.doAppend(event);
     long count = dropped.getAndSet(0);
     if (count > 0) {
-      LOG.warn("dropped {} log lines of the HTTP server, because the log was too slow; check the"
-              + " log's disk or pipe", count);
+      LOG.warn(
+          "dropped {} log lines of the HTTP server, because the log was too slow; check the"
+              + " log's disk or pipe",
+          count);
     }
   }
 }

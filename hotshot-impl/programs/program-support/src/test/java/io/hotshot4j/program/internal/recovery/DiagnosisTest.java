@@ -1,6 +1,5 @@
 package io.hotshot4j.program.internal.recovery;
 
-import org.junit.jupiter.params.provider.EnumSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -24,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A node is written as its record (Intact, Waiting, Lost), its height, and flags: ready, held, on a
@@ -84,17 +84,23 @@ class DiagnosisTest {
   void findsTheSituation(Condition condition, String nodes, Situation expected, String words) {
     Diagnosis facts = facts(condition, nodes);
     assertEquals(expected, facts.advice().situation());
-    assertTrue(text(facts).contains(words), text(facts)); }
+    assertTrue(text(facts).contains(words), text(facts));
+  }
 
-private static String text(Diagnosis facts) { Path home = Path.of("/my node");
-return new AdviceText(facts, List.of(), new Steps("bank", "run --home", home, home.resolve("key.pem"))).text(); }
+  private static String text(Diagnosis facts) {
+    Path home = Path.of("/my node");
+    return new AdviceText(
+            facts, List.of(), new Steps("bank", "run --home", home, home.resolve("key.pem")))
+        .text();
+  }
 
-@ParameterizedTest @EnumSource(names = {"STOPPED", "DAMAGED", "DAMAGED_RECORD"})
-void aCopyIsNeverStartedWithItsSafetyRecord(Condition condition) {
-Diagnosis facts = facts(condition, "I5 I9 I9 I9");
-String text = text(new Diagnosis(facts.directory(), facts.answers(), Set.of(), true));
-assertTrue(text.contains("$OPTIONS --rejoin"), text);
-}
+  @ParameterizedTest
+  @EnumSource(names = {"STOPPED", "DAMAGED", "DAMAGED_RECORD"})
+  void aCopyIsNeverStartedWithItsSafetyRecord(Condition condition) {
+    Diagnosis facts = facts(condition, "I5 I9 I9 I9");
+    String text = text(new Diagnosis(facts.directory(), facts.answers(), Set.of(), true));
+    assertTrue(text.contains("$OPTIONS --rejoin"), text);
+  }
 
   @Test
   void givesUpBlocksOnlyIfAllAreAccountedForAndTooFewSurvive() {

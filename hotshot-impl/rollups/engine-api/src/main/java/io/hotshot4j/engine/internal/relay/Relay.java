@@ -139,8 +139,10 @@ public final class Relay {
             (result, failure) -> {
               Throwable cause = failure == null ? null : Futures.cause(failure);
               if (cause instanceof NotAdmittedException && !refused.getAndSet(true)) {
-                LOG.warn("transactions stay in the execution client: {}. If this lasts, point wallets at"
-                        + " another node's client, and resend their pending transactions", cause.getMessage());
+                LOG.warn(
+                    "transactions stay in the execution client: {}. If this lasts, point wallets at"
+                        + " another node's client, and resend their pending transactions",
+                    cause.getMessage());
               }
               if (result == SubmitResult.TOO_LARGE) {
                 thread.execute(() -> receiver.skip(hash, "it is too large for the node's pool"));
@@ -241,9 +243,12 @@ public final class Relay {
       call.run();
     } catch (JsonException e) {
       if (!thread.isShutdown()) {
-        waiting.warn("cannot relay transactions: " + e.getMessage()
+        waiting.warn(
+            "cannot relay transactions: "
+                + e.getMessage()
                 + (". They wait until this node leads; check %s, and that the client's eth API is"
-                + " enabled").formatted(Setting.ETH_URL));
+                        + " enabled")
+                    .formatted(Setting.ETH_URL));
       }
       failing = true;
       failedNanos = nanoTime.getAsLong();

@@ -60,8 +60,11 @@ final class Damage {
   synchronized void note(String what) {
     if (found == null) {
       found = what;
-      LOG.warn("rebuilding the query database in {} from the chain: {}. If this repeats, check"
-              + " the disk", directory, what);
+      LOG.warn(
+          "rebuilding the query database in {} from the chain: {}. If this repeats, check"
+              + " the disk",
+          directory,
+          what);
       try {
         Files.writeString(directory.resolve(MARKER), what + System.lineSeparator());
       } catch (IOException e) {

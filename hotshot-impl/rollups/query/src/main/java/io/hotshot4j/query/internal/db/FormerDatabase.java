@@ -48,7 +48,10 @@ final class FormerDatabase {
         try {
           Files.deleteIfExists(directory.resolve(name));
         } catch (IOException e) {
-          LOG.warn("cannot delete the obsolete file {}: {}. Delete it by hand", name, Problems.describe(e));
+          LOG.warn(
+              "cannot delete the obsolete file {}: {}. Delete it by hand",
+              name,
+              Problems.describe(e));
         }
       }
       LOG.info("rebuilt the query database in {} and deleted the old one", directory);

@@ -82,7 +82,8 @@ final class RetryPolicy implements AutoCloseable {
   void note(String message) {
     if (!message.equals(trouble) && closing.getCount() > 0) {
       trouble = message;
-      LOG.warn("{}; trying again. If this lasts, check the query database's server or disk", message);
+      LOG.warn(
+          "{}; trying again. If this lasts, check the query database's server or disk", message);
     }
   }
 

@@ -267,7 +267,9 @@ public final class SqlSecondHashes implements SecondHashes {
           LOG.warn(
               "the index of second hashes skips block {} until it can be read: {}. Queries"
                   + " for unknown second hashes fail meanwhile; verify the stored chain with {}",
- height, block.failure().get(), Setting.CHECK);
+              height,
+              block.failure().get(),
+              Setting.CHECK);
         }
         gaps.add(Range.closedOpen(height, height + 1));
       }

@@ -86,8 +86,10 @@ public final class SignatureExchange implements AutoCloseable {
 
   private Duration failed(RuntimeException defect) {
     if (!failing) {
-      LOG.error("collecting the signatures for contracts failed; the node continues. Please"
-              + " report this bug with the stack trace", defect);
+      LOG.error(
+          "collecting the signatures for contracts failed; the node continues. Please"
+              + " report this bug with the stack trace",
+          defect);
     }
     failing = true;
     return TICK;

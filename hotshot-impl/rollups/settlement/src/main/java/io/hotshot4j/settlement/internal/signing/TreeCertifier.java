@@ -84,8 +84,10 @@ public final class TreeCertifier {
 
   private static void warn(@Nullable Throwable failure) {
     if (failure != null) {
-      LOG.warn("pruning waits for a certified settlement tree: {}. Check that a quorum runs with"
-              + " settlement, Ethereum addresses and retrieval", Problems.describe(failure));
+      LOG.warn(
+          "pruning waits for a certified settlement tree: {}. Check that a quorum runs with"
+              + " settlement, Ethereum addresses and retrieval",
+          Problems.describe(failure));
     }
   }
 }

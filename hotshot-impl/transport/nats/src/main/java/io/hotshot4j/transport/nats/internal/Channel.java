@@ -230,9 +230,13 @@ final class Channel {
         publishState(current);
       }
     } catch (Link.Failure e) {
-      LOG.warn("Lost a connection to the NATS server {} ({}): {}. The node reconnects. If this"
+      LOG.warn(
+          "Lost a connection to the NATS server {} ({}): {}. The node reconnects. If this"
               + " repeats, look for 'Slow Consumer' in the server's log, and check this node's"
-              + " link and machine", server, lane, e.getMessage());
+              + " link and machine",
+          server,
+          lane,
+          e.getMessage());
       link = null;
       avoided = server;
       lead(null);

@@ -329,7 +329,9 @@ public final class Client implements ReportingTransport {
       if (now.isEmpty()) {
         waiting.end();
       } else if (!now.get().equals(NOT_CONNECTED)) {
-        waiting.warn("The NATS transport has a problem: " + now.get()
+        waiting.warn(
+            "The NATS transport has a problem: "
+                + now.get()
                 + ". The node tries again; see doc/network/networking.md#nats-problems");
       }
       if (now.equals(problem)) {
@@ -349,8 +351,9 @@ public final class Client implements ReportingTransport {
       try {
         callback.run();
       } catch (RuntimeException e) {
-        LOG.error("A callback of the NATS transport failed; fix the code that the stack trace"
-                + " shows", e);
+        LOG.error(
+            "A callback of the NATS transport failed; fix the code that the stack trace" + " shows",
+            e);
       } finally {
         gate.leave();
       }

@@ -56,8 +56,11 @@ final class Search {
   }
 
   private void move(Place from, Place to) {
-    LOG.warn("The NATS server {} does not reach the members that {} reaches; moving. The NATS"
-            + " cluster is split, so repair its routes", from, to);
+    LOG.warn(
+        "The NATS server {} does not reach the members that {} reaches; moving. The NATS"
+            + " cluster is split, so repair its routes",
+        from,
+        to);
     control.moveTo(to);
   }
 }

@@ -214,8 +214,12 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
       close(new Refusal(CloseReason.SHUTDOWN, "the connection was lost: " + cause.getMessage()));
     } else {
       // A defect here or in the engine's handler: it costs this connection, and a new one is made.
-      LOG.get().error("closing the {} connection after an unexpected failure; the node reconnects."
-              + " Please report this bug with the stack trace", lane, cause);
+      LOG.get()
+          .error(
+              "closing the {} connection after an unexpected failure; the node reconnects."
+                  + " Please report this bug with the stack trace",
+              lane,
+              cause);
       close(Refusal.protocol("unexpected failure: " + Problems.describe(cause)));
     }
   }

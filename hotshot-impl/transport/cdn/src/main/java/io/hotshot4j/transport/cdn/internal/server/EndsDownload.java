@@ -214,8 +214,12 @@ final class EndsDownload implements UnfinishedFrames.Holder {
     settled = Long.MAX_VALUE;
     if (reached.isSupported() && hub.strangers().allowsLine()) {
       LOG.get()
-          .warn("ignoring the end of epoch {} from {}: {}. If that client is one of your"
-                  + " nodes, verify its stored chain; see doc/network/recovery.md#damaged-files", reached.epoch(), client.key(), why);
+          .warn(
+              "ignoring the end of epoch {} from {}: {}. If that client is one of your"
+                  + " nodes, verify its stored chain; see doc/network/recovery.md#damaged-files",
+              reached.epoch(),
+              client.key(),
+              why);
     }
   }
 }

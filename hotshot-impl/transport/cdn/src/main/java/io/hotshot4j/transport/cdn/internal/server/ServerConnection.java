@@ -388,7 +388,8 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   /** The client does not keep up. */
   void cutOff(String why) {
     hub.counters().slowClients.increment();
-    LOG.get().warn("disconnecting {}: {}. If it is a member, check its link and machine", this, why);
+    LOG.get()
+        .warn("disconnecting {}: {}. If it is a member, check its link and machine", this, why);
     close();
   }
 
@@ -443,8 +444,12 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
       close();
     } else {
       // A defect in this class: it costs the connection, not the server.
-      LOG.get().error("closing {} after an unexpected failure; the client reconnects. Please report"
-              + " this bug with the stack trace", this, cause);
+      LOG.get()
+          .error(
+              "closing {} after an unexpected failure; the client reconnects. Please report"
+                  + " this bug with the stack trace",
+              this,
+              cause);
       close();
     }
   }

@@ -43,9 +43,14 @@ public final class AddressFile {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException | DecodeException e) {
-      LOG.get().warn("cannot read the peers' addresses from {}: {}. The node learns them again, and"
-              + " may listen on another port. Unless it reaches the CDN server or a configured"
-              + " peer, give it a running member's address ({})", file, Problems.describe(e), Setting.PEERS);
+      LOG.get()
+          .warn(
+              "cannot read the peers' addresses from {}: {}. The node learns them again, and"
+                  + " may listen on another port. Unless it reaches the CDN server or a configured"
+                  + " peer, give it a running member's address ({})",
+              file,
+              Problems.describe(e),
+              Setting.PEERS);
       return Optional.empty();
     }
   }
@@ -73,8 +78,12 @@ public final class AddressFile {
     try {
       DurableFiles.rewrite(file, out -> out.write(writer.toBytes().toByteArray()));
     } catch (IOException e) {
-      LOG.get().warn("cannot store the peers' addresses in {}: {}. A restart will lose them; check the"
-              + " directory's permissions and free space", file, Problems.describe(e));
+      LOG.get()
+          .warn(
+              "cannot store the peers' addresses in {}: {}. A restart will lose them; check the"
+                  + " directory's permissions and free space",
+              file,
+              Problems.describe(e));
     }
   }
 }

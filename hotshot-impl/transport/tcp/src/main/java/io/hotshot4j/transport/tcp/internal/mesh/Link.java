@@ -445,8 +445,11 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
     if (!(cause instanceof RefusedException || cause instanceof IOException)) {
       // A defect here or in the engine's handler costs this connection, and a new one is made.
       LOG.get()
-          .error("closing the connection with {} after an unexpected failure; the peer"
-                  + " reconnects. Please report this bug with the stack trace", remote(), cause);
+          .error(
+              "closing the connection with {} after an unexpected failure; the peer"
+                  + " reconnects. Please report this bug with the stack trace",
+              remote(),
+              cause);
     }
     close(Wire.printable(Bytes.ofUtf8(String.valueOf(cause.getMessage()))));
   }

@@ -247,7 +247,9 @@ final class Listener {
                     "the mesh cannot move to the interface that reaches the other nodes:"
                         + " {}: {}. The node tries again; free the port, or set {} and {}",
                     endpoint(host),
-                    done.cause().getMessage(), Setting.PEER_HOST, Setting.PEER_PORT);
+                    done.cause().getMessage(),
+                    Setting.PEER_HOST,
+                    Setting.PEER_PORT);
           }
           then.run();
         });

@@ -408,8 +408,12 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
         (member, path) -> {
           if (!before.containsKey(member)) {
             if (logBudget.allowsLine()) {
-              LOG.get().info("reaching member {} through member {}; if this lasts, check the direct"
-                      + " link", member, path.relay());
+              LOG.get()
+                  .info(
+                      "reaching member {} through member {}; if this lasts, check the direct"
+                          + " link",
+                      member,
+                      path.relay());
             }
             reportPresence(member);
           }
