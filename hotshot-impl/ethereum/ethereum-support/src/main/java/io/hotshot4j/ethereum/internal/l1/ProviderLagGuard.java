@@ -32,6 +32,9 @@ final class ProviderLagGuard {
 
   private static final int LAG_BLOCKS = 4;
 
+  /** Two weeks of Ethereum. Without a block's time, only a larger gap shows a false head. */
+  private static final int PLAUSIBLE_LAG_BLOCKS = 100_000;
+
   /** How long a back end that is one block late may lack a new block. */
   static final Duration SLOT = Duration.ofSeconds(15);
 
@@ -148,7 +151,10 @@ final class ProviderLagGuard {
       throws JsonException {
     Optional<Json> block = block(provider, retryTime, "latest");
     if (block.isEmpty()) {
-      throw behind(provider, before, seen.number());
+      if (seen.number() - before <= PLAUSIBLE_LAG_BLOCKS) {
+        throw behind(provider, before, seen.number());
+      }
+      return before;
     }
     long now = block.get().field("number").counter();
     long made = block.get().field("timestamp").counter();
