@@ -87,6 +87,12 @@ final class Headline extends Series {
               + " load has disturbed. Needs the same commit, machine and options.")
   @Nullable Path resume;
 
+  @Option(
+      names = "--homes",
+      paramLabel = "DIR",
+      description = "Keep the rollup program's filled homes here, or use those that are here.")
+  @Nullable Path keptHomes;
+
   private Samples samples = new Samples();
   private final long begin = System.nanoTime();
 
@@ -239,7 +245,8 @@ final class Headline extends Series {
     switch (start) {
       case etcd -> etcd(http);
       case defaults, noWait -> sequencers(start, http);
-      case state -> rollup(workspace.directory(0), http);
+      case state ->
+          rollup(keptHomes == null ? workspace.directory(0) : keptHomes.toAbsolutePath(), http);
       case quiet -> lightLoads(http).sequencers(root.resolve("examples/bin"));
       case embedded -> lightLoads(http).engine(List.of(), List.of(), LatencyRun.MORE);
       default -> engine(start);
