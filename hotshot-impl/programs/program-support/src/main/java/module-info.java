@@ -15,6 +15,7 @@ open module io.hotshot4j.program {
   requires io.hotshot4j.transport.tcp;
   requires io.javalin;
   requires java.net.http;
+  requires java.sql;
   requires jdk.unsupported;
   requires micrometer.core;
   requires micrometer.registry.prometheus;

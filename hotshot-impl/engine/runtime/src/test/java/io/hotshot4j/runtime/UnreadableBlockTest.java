@@ -261,7 +261,10 @@ class UnreadableBlockTest {
   @ValueSource(ints = {3, STORED})
   void aFlippedBitInTheFileIsRepaired(int height, @TempDir Path directory) throws IOException {
     filled(FileStorage.open(directory));
-    flipBit(directory, height);
+    Path log = directory.resolve("log-0000000000000001");
+    byte[] bytes = Files.readAllBytes(log);
+    bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf("transaction " + height)] ^= 1;
+    Files.write(log, bytes);
     HotShotNode node = start(FileStorage.open(directory), 0);
     assertCatchesUp(0);
     assertEquals(
@@ -278,8 +281,30 @@ class UnreadableBlockTest {
     HotShotNode node = start(storage, STORED);
     assertCatchesUp(0);
     BlockHeight height = new BlockHeight(3);
-    StoredBlock stored = storage.decided(height).orElseThrow();
-    byte[] record = (inProof ? stored.proof() : stored.block()).toByteArray();
+    List<BlockHeight> damaged = List.of(height, height.next());
+    for (BlockHeight each : damaged) {
+      StoredBlock stored = storage.decided(each).orElseThrow();
+      damage(directory, (inProof ? stored.proof() : stored.block()).toByteArray());
+    }
+
+    for (BlockHeight each : damaged) {
+      assertThrows(UncheckedIOException.class, () -> node.decided(each));
+      Await.until("it is repaired", () -> !new BlockLog(storage, history.block(1)).isDamaged(each));
+    }
+    // The members' proof leads through all their blocks, but this one ends at the next intact
+    // block.
+    assertEquals(inProof ? 3 : 1, node.decided(height).orElseThrow().proof().path().size());
+    node.close();
+    assertIntact(directory, height);
+    try (var indexes = Files.newDirectoryStream(directory, "*.index")) {
+      for (Path index : indexes) {
+        Files.delete(index);
+      }
+    }
+    assertIntact(directory, height);
+  }
+
+  private static void damage(Path directory, byte[] record) throws IOException {
     try (var logs = Files.newDirectoryStream(directory, "log-*[0-9]")) {
       for (Path log : logs) {
         int at =
@@ -293,37 +318,6 @@ class UnreadableBlockTest {
         }
       }
     }
-
-    assertThrows(UncheckedIOException.class, () -> node.decided(height));
-    Await.until("it is repaired", () -> !new BlockLog(storage, history.block(1)).isDamaged(height));
-    // The members supply a proof that leads through all their blocks.
-    assertEquals(2, node.decided(height).orElseThrow().proof().path().size());
-    node.close();
-    assertIntact(directory, height);
-    try (var indexes = Files.newDirectoryStream(directory, "*.index")) {
-      for (Path index : indexes) {
-        Files.delete(index);
-      }
-    }
-    assertIntact(directory, height);
-  }
-
-  @Test
-  void consecutiveBlocksGetProofsThatEndAtTheNextIntactOne(@TempDir Path directory)
-      throws IOException {
-    filled(FileStorage.open(directory));
-    flipBit(directory, 3);
-    flipBit(directory, 4);
-    HotShotNode node = start(FileStorage.open(directory), 0);
-    assertCatchesUp(0);
-    assertEquals(3, node.decided(new BlockHeight(3)).orElseThrow().proof().path().size());
-  }
-
-  private static void flipBit(Path directory, int height) throws IOException {
-    Path log = directory.resolve("log-0000000000000001");
-    byte[] bytes = Files.readAllBytes(log);
-    bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf("transaction " + height)] ^= 1;
-    Files.write(log, bytes);
   }
 
   private static void assertIntact(Path directory, BlockHeight height) throws IOException {

@@ -19,6 +19,10 @@ class FailureReporterTest {
     failures.onFailure("3", new IOException("full"));
     nanos = 10_000_000_000L;
     failures.onFailure("4", new IOException("full"));
-    assertEquals(List.of("1 failed: old", "3 failed: full", "4 failed: full"), lines);
+    String advice =
+        ". If this repeats, check the application, or the leader if only its blocks fail";
+    assertEquals(
+        List.of("1 failed: old" + advice, "3 failed: full" + advice, "4 failed: full" + advice),
+        lines);
   }
 }

@@ -10,12 +10,13 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
-import org.sqlite.SQLiteJDBCLoader;
 
 /** Chooses the directory from which the SQLite driver loads its native library. */
 public final class SqliteLibrary {
@@ -44,12 +45,12 @@ public final class SqliteLibrary {
       Path own = Files.createTempDirectory(Path.of(directory(properties)), "hotshot4j-sqlite");
       properties.setProperty(DIRECTORY, own.toString());
       try {
-        SQLiteJDBCLoader.initialize();
+        DriverManager.getConnection("jdbc:sqlite::memory:").close();
       } finally {
         properties.compute(DIRECTORY, (name, temporary) -> chosen);
         FileTrees.delete(own);
       }
-    } catch (Exception e) {
+    } catch (IOException | SQLException e) {
       // Failure policy: opening the database reports a missing library, and a copy does no harm.
       LoggerFactory.getLogger(SqliteLibrary.class).debug("cannot preload SQLite's library", e);
     }
