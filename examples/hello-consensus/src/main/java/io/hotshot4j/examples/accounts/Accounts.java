@@ -46,10 +46,13 @@ public final class Accounts implements SnapshotApplication {
     return decided.balance(name);
   }
 
+  // snippet:start
   @Override
   public BlockHeight onStart(BlockHeight lastDecided) {
     return new BlockHeight(Math.min(height, lastDecided.value()));
   }
+
+  // end:start
 
   // snippet:commitment
   /** Lets the node refuse a state that does not belong to its chain. */
@@ -98,6 +101,7 @@ public final class Accounts implements SnapshotApplication {
         new BlockDraft(Payload.of(taken), book.commitment(), Bytes.EMPTY));
   }
 
+  // snippet:validate
   @Override
   public CompletionStage<Verdict> validate(ProposedBlock block) {
     Book book = book(block.parentState());
@@ -110,6 +114,8 @@ public final class Accounts implements SnapshotApplication {
     }
     return CompletableFuture.completedStage(Verdict.accept(new StateRef(book.commitment(), book)));
   }
+
+  // end:validate
 
   // snippet:decide
   @Override

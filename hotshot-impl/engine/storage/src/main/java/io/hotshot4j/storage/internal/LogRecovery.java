@@ -350,7 +350,8 @@ final class LogRecovery {
       throw damaged(name, position, RecordReader.DAMAGED_BATCH);
     }
     long lost = reader.size() - position;
-    String kind = reader.isUnusedFrom(position) ? " reserved bytes" : " bytes";
+    boolean isReserved = reader.isUnusedFrom(position);
+    String kind = isReserved ? " reserved bytes" : " bytes";
     repair =
         () -> {
           file.truncate(position);
@@ -362,7 +363,8 @@ final class LogRecovery {
                   + " after the last complete batch at offset "
                   + position
                   + " of "
-                  + disk.describe(name));
+                  + disk.describe(name)
+                  + (isReserved ? "; this is normal after a crash, and needs no action" : ""));
         };
   }
 

@@ -70,7 +70,7 @@ final class Failures {
       return " (check the address, and compare %s on both nodes)".formatted(Setting.GENESIS);
     }
     return line.endsWith(Refusals.ONLY_MEMBERS) || line.endsWith(Refusals.NO_PLACE)
-        ? " (check %s of the node that dials: a non-member needs %s on the other node)"
+        ? " (check %s of the node that dials: a non-member needs %s on the other node, until a change names it)"
             .formatted(Setting.KEY, Setting.PEER_OBSERVERS)
         : "";
   }
