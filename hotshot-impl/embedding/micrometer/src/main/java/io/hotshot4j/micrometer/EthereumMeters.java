@@ -54,7 +54,8 @@ record EthereumMeters(Supplier<Map<String, Double>> metrics) implements MeterBin
       case "l1.stake.pending" -> "1 while the members or their stakes differ from that seal.";
       case "l1.stake.failing" -> "1 while this node cannot read the stake table or refuses it.";
       case "settlement.finalized.height" -> "The light client's height in a finalized L1 block.";
-      case "settlement.age.seconds" -> "Age of the light client's newest state.";
+      case "settlement.age.seconds" ->
+          "Age of the light client's newest state that this node has read.";
       case "settlement.failing" -> "1 while the light client is unreadable or has another chain.";
       case "settlement.writer.height" -> "The light client's height in the latest L1 block.";
       case "settlement.writer.states" -> "States that this node has posted to L1.";

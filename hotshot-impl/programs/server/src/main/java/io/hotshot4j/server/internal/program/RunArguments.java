@@ -88,7 +88,7 @@ final class RunArguments {
       paramLabel = "PORT",
       converter = Converters.Port.class,
       description =
-          "Port on 127.0.0.1 for the commands members, stakes and approve. [default: closed]")
+          "Port on 127.0.0.1 for /v0/status/l1 and the commands members, stakes and approve. [default: closed]")
   int operatorPort;
 
   @Option(
