@@ -127,7 +127,10 @@ public final class NodeHome implements AutoCloseable {
   public NodeHome requireReadable() {
     requireNoObstacle();
     if (Files.notExists(directory)) {
-      throw new NodeException("directory not found: " + directory);
+      throw new NodeException(
+          "directory not found: "
+              + directory
+              + ". Check the path, and that its disk is mounted; on a new disk, create it empty");
     }
     // Without permission to read it, every file in it would seem to be missing.
     names();

@@ -241,12 +241,14 @@ class ProductionRecipesTest {
     Machine newcomer = prepare(site, name);
     newcomer.run(Recipe.of("network/members.md", "keygen --member"));
     Program node = startHealthy(newcomer, Recipe.of("network/members.md", "--existing-network"));
+    assertFalse(node.log().contains("in views above"), node::log);
     first.write("entry.json", newcomer.read("entry.json"));
     change(proposal);
     awaitMember(node, newcomer);
     configure(newcomer);
     members.add(newcomer);
     assertDecides(members);
+    node.awaitLog("in views above");
   }
 
   private void removeAMember() {

@@ -15,6 +15,7 @@ import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.Unsigned;
@@ -35,6 +36,7 @@ public final class Attestations implements AttestLane.Outcome {
   private final ReplicaLoop loop;
   private final SafetyGuard guard;
   private AttestLane lane;
+  private boolean hasSigned;
 
   public Attestations(NodeContext node, ReplicaLoop loop, SafetyGuard guard) {
     this.node = node;
@@ -97,6 +99,12 @@ public final class Attestations implements AttestLane.Outcome {
 
   @Override
   public void attested(Recipients to, Message message) {
+    if (!hasSigned && message instanceof ViewMessage first) {
+      hasSigned = true;
+      // Before a late first start, operators search for "in views above" to see if a key has
+      // signed.
+      node.reports().info("signs in view " + first.view() + " and in views above it");
+    }
     node.net().outbound().send(to, message);
     if (message instanceof Vote vote) {
       node.steps().onVote(node.components().self(), vote.view());

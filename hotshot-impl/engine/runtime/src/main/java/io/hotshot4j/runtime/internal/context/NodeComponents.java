@@ -198,7 +198,8 @@ public record NodeComponents(
       return Optional.of(
           application instanceof StreamingSnapshotApplication
               ? "its storage does not support streamed snapshots"
-              : "its application does not support snapshots");
+              : "its application does not support snapshots, or needs %s for them"
+                  .formatted(Setting.RETENTION));
     }
     if (custody.isDispersed() && application instanceof StreamingSnapshotApplication) {
       return Optional.of("streamed snapshots are not supported with dispersed payloads");

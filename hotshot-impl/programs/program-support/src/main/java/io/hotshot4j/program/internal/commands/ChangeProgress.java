@@ -98,7 +98,8 @@ public final class ChangeProgress {
             + (notUpgraded.isEmpty()
                 ? ""
                 : "; these members have not announced a release with epochs, and cannot follow without one: "
-                    + UserText.some(notUpgraded)));
+                    + UserText.some(notUpgraded)
+                    + ". A member that has just restarted may not have announced it yet"));
   }
 
   private String due(MembersStatus.@Nullable Due due) {
