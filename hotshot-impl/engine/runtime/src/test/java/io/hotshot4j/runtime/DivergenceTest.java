@@ -86,6 +86,16 @@ class DivergenceTest {
     assertEquals(NodeState.RUNNING, node.status().state());
   }
 
+  /** The others are running, so the node may get the block before its start returns. */
+  private DivergenceException startAndDiverge(int index, Tally tally) {
+    try {
+      return awaitStop(startTally(index, tally));
+    } catch (DivergenceException early) {
+      assertTrue(early.height().value() > tally.height, "the block was applied");
+      return early;
+    }
+  }
+
   private static DivergenceException awaitStop(HotShotNode node) {
     var termination = node.termination().toCompletableFuture();
     Await.until(() -> "the node stops, " + node.status(), termination::isDone);
@@ -127,7 +137,7 @@ class DivergenceTest {
     BlockHeight height = add();
     add();
 
-    assertEquals(height, awaitStop(startTally(index, tally)).height());
+    assertEquals(height, startAndDiverge(index, tally).height());
   }
 
   @ParameterizedTest
@@ -139,7 +149,7 @@ class DivergenceTest {
     network.stop(index);
     tally.state = new Tally.State(tally.state.digest(), 1000);
 
-    awaitStop(startTally(index, tally));
+    startAndDiverge(index, tally);
   }
 
   @Test

@@ -68,7 +68,7 @@ final class Engine implements ReplicaLoop.Handler {
     applying.history.start();
     base.repairRequests.watch(base.log, node::nanoTime, applying.mode.inventory());
     if (!node.lifecycle().running()) {
-      throw new HotShotException("The node stopped during startup");
+      throw node.lifecycle().startFailure();
     }
   }
 

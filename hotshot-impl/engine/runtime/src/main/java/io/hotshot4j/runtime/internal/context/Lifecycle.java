@@ -1,8 +1,10 @@
 package io.hotshot4j.runtime.internal.context;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
+import io.hotshot4j.support.internal.text.Problems;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -86,6 +88,17 @@ public final class Lifecycle {
       cause = why;
     }
     return first;
+  }
+
+  /** Returns what a start throws if the node has ended before it could run. */
+  public synchronized HotShotException startFailure() {
+    if (cause instanceof HotShotException explained) {
+      return explained;
+    }
+    String what = "The node stopped during startup";
+    return cause == null
+        ? new HotShotException(what)
+        : new HotShotException(what + ": " + Problems.describe(cause), cause);
   }
 
   private synchronized Optional<Throwable> cause() {
