@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,6 +108,35 @@ class HistorySuppliersTest extends HistoryFixture {
     awaitFill(NEW);
     assertHoldsFrom(Math.min(lowest(1), lowest(2)));
     assertTrue(lowest(NEW) > 100);
+  }
+
+  @Test
+  void aSupplierOfOneBlockAtATimeRarelyMakesTheMemberUnready() {
+    network.genesis = network.genesis.withAvailability(new Availability(4));
+    begin(LONG, 100, 100);
+    var floor = new AtomicLong(100);
+    alter(
+        (from, range) ->
+            Optional.of(
+                range.blocks().isEmpty() || first(range) >= floor.get()
+                    ? range
+                    : new RangeResponse(range.decided(), List.of(), Optional.empty())));
+    startEmpty(NEW, LONG);
+    awaitFill(NEW);
+    underLoad(() -> readiness().isReady());
+    int unready = 0;
+    for (int minute = 0; minute < 20; minute++) {
+      floor.set(lowest(NEW) - 1);
+      if (network.runUntil(() -> !readiness().isReady(), Duration.ofMinutes(1))) {
+        unready++;
+        underLoad(() -> readiness().isReady());
+      }
+    }
+    assertTrue(unready >= 2 && unready <= 4, unready + " times");
+    assertTrue(lowest(NEW) < 90, "down to height " + lowest(NEW));
+    floor.set(1);
+    network.run(Duration.ofMinutes(2));
+    assertEquals(1, lowest(NEW));
   }
 
   @Test

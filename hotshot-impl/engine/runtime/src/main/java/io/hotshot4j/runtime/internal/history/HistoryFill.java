@@ -39,6 +39,9 @@ public final class HistoryFill implements Holdings {
   /** After giving up, all members are asked again this often. */
   private static final long RETRY_NANOS = 60_000_000_000L;
 
+  /** Each check of payloads makes the node unready, so the pause after one doubles up to this. */
+  private static final long MAX_CHECK_PAUSE_NANOS = 64 * RETRY_NANOS;
+
   /** A member that keeps connecting and leaving must not keep this node unready. */
   private static final int MAX_RETRIES_PER_MEMBER = 8;
 
@@ -87,6 +90,8 @@ public final class HistoryFill implements Holdings {
   private boolean isWaiting;
 
   private long retryNanos;
+  private long checkNanos;
+  private long checkPauseNanos = RETRY_NANOS;
   private long reported;
 
   /** The steps that have thrown since the start of the log last moved. */
@@ -306,7 +311,7 @@ public final class HistoryFill implements Holdings {
   }
 
   private void onExhausted(LogStart first) {
-    if (state == State.GIVEN_UP && !hasNewBlocks && node.nanoTime() < retryNanos) {
+    if (state == State.GIVEN_UP && node.nanoTime() < retryNanos) {
       noteUnasked();
     } else if (suppliers.isCutOff()) {
       suppliers.reset();
@@ -314,12 +319,14 @@ public final class HistoryFill implements Holdings {
         || !first.isLoss(suppliers.honestHeight(), !suppliers.possibleHolders().isEmpty())) {
       finish();
     } else {
-      if (state == State.GIVEN_UP && !hasNewBlocks) {
+      if (state == State.GIVEN_UP) {
         suppliers.reset();
       } else {
         noteUnasked();
       }
-      giveUp("no connected member supplies them; it tries again when another one connects");
+      giveUp(
+          "no connected member supplies them; it tries again when another one connects."
+              + " If a member that has them is down, start it before you replace another disk");
     }
   }
 
@@ -385,8 +392,14 @@ public final class HistoryFill implements Holdings {
 
   private void giveUp(String why) {
     report(why);
-    retryNanos = node.nanoTime() + RETRY_NANOS;
-    if (state != State.GIVEN_UP || hasNewBlocks) {
+    long now = node.nanoTime();
+    retryNanos = now + RETRY_NANOS;
+    if (state != State.GIVEN_UP || hasNewBlocks && now >= checkNanos) {
+      checkPauseNanos =
+          state == State.GIVEN_UP
+              ? Math.min(2 * checkPauseNanos, MAX_CHECK_PAUSE_NANOS)
+              : RETRY_NANOS;
+      checkNanos = now + checkPauseNanos;
       end(State.GIVEN_UP, Optional.of(new Heights(1, lowest - 1)));
     }
   }
@@ -395,10 +408,7 @@ public final class HistoryFill implements Holdings {
     if (reported != lowest) {
       reported = lowest;
       node.reports()
-          .trouble(
-              "gave up on the retained blocks below height %d: %s".formatted(lowest, why)
-                  + ". If a member that has them is down, start it before you replace another"
-                  + " disk");
+          .trouble("gave up on the retained blocks below height %d: %s".formatted(lowest, why));
     }
   }
 
