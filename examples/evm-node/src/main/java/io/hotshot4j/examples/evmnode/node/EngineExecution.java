@@ -31,6 +31,7 @@ import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.program.internal.http.WebServer;
 import io.hotshot4j.program.internal.seats.TableSettings;
 import io.hotshot4j.program.internal.seats.TableUrls;
 import io.hotshot4j.query.ChainReader;
@@ -40,6 +41,7 @@ import io.hotshot4j.settlement.L1Contracts;
 import io.javalin.config.RoutesConfig;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -222,6 +224,12 @@ public final class EngineExecution implements Execution {
   public String submitRefusal() {
     return "this node of an EVM chain takes no transactions; send them to its execution client"
         + " with eth_sendRawTransaction";
+  }
+
+  @Override
+  public String describeRoutes() {
+    return new String(
+        WebServer.resource(BlockRoute.class, "openapi-paths.json"), StandardCharsets.UTF_8);
   }
 
   @Override

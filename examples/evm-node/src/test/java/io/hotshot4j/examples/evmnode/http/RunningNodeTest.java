@@ -2,6 +2,7 @@ package io.hotshot4j.examples.evmnode.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -65,6 +66,7 @@ class RunningNodeTest {
       assertDescribed(block);
     }
     assertEquals(node.get(BLOCK + BLOCKS), node.get(BLOCK + "latest"));
+    assertOpenApi();
     assertErrors();
     assertMetrics();
     node.stop();
@@ -97,6 +99,16 @@ class RunningNodeTest {
     assertEquals("quorum", said.at("/finality/certificate").asText());
     assertEquals("[0]", said.at("/finality/signers").toString());
     said.fieldNames().forEachRemaining(name -> assertTrue(guide.contains("`" + name + "`"), name));
+  }
+
+  private void assertOpenApi() {
+    JsonNode paths = node.get("/openapi.json").path("paths");
+    assertTrue(paths.has("/readyz"));
+    assertTrue(paths.has("/v0/evm/exit/{number}/{index}/{height}"));
+    JsonNode described = paths.required(BLOCK + "{number}").findPath("properties");
+    assertIterableEquals(
+        (Iterable<String>) node.get(BLOCK + 1)::fieldNames,
+        (Iterable<String>) described::fieldNames);
   }
 
   private void assertErrors() {

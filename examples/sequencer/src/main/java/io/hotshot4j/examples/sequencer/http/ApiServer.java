@@ -105,7 +105,8 @@ public final class ApiServer implements AutoCloseable {
           new NodeRoutes(decided, node, Clock.systemUTC()).register(config.routes, BASE);
           new EpochRoutes(decided, node, large).register(config.routes, BASE);
           new EspressoRoutes(decided, answers, node, large).register(config.routes, streams);
-          new Operations(node, settings.version()).register(config.routes, BASE);
+          new Operations(node, settings.version(), execution.map(ExecutionApi::describeRoutes))
+              .register(config.routes, BASE);
           execution.ifPresent(it -> it.register(config.routes, BASE, chain, node));
           page.register(config.routes);
           QueryErrors.register(config.routes, closing::get);

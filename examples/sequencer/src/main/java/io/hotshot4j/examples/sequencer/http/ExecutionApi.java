@@ -8,6 +8,11 @@ public interface ExecutionApi {
   /** Returns the message with which the submit routes refuse every transaction. */
   String submitRefusal();
 
+  /** Returns the added routes as the {@code paths} object of an OpenAPI description. */
+  default String describeRoutes() {
+    return "{}";
+  }
+
   /**
    * Adds routes.
    *

@@ -1,5 +1,9 @@
 package io.hotshot4j.examples.sequencer.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Suppliers;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.program.internal.http.ApiError;
 import io.hotshot4j.program.internal.http.Json;
@@ -7,14 +11,18 @@ import io.hotshot4j.program.internal.http.WebServer;
 import io.hotshot4j.program.internal.metrics.Meters;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.NotFoundResponse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The routes for operators and orchestrators. */
-record Operations(NodeGateway node, String version) {
+record Operations(NodeGateway node, String version, Optional<String> addedRoutes) {
   void register(RoutesConfig routes, String base) {
     routes.get("/healthz", c -> Json.write(c, Map.of("status", "alive")));
     routes.get(
@@ -38,9 +46,24 @@ record Operations(NodeGateway node, String version) {
       routes.get(path, c -> c.contentType(Meters.TYPE).result(node.meters()));
     }
     routes.get(base + "/status/l1", c -> Json.write(c, node.l1Report()));
-    byte[] description = WebServer.resource(Operations.class, "/openapi.json");
-    routes.get("/openapi.json", c -> c.contentType("application/json").result(description));
+    Supplier<byte[]> description = Suppliers.memoize(this::description);
+    routes.get("/openapi.json", c -> c.contentType("application/json").result(description.get()));
     routes.get("/version", c -> Json.write(c, new Version("hotshot4j-sequencer", version)));
+  }
+
+  private byte[] description() {
+    byte[] own = WebServer.resource(Operations.class, "/openapi.json");
+    if (addedRoutes.isEmpty()) {
+      return own;
+    }
+    try {
+      var mapper = new JsonMapper();
+      JsonNode all = mapper.readTree(own);
+      all.withObjectProperty("paths").setAll(mapper.readValue(addedRoutes.get(), ObjectNode.class));
+      return Json.bytes(all);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns the indices of the other members, by the path that reaches them. */
