@@ -194,12 +194,13 @@ public record NodeComponents(
 
   /** Why the node cannot continue its chain from a later snapshot, if so. */
   public Optional<String> objectionToSnapshots() {
+    boolean retainsAll = options.retainedBlocks() == NodeOptions.RETAIN_ALL;
     if (!supportsSnapshots()) {
       return Optional.of(
           application instanceof StreamingSnapshotApplication
               ? "its storage does not support streamed snapshots"
-              : "its application does not support snapshots, or needs %s for them"
-                  .formatted(Setting.RETENTION));
+              : "its application does not support snapshots"
+                  + (retainsAll ? ", and " + Setting.RETENTION + " is not set" : ""));
     }
     if (custody.isDispersed() && application instanceof StreamingSnapshotApplication) {
       return Optional.of("streamed snapshots are not supported with dispersed payloads");
@@ -207,9 +208,7 @@ public record NodeComponents(
     if (!storage.canBeginAnew()) {
       return Optional.of("its storage does not support beginAnew");
     }
-    return options.retainedBlocks() == NodeOptions.RETAIN_ALL
-        ? Optional.of("it is configured to retain all blocks")
-        : Optional.empty();
+    return retainsAll ? Optional.of("it is configured to retain all blocks") : Optional.empty();
   }
 
   /** Fails if the components and settings are incompatible. */
