@@ -1,6 +1,5 @@
 package io.hotshot4j.runtime.internal;
 
-import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.Input;
@@ -76,12 +75,8 @@ final class Engine implements ReplicaLoop.Handler {
     try {
       node.scheduling().await(CompletableFuture.anyOf(step, node.lifecycle().failure()));
     } catch (CompletionException e) {
-      throw e.getCause() instanceof HotShotException explained
-          ? explained
-          : new HotShotException(
-              "The application failed while replaying the blocks it had missed: "
-                  + Problems.describe(e.getCause()),
-              e);
+      throw Problems.explained(
+          "The application failed while replaying the blocks it had missed", e.getCause());
     }
   }
 

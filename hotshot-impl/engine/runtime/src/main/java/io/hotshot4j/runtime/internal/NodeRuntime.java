@@ -143,9 +143,7 @@ public final class NodeRuntime implements HotShotNode {
       lifecycle.stop();
       lifecycle.closers().closeAll();
       scheduling.awaitThreads();
-      throw e instanceof HotShotException refusal
-          ? refusal
-          : new HotShotException("The node could not start: " + Problems.describe(e), e);
+      throw Problems.explained("The node could not start", e);
     }
   }
 

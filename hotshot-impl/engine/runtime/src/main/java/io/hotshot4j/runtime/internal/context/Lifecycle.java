@@ -92,13 +92,7 @@ public final class Lifecycle {
 
   /** Returns what a start throws if the node has ended before it could run. */
   public synchronized HotShotException startFailure() {
-    if (cause instanceof HotShotException explained) {
-      return explained;
-    }
-    String what = "The node stopped during startup";
-    return cause == null
-        ? new HotShotException(what)
-        : new HotShotException(what + ": " + Problems.describe(cause), cause);
+    return Problems.explained("The node stopped during startup", cause);
   }
 
   private synchronized Optional<Throwable> cause() {

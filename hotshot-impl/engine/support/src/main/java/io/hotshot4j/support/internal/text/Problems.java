@@ -38,6 +38,16 @@ public final class Problems {
         + (failure instanceof HotShotException ? "" : Callbacks.origin(failure));
   }
 
+  /** Returns one of the library's own failures as it is, and wraps any other with what failed. */
+  public static HotShotException explained(String what, @Nullable Throwable failure) {
+    if (failure == null) {
+      return new HotShotException(what);
+    }
+    return failure instanceof HotShotException own
+        ? own
+        : new HotShotException(what + ": " + describe(failure), failure);
+  }
+
   private static String withoutOrigin(Throwable failure) {
     String message = failure.getMessage();
     if (isWrapper(failure)) {
