@@ -1,10 +1,21 @@
 package io.hotshot4j.runtimesim;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.core.message.TransactionForward;
+import io.hotshot4j.runtime.internal.wire.WireCodec;
+import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.runtimesim.internal.link.Links;
 import io.hotshot4j.sim.kit.FreshSeeds;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,6 +89,36 @@ class BurstTest {
   @ValueSource(longs = {1, 3})
   void theOnlyDaMemberProposesItsBurstItself(long seed) {
     run(new BurstPlan(seed, 7, 1, 0, 2 * Links.MEGABIT, false, 12, 500_000, true));
+  }
+
+  /** The other leaders get no forward, and so must be reminded. */
+  @Test
+  void idleLeadersOutsideTheDaCommitteeCostNoTimeout() {
+    try (var network = new QuietNetwork(1, 7, 7, new Availability(1), 1)) {
+      var codec = new WireCodec(WireLimits.of(network.genesis, network.crypto));
+      network.start(0, 1, 2, 3, 4, 5, 6);
+      network.decide(0);
+      network.run(Duration.ofSeconds(1));
+      long timeouts = network.node(0).status().viewsTimedOut();
+      network.net.tap =
+          (from, to, frame) ->
+              Optional.of(frame)
+                  .filter(
+                      any ->
+                          !(assertDoesNotThrow(() -> codec.decode(Bytes.wrap(frame)))
+                              instanceof TransactionForward));
+      for (int i = 0; i < 12; i++) {
+        assertEquals(
+            SubmitResult.ACCEPTED,
+            network
+                .node(0)
+                .submit(Transaction.ofUtf8(i + ".".repeat(500_000)))
+                .toCompletableFuture()
+                .join());
+      }
+      network.require("the burst", () -> network.node(0).status().poolTransactions() == 0);
+      assertEquals(timeouts, network.node(0).status().viewsTimedOut());
+    }
   }
 
   /** In this seed, the forwards alone would fit on the origin's link, but not with their copies. */

@@ -4,28 +4,80 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.LocalNode;
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.program.internal.loopback.LoopbackClient;
+import io.hotshot4j.server.internal.api.RollupApi;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
+import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.storage.StorageView;
+import io.hotshot4j.support.internal.warmup.Workload;
+import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class RollupWorkloadTest {
+  @Test
+  void theThrowawayServersRefuseRequestsWithoutTheToken(@TempDir Path home) throws Exception {
+    var owned = new ArrayDeque<AutoCloseable>();
+    Genesis genesis = Genesis.of(Committee.ofEqualStake(List.of(NodeHome.of(home).publicKey())));
+    try {
+      Workload.Client client =
+          new RollupWorkload().start(new OneMember(List.of(home), genesis, owned));
+      RollupApi api =
+          (RollupApi) owned.stream().filter(RollupApi.class::isInstance).findAny().orElseThrow();
+      try (var stranger = new LoopbackClient(api.port())) {
+        byte[] request =
+            SampleMachine.request(StateRules.third(genesis, 1), 0).encoded().toByteArray();
+        assertEquals(Optional.empty(), stranger.post("/v0/requests", request));
+      }
+      client.submit(0);
+    } finally {
+      for (AutoCloseable each : owned) {
+        each.close();
+      }
+    }
+  }
+
+  private record OneMember(List<Path> homes, Genesis genesis, Deque<AutoCloseable> owned)
+      implements Workload.Network {
+    @Override
+    public Transport connect(LocalNode member) {
+      return MemoryNetwork.create().endpoint(member.id());
+    }
+
+    @Override
+    public int startCdn(Timing timing) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public <T extends AutoCloseable> T own(T resource) {
+      owned.push(resource);
+      return resource;
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void theWarmUpDecidesWithoutTheNodesMachine(boolean overHttp, @TempDir Path home) {
