@@ -29,8 +29,6 @@ import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.Collections;
@@ -167,12 +165,7 @@ record DispersedMode(
     try {
       return log.block(block.commitment());
     } catch (UncheckedIOException e) {
-      node.reports()
-          .trouble(
-              "cannot read a stored block: "
-                  + Problems.message(e)
-                  + ". Check the disk, and verify the stored chain with "
-                  + Setting.CHECK);
+      node.reports().unreadableBlock(e);
       return Optional.of(new BlockRecord(block, Optional.empty(), Bytes.EMPTY));
     }
   }

@@ -24,8 +24,6 @@ import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.Setting;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -423,12 +421,7 @@ public final class Decisions {
       return read.get();
     } catch (UncheckedIOException e) {
       misread = e;
-      node.reports()
-          .trouble(
-              "cannot read a stored block: "
-                  + Problems.message(e)
-                  + ". Check the disk, and verify the stored chain with "
-                  + Setting.CHECK);
+      node.reports().unreadableBlock(e);
       return Optional.empty();
     }
   }

@@ -20,6 +20,7 @@ import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.support.internal.warmup.NodeLog;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -228,6 +229,15 @@ public final class Reports {
   public void trouble(String what) {
     LOG.get().warn("{}: {}", node, what);
     events.publish(number -> new NodeEvent.Trouble(number, what));
+  }
+
+  /** Reports a stored block that cannot be read. */
+  public void unreadableBlock(UncheckedIOException failure) {
+    trouble(
+        "cannot read a stored block: "
+            + Problems.message(failure)
+            + ". Check the disk, and verify the stored chain with "
+            + Setting.CHECK);
   }
 
   public void warn(String what) {

@@ -46,10 +46,10 @@ class RollupWorkloadTest {
           new RollupWorkload().start(new OneMember(List.of(home), genesis, owned));
       RollupApi api =
           (RollupApi) owned.stream().filter(RollupApi.class::isInstance).findAny().orElseThrow();
-      try (var stranger = new LoopbackClient(api.port())) {
+      try (var anonymous = new LoopbackClient(api.port())) {
         byte[] request =
             SampleMachine.request(StateRules.third(genesis, 1), 0).encoded().toByteArray();
-        assertEquals(Optional.empty(), stranger.post("/v0/requests", request));
+        assertEquals(Optional.empty(), anonymous.post("/v0/requests", request));
       }
       client.submit(0);
     } finally {
