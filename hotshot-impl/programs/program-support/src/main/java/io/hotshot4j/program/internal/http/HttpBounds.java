@@ -149,6 +149,7 @@ public final class HttpBounds {
           if (connector instanceof ServerConnector listening) {
             // Clients may open all of their connections at once.
             listening.setAcceptQueueSize(connections.total());
+            listening.getSelectorManager().addEventListener(new AcceptedSockets());
           }
         }
       }
