@@ -62,9 +62,18 @@ final class Measurement implements AutoCloseable {
 
   /** Measures for so many seconds. */
   Figures window(String name, int seconds) throws InterruptedException {
+    return window(name, seconds, 0);
+  }
+
+  /** The same, but continues for some extra seconds while nothing is decided in the window. */
+  Figures window(String name, int seconds, int extra) throws InterruptedException {
     generator.takeLatencies();
     Figures.Sample before = sample();
+    long decided = generator.decidedCount();
     pass(name, seconds, () -> {});
+    for (int i = 0; i < extra && generator.decidedCount() == decided; i++) {
+      pass(name + ", waiting for a decision", 1, () -> {});
+    }
     Figures.Sample after = sample();
     return Figures.of(settings, before, after, generator.takeLatencies(), cluster.rssMegabytes());
   }
