@@ -44,9 +44,6 @@ import picocli.CommandLine.Mixin;
           + " all replicas."
     })
 final class Bench extends Program {
-  /** Cold nodes may decide nothing in a short window, which then has no cost per transaction. */
-  private static final int EXTRA_SECONDS = 30;
-
   @Mixin final Settings settings = new Settings();
 
   /** See {@code --help}. */
@@ -68,7 +65,7 @@ final class Bench extends Program {
   private void measure(Measurement measurement) throws InterruptedException {
     List<Figures> windows = new ArrayList<>();
     for (int i = 1; i <= settings.repeat; i++) {
-      Figures figures = measurement.window("window " + i, settings.seconds, EXTRA_SECONDS);
+      Figures figures = measurement.window("window " + i, settings.seconds);
       windows.add(figures);
       publish(figures);
     }

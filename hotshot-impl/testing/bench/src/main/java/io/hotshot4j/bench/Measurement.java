@@ -8,6 +8,8 @@ import java.util.concurrent.TimeUnit;
 
 /** A cluster under load, observed for a while at a time. One thread. */
 final class Measurement implements AutoCloseable {
+  private static final int EXTRA_SECONDS = 30;
+
   private final Settings settings;
   private final Cluster cluster;
   private final Generator generator;
@@ -60,18 +62,24 @@ final class Measurement implements AutoCloseable {
     return generator;
   }
 
-  /** Measures for so many seconds. */
+  /**
+   * Measures for so many seconds, or for longer until something is decided. Cold nodes may decide
+   * nothing in a short window, which then has no cost per transaction.
+   */
   Figures window(String name, int seconds) throws InterruptedException {
-    return window(name, seconds, 0);
+    return measure(name, seconds, EXTRA_SECONDS);
   }
 
-  /** The same, but continues for some extra seconds while nothing is decided in the window. */
-  Figures window(String name, int seconds, int extra) throws InterruptedException {
+  /** Measures for exactly so many seconds, so that a time series shows a stall. */
+  Figures fixedWindow(String name, int seconds) throws InterruptedException {
+    return measure(name, seconds, 0);
+  }
+
+  private Figures measure(String name, int seconds, int extra) throws InterruptedException {
     generator.takeLatencies();
     Figures.Sample before = sample();
-    long decided = generator.decidedCount();
     pass(name, seconds, () -> {});
-    for (int i = 0; i < extra && generator.decidedCount() == decided; i++) {
+    for (int i = 0; i < extra && generator.decidedCount() == before.decided(); i++) {
       pass(name + ", waiting for a decision", 1, () -> {});
     }
     Figures.Sample after = sample();

@@ -124,7 +124,7 @@ final class Soak extends Program {
       throws InterruptedException {
     List<Figures> figures = new ArrayList<>();
     for (int i = 1; i <= samples; i++) {
-      figures.add(measurement.window(name + " " + i + "/" + samples, seconds));
+      figures.add(measurement.fixedWindow(name + " " + i + "/" + samples, seconds));
     }
     return figures;
   }
