@@ -11,6 +11,7 @@ import io.hotshot4j.harness.Anvil;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.harness.Program;
+import io.hotshot4j.harness.ScenarioException;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.support.internal.json.Json;
 import java.io.IOException;
@@ -26,6 +27,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -149,7 +152,12 @@ final class Operators implements AutoCloseable {
   }
 
   void awaitReady(int node) {
-    process(node).awaitValue("readiness", () -> get(node, "/readyz"));
+    AtomicReference<IOException> last = new AtomicReference<>();
+    try {
+      process(node).awaitValue("readiness", () -> get(node, "/readyz", last::set));
+    } catch (ScenarioException e) {
+      throw new ScenarioException("/readyz: " + last.get(), e);
+    }
   }
 
   /** Returns the machine's version in force, or 0 if the node does not answer. */
@@ -164,9 +172,14 @@ final class Operators implements AutoCloseable {
   }
 
   Optional<Json> get(int node, String path) {
+    return get(node, path, failure -> {});
+  }
+
+  private Optional<Json> get(int node, String path, Consumer<IOException> onFailure) {
     try {
       return Optional.of(http.getJson(url(node), path, Eventually.LIMIT));
     } catch (IOException e) {
+      onFailure.accept(e);
       return Optional.empty();
     }
   }
