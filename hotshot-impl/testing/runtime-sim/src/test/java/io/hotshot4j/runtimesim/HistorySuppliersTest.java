@@ -123,20 +123,52 @@ class HistorySuppliersTest extends HistoryFixture {
                     : new RangeResponse(range.decided(), List.of(), Optional.empty())));
     startEmpty(NEW, LONG);
     awaitFill(NEW);
-    underLoad(() -> readiness().isReady());
-    int unready = 0;
-    for (int minute = 0; minute < 20; minute++) {
-      floor.set(lowest(NEW) - 1);
-      if (network.runUntil(() -> !readiness().isReady(), Duration.ofMinutes(1))) {
-        unready++;
-        underLoad(() -> readiness().isReady());
-      }
-    }
+    int unready = unreadyPeriods(floor, 20);
     assertTrue(unready >= 2 && unready <= 4, unready + " times");
     assertTrue(lowest(NEW) < 90, "down to height " + lowest(NEW));
+    network.kill(0);
+    network.run(Duration.ofMinutes(2));
+    network.start(0);
+    network.require("the retry", () -> !isFilled(NEW));
+    assertEquals(0, unreadyPeriods(floor, 5), "a reconnection must not shorten the pause");
     floor.set(1);
     network.run(Duration.ofMinutes(2));
     assertEquals(1, lowest(NEW));
+  }
+
+  /** Releases one more block each minute, and counts how often the member becomes unready. */
+  private int unreadyPeriods(AtomicLong floor, int minutes) {
+    int unready = 0;
+    for (int minute = 0; minute < minutes; minute++) {
+      underLoad(() -> readiness().isReady());
+      floor.set(lowest(NEW) - 1);
+      unready += network.runUntil(() -> !readiness().isReady(), Duration.ofMinutes(1)) ? 1 : 0;
+    }
+    return unready;
+  }
+
+  @Test
+  void aReturningHolderIsAwaitedEvenIfEachRetryOutlastsAMinute() {
+    begin(LONG, 100, 100);
+    alter((from, range) -> Optional.of(range).filter(any -> from != 0));
+    startEmpty(NEW, LONG);
+    awaitFill(NEW);
+    var next = new AtomicLong();
+    alter(
+        (from, range) -> {
+          if (from == 0 || network.millis() < next.get()) {
+            return Optional.empty();
+          }
+          next.set(network.millis() + 6_000);
+          return Optional.of(range);
+        });
+    network.run(Duration.ofMinutes(2));
+    network.kill(0);
+    network.run(Duration.ofMinutes(5));
+    network.start(0);
+    assertTrue(network.runUntil(() -> !isFilled(NEW), Duration.ofSeconds(10)));
+    alter((from, range) -> Optional.of(range));
+    assertHoldsFrom(1);
   }
 
   @Test

@@ -144,6 +144,7 @@ public final class HistoryFill implements Holdings {
             markNewBlocks();
             state = State.FETCHING;
             lowest = snapshot.value();
+            checkPauseNanos = RETRY_NANOS;
             failures = 0;
             start = null;
             suppliers.reset();
@@ -319,10 +320,9 @@ public final class HistoryFill implements Holdings {
         || !first.isLoss(suppliers.honestHeight(), !suppliers.possibleHolders().isEmpty())) {
       finish();
     } else {
+      noteUnasked();
       if (state == State.GIVEN_UP) {
         suppliers.reset();
-      } else {
-        noteUnasked();
       }
       giveUp(
           "no connected member supplies them; it tries again when another one connects."
@@ -395,10 +395,9 @@ public final class HistoryFill implements Holdings {
     long now = node.nanoTime();
     retryNanos = now + RETRY_NANOS;
     if (state != State.GIVEN_UP || hasNewBlocks && now >= checkNanos) {
-      checkPauseNanos =
-          state == State.GIVEN_UP
-              ? Math.min(2 * checkPauseNanos, MAX_CHECK_PAUSE_NANOS)
-              : RETRY_NANOS;
+      if (state == State.GIVEN_UP) {
+        checkPauseNanos = Math.min(2 * checkPauseNanos, MAX_CHECK_PAUSE_NANOS);
+      }
       checkNanos = now + checkPauseNanos;
       end(State.GIVEN_UP, Optional.of(new Heights(1, lowest - 1)));
     }
