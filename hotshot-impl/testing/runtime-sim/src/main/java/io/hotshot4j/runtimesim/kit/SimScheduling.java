@@ -131,6 +131,15 @@ public final class SimScheduling implements Scheduling {
     pausedUntilNanos = Math.max(pausedUntilNanos, universe.time.nowNanos() + nanos);
   }
 
+  /** Keeps the loop that is running from its next turn for a time, as a blocking call does. */
+  public void occupy(long nanos) {
+    for (SimLoop loop : loops) {
+      if (loop.running) {
+        loop.occupiedUntilNanos = universe.time.nowNanos() + nanos + 1;
+      }
+    }
+  }
+
   /** The process is gone: nothing of it runs any more. */
   public void kill() {
     dead = true;
@@ -165,6 +174,7 @@ public final class SimScheduling implements Scheduling {
     private boolean closed;
     private long generation;
     private long dueNanos = Long.MAX_VALUE;
+    private long occupiedUntilNanos;
 
     SimLoop(String name, Turn turn, Consumer<Throwable> onFailure) {
       this.name = name;
@@ -215,8 +225,9 @@ public final class SimScheduling implements Scheduling {
     }
 
     private void run() {
-      if (universe.time.nowNanos() < pausedUntilNanos) {
-        schedule(pausedUntilNanos - universe.time.nowNanos());
+      long waitNanos = Math.max(pausedUntilNanos, occupiedUntilNanos) - universe.time.nowNanos();
+      if (waitNanos > 0) {
+        schedule(waitNanos);
         return;
       }
       running = true;

@@ -1,0 +1,126 @@
+package io.hotshot4j.runtimesim.load;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BlockStamp;
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.runtimesim.kit.CallTime;
+import io.hotshot4j.runtimesim.load.Workload.Failure;
+import io.hotshot4j.runtimesim.load.Workload.Kind;
+import io.hotshot4j.state.machine.BlockInfo;
+import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.Store;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Counts transactions, as an application or as a state machine. A transaction is a text such as
+ * {@code good 10 7}: its kind, its cost in milliseconds, and a number.
+ */
+final class Counter implements Application, StateMachine<Long> {
+  static final Hash INITIAL = new CanonicalWriter(8).i64(0).sha256();
+
+  final Set<Transaction> pool = new LinkedHashSet<>();
+
+  /** Whether the own pool may have a transaction that the next block can take. */
+  boolean wantsBlock;
+
+  /** Whether the cause of the bad transactions' failure is gone. */
+  boolean isRepaired;
+
+  private final Workload workload;
+  private final CallTime time;
+
+  Counter(Workload workload, CallTime time) {
+    this.workload = workload;
+    this.time = time;
+  }
+
+  /** Spends the time for the transactions up to the first bad one, and returns whether none is. */
+  private boolean run(List<Transaction> transactions) {
+    for (Transaction each : transactions) {
+      String[] words = each.utf8().split(" ", 4);
+      time.spend(Long.parseLong(words[1]) * LoadNetwork.MILLI);
+      if (words[0].equals("bad") && !isRepaired) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private Hash after(StateRef parent, List<Transaction> transactions) {
+    return transactions.isEmpty() || workload.kind == Kind.STATELESS
+        ? parent.commitment()
+        : new CanonicalWriter(40).hash(parent.commitment()).i32(transactions.size()).sha256();
+  }
+
+  private <T> CompletionStage<T> fail() {
+    return switch (workload.failure) {
+      case OVERFLOWS -> throw new StackOverflowError("a bad transaction");
+      case HANGS -> new CompletableFuture<>();
+      default -> throw new IllegalArgumentException("a bad transaction");
+    };
+  }
+
+  @Override
+  public CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
+    if (workload.kind == Kind.DEFAULT_BUILD || workload.kind == Kind.STATELESS) {
+      return build(context);
+    }
+    List<Transaction> taken = context.pending();
+    if (workload.kind == Kind.OWN_POOL) {
+      taken =
+          context.fit(
+              stamp.withoutUndecided(pool).stream()
+                  .filter(each -> !each.utf8().startsWith("waiting"))
+                  .toList());
+      wantsBlock = !taken.isEmpty();
+    }
+    if (workload.kind != Kind.CARELESS_BUILD && !run(taken)) {
+      return fail();
+    }
+    Hash state = after(context.parentState(), taken);
+    return completedStage(new BlockDraft(Payload.of(taken), state, Bytes.EMPTY));
+  }
+
+  @Override
+  public CompletionStage<Verdict> validate(ProposedBlock block) {
+    List<Transaction> transactions = block.payload().transactions();
+    if (run(transactions)) {
+      return completedStage(Verdict.accept(StateRef.of(after(block.parentState(), transactions))));
+    }
+    return workload.failure == Failure.REJECTED
+        ? completedStage(Verdict.reject("a bad transaction"))
+        : fail();
+  }
+
+  @Override
+  public CompletionStage<Void> onDecide(DecidedBlock block) {
+    block.transactions().forEach(pool::remove);
+    wantsBlock |= !block.transactions().isEmpty();
+    return completedStage(null);
+  }
+
+  @Override
+  public Outcome<Long> execute(Store state, Transaction call, BlockInfo block) {
+    if (!run(List.of(call))) {
+      throw new StackOverflowError("a bad transaction");
+    }
+    return Outcome.done(state.add("count", 1));
+  }
+}

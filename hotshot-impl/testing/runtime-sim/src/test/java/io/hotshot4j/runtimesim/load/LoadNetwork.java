@@ -1,0 +1,174 @@
+package io.hotshot4j.runtimesim.load;
+
+import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.crypto.Signer;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.runtimesim.kit.FakeSigner;
+import io.hotshot4j.runtimesim.kit.NodeClock;
+import io.hotshot4j.runtimesim.kit.Universe;
+import io.hotshot4j.runtimesim.load.Workload.Kind;
+import io.hotshot4j.runtimesim.net.SimNet;
+import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.sim.kit.FakeCrypto;
+import io.hotshot4j.sim.kit.Violation;
+import io.hotshot4j.sim.kit.VirtualTime;
+import io.hotshot4j.state.StateRules;
+import io.hotshot4j.state.request.Request;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Members with a workload, and their clients. It records how long good transactions wait. */
+final class LoadNetwork implements AutoCloseable {
+  static final long MILLI = VirtualTime.MILLI;
+
+  final Workload workload;
+  final Universe universe;
+  final Dice dice;
+  final Genesis genesis;
+  final SimNet net;
+
+  /** The members that run. */
+  final List<LoadNode> nodes = new ArrayList<>();
+
+  /** The waits of the decided good transactions, in milliseconds. */
+  final List<Long> waits = new ArrayList<>();
+
+  /** The good transactions that are not decided, oldest first. */
+  final Map<Transaction, Submitted> open = new LinkedHashMap<>();
+
+  /** The largest number of blocks that a quorum's applications have been behind. */
+  long mostLag;
+
+  long height;
+  private final FakeCrypto crypto = new FakeCrypto();
+  private final Signer client;
+  private long submitted;
+  private long openCostMillis;
+
+  /** A good transaction, with the cost of those that were open at its submission. */
+  record Submitted(long millis, long costMillis, long aheadMillis) {}
+
+  LoadNetwork(long seed, Workload workload) {
+    this.workload = workload;
+    dice = Dice.of(seed);
+    universe = new Universe(dice.split(), null);
+    universe.faults.only(List.of(), dice);
+    List<PublicKey> keys =
+        IntStream.range(0, workload.members).mapToObj(i -> crypto.createKey(i, dice)).toList();
+    client = new FakeSigner(crypto, crypto.createKey(keys.size(), dice));
+    Genesis plain = Genesis.of(Committee.ofEqualStake(keys)).withProtocolVersion(workload.version);
+    genesis =
+        switch (workload.kind) {
+          case STATE_MACHINE -> StateRules.second(plain);
+          case STATELESS -> plain;
+          default -> plain.withInitialState(Counter.INITIAL);
+        };
+    net = new SimNet(universe, dice.split(), keys.stream().map(PublicKey::toPeerId).toList());
+    net.setMostLatencyNanos(workload.latencyMillis * MILLI);
+    for (PublicKey key : keys) {
+      CryptoSuite suite = new CryptoSuite(new FakeSigner(crypto, key), crypto, crypto);
+      nodes.add(new LoadNode(this, nodes.size(), suite, dice.split()));
+    }
+    runUntil(3_000);
+  }
+
+  long millis() {
+    return universe.time.nowNanos() / MILLI;
+  }
+
+  /** Submits a transaction whose text begins with {@code kind} to a member, and returns it. */
+  Transaction submit(int node, String kind, long costMillis) {
+    return submit(node, kind, costMillis, 0);
+  }
+
+  Transaction submit(int node, String kind, long costMillis, int padding) {
+    String text = kind + " " + costMillis + " " + submitted++ + " ".repeat(padding);
+    Transaction transaction = Transaction.ofUtf8(text);
+    if (workload.kind == Kind.STATE_MACHINE) {
+      Instant expiry = Instant.ofEpochMilli(NodeClock.EPOCH_MILLIS + millis() + 600_000);
+      transaction =
+          Transaction.of(Request.sign(genesis, client, submitted, expiry, transaction).encoded());
+    }
+    if (kind.equals("good")) {
+      openCostMillis += costMillis;
+      open.put(transaction, new Submitted(millis(), costMillis, openCostMillis));
+    }
+    if (workload.kind == Kind.OWN_POOL) {
+      for (LoadNode each : nodes) {
+        each.addToOwnPool(transaction);
+      }
+    } else {
+      var result = nodes.get(node).engine().submit(transaction).toCompletableFuture().join();
+      Violation.unless(result == SubmitResult.ACCEPTED, "pool", () -> text + " is " + result);
+    }
+    return transaction;
+  }
+
+  void onDecided(DecidedBlock block) {
+    height = Math.max(height, block.height().value());
+    for (Transaction each : block.transactions()) {
+      Submitted known = open.remove(each);
+      if (known != null) {
+        waits.add(millis() - known.millis());
+        openCostMillis -= known.costMillis();
+      }
+    }
+  }
+
+  /** Lets time pass, and throws a {@link Violation} if a member stops. */
+  void pass(long millis) {
+    for (long end = millis() + millis; millis() < end; ) {
+      runUntil(Math.min(end, millis() + 100));
+      int quorum = workload.members - (workload.members - 1) / 3;
+      mostLag =
+          Math.max(mostLag, nodes.stream().mapToLong(LoadNode::lag).sorted().toArray()[quorum - 1]);
+    }
+  }
+
+  private void runUntil(long millis) {
+    universe.time.at(millis * MILLI, () -> {});
+    while (millis() < millis && universe.time.runNext()) {
+      if (universe.violation().isPresent()) {
+        throw universe.violation().get();
+      }
+    }
+  }
+
+  /** Returns whether all good transactions are decided within so many milliseconds. */
+  boolean drains(long millis) {
+    for (long end = millis() + millis; !open.isEmpty() && millis() < end; ) {
+      pass(100);
+    }
+    return open.isEmpty();
+  }
+
+  /** Stops the last member for good. */
+  void killOne() {
+    nodes.remove(nodes.size() - 1).process.kill();
+  }
+
+  @Override
+  public String toString() {
+    return "%s; at %d ms and height %d, %d good transactions are open; %s"
+        .formatted(
+            workload,
+            millis(),
+            height,
+            open.size(),
+            nodes.stream().map(each -> each.engine().readiness().detail()).toList());
+  }
+
+  @Override
+  public void close() {
+    nodes.forEach(node -> node.process.kill());
+  }
+}

@@ -1,0 +1,126 @@
+package io.hotshot4j.runtimesim.load;
+
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.runtimesim.disk.Platter;
+import io.hotshot4j.runtimesim.kit.CallTime;
+import io.hotshot4j.runtimesim.kit.NodeClock;
+import io.hotshot4j.runtimesim.load.Workload.Kind;
+import io.hotshot4j.runtimesim.node.SimProcess;
+import io.hotshot4j.sim.kit.Dice;
+import io.hotshot4j.state.Backend;
+import io.hotshot4j.state.internal.app.StateApplication;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** A member with default options, whose application takes the time that the workload gives it. */
+final class LoadNode implements InvocationHandler {
+  final SimProcess process;
+  final Counter counter;
+
+  /** The callbacks that fail for every block, as in an outage of a database. */
+  final Set<String> broken = new HashSet<>();
+
+  /** The callbacks whose stages never complete. */
+  final Set<String> hanging = new HashSet<>();
+
+  long validations;
+  private final LoadNetwork network;
+  private final Workload workload;
+  private final CallTime time;
+  private final Application application;
+  private @Nullable HotShotNode engine;
+
+  LoadNode(LoadNetwork network, int index, CryptoSuite crypto, Dice dice) {
+    this.network = network;
+    this.workload = network.workload;
+    NodeClock clock = new NodeClock(network.universe, dice.split());
+    process =
+        new SimProcess(network.universe, dice, network.net, index, clock, new Platter(), () -> {});
+    time =
+        new CallTime(
+            network.universe.time, workload.blocks ? process.scheduling::occupy : nanos -> {});
+    counter = new Counter(workload, time);
+    application =
+        workload.kind == Kind.STATE_MACHINE
+            ? new StateApplication<>(
+                counter, Backend.memory(), network.genesis, crypto, 1 << 20, time::nanoTime)
+            : counter;
+    Class<?>[] kinds = {Application.class};
+    var timed = (Application) Proxy.newProxyInstance(kinds[0].getClassLoader(), kinds, this);
+    process.scheduling.onHostThread(
+        "start-" + index,
+        () -> {
+          NodeOptions options = NodeOptions.defaults();
+          engine = process.start(network.genesis, crypto, timed, options, workload.version);
+          engine
+              .termination()
+              .thenAccept(end -> network.universe.found("fatal", index + " has " + end, null));
+        });
+  }
+
+  HotShotNode engine() {
+    return Objects.requireNonNull(engine);
+  }
+
+  /** Returns the number of blocks that the member has decided and not applied. */
+  long lag() {
+    var status = engine().status();
+    return status.decidedHeight().value() - status.appliedHeight().value();
+  }
+
+  void addToOwnPool(Transaction transaction) {
+    counter.pool.add(transaction);
+    counter.wantsBlock = true;
+    engine().requestBlock();
+  }
+
+  @Override
+  public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
+      throws ReflectiveOperationException {
+    if (method.getReturnType() != CompletionStage.class) {
+      return method.invoke(application, arguments);
+    }
+    String name = method.getName().replace("ForVote", "");
+    validations += name.equals("validate") ? 1 : 0;
+    if (hanging.contains(name)) {
+      return new CompletableFuture<>();
+    } else if (broken.contains(name)) {
+      throw new IllegalStateException("the database is down");
+    } else if (Objects.requireNonNull(arguments)[0] instanceof DecidedBlock block) {
+      network.onDecided(block);
+      CompletionStage<Void> applied = application.onDecide(block);
+      if (engine != null && counter.wantsBlock && !counter.pool.isEmpty()) {
+        engine.requestBlock();
+      }
+      return time.after(workload.commitMillis * LoadNetwork.MILLI, applied);
+    }
+    time.spend(workload.callMillis * LoadNetwork.MILLI);
+    return time.call(() -> stage(method, arguments));
+  }
+
+  private CompletionStage<Object> stage(Method method, Object @Nullable [] arguments) {
+    try {
+      return ((CompletionStage<?>) method.invoke(application, arguments)).thenApply(it -> it);
+    } catch (InvocationTargetException e) {
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      return CompletableFuture.failedStage(Objects.requireNonNull(e.getCause()));
+    } catch (IllegalAccessException e) {
+      throw new LinkageError("the application is not public", e);
+    }
+  }
+}
