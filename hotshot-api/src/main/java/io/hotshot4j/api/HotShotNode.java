@@ -192,7 +192,8 @@ public interface HotShotNode extends AutoCloseable {
    * Makes an idle network decide another block soon, as a pending transaction would. Use it if the
    * application has something to put into a block, such as transactions of its own pool. Does not
    * block, and has no effect on an observer. To keep blocks coming until this member has led, call
-   * it after each decided block.
+   * it after each decided block, but only while the next block could take something. Otherwise the
+   * network decides empty blocks at full speed.
    */
   default void requestBlock() {}
 

@@ -44,7 +44,10 @@ public interface NodeReadiness {
      */
     DIVERGED,
 
-    /** A callback of the application is overdue, or work is pending and is not being decided. */
+    /**
+     * A callback of the application is overdue or fails even for a block without transactions, or
+     * work is pending and is not being decided.
+     */
     STALLED,
 
     /** The application {@linkplain io.hotshot4j.api.app.Application#unreadyReason says so}. */

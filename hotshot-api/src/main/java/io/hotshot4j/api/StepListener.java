@@ -1,5 +1,6 @@
 package io.hotshot4j.api;
 
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 
 /**
@@ -37,4 +38,10 @@ public interface StepListener {
    * verified. In a committee of more than 16, a node by default gets votes only when it leads next.
    */
   default void onVote(PublicKey member) {}
+
+  /**
+   * This member has begun to skip a transaction, because the {@linkplain
+   * io.hotshot4j.api.app.Application application fails on it}. Its retries are not reported.
+   */
+  default void onSkipped(Hash transaction) {}
 }

@@ -30,6 +30,29 @@ import org.jspecify.annotations.NullUnmarked;
  *
  * <p>The package documentation defines threading and rules A1 to A7.
  *
+ * <h2 id="failures">Failures</h2>
+ *
+ * <p>A call fails if it throws an exception or a {@link StackOverflowError}, returns null, or its
+ * stage fails. Any other {@link Error} may stop the node, whichever method throws it.
+ *
+ * <ul>
+ *   <li><b>A draft fails</b> if {@code build} or {@code commit} fails, if it is too large or too
+ *       late, or if this node's {@code validate} rejects it or fails on it. The leader then calls
+ *       {@code build} again with fewer transactions, in the same view while there is time, and
+ *       otherwise proposes an empty block.
+ *   <li><b>A transaction whose draft fails alone</b> is skipped and named in the log. It stays in
+ *       the pool, and is tried again at growing intervals, in drafts that are not proposed.
+ *   <li><b>If a draft without transactions fails too</b>, no transaction is skipped. The node is
+ *       not ready, and the network decides at most 4 empty blocks a second.
+ *   <li><b>If {@code validate} fails on a proposal</b>, the node reports that and does not vote.
+ *   <li><b>If a check of one transaction fails</b>, the node goes on: {@code objectionTo} and
+ *       {@code quotaKey} keep it out of the pool, and {@code objectionToPending} leaves it in.
+ *   <li><b>If {@code onDecide}, {@code onStart} or {@code oldestNeededBlock} fails</b>, the node
+ *       stops, because it cannot know the application's state.
+ * </ul>
+ *
+ * <h2>Wrappers</h2>
+ *
  * <p>An application that wraps another must forward the optional methods too, including {@code
  * setProposerSchedule}, {@code build(context, stamp)} and {@code unreadyReason}.
  */
@@ -110,7 +133,7 @@ public interface Application {
    * block at or above it, whatever {@link io.hotshot4j.api.NodeOptions#retainedBlocks} allows.
    *
    * <p>Called before the log is pruned, concurrently with the other methods. It must not block,
-   * because consensus waits for it. If it throws, the node stops.
+   * because consensus waits for it.
    */
   default Optional<BlockHeight> oldestNeededBlock() {
     return Optional.empty();
@@ -174,7 +197,7 @@ public interface Application {
    * signatures.
    *
    * <p>Called on the application thread. Use the state after the last decided block, never that of
-   * an undecided block. If this method throws, the transaction stays in the pool.
+   * an undecided block.
    */
   default Optional<String> objectionToPending(Transaction transaction) {
     return objectionTo(transaction);
@@ -201,23 +224,20 @@ public interface Application {
   }
 
   /**
-   * Builds a block; called only on the leader. The default takes all pending transactions and
-   * leaves the state commitment to {@link #validate}, as {@link BlockDraft#of} describes. If the
-   * stage fails or is late, the leader proposes an empty block in the same way. If the application
-   * rejects that block, the view is skipped.
+   * Builds a block; called only on the leader, and several times in a view after a <a
+   * href="#failures">failure</a>. The default takes all pending transactions and leaves the state
+   * commitment to {@link #validate}, as {@link BlockDraft#of} describes. An empty block that
+   * replaces a draft gets its commitment in the same way. If the application rejects it, the view
+   * is skipped.
    *
-   * <p>The draft must stay within {@link BuildContext#maxTransactions} and {@link
-   * BuildContext#maxPayloadBytes}, which the pending transactions alone may reach. If it does not,
-   * the leader reports that and calls this method again with fewer of them, in the same view while
-   * there is time. A transaction whose draft is too large even alone counts as skipped. Leave out
+   * <p>The node measures this method and {@code validate}, and offers as many transactions as take
+   * about 400 ms. The draft must stay within {@link BuildContext#maxTransactions} and {@link
+   * BuildContext#maxPayloadBytes}, which the pending transactions alone may reach. Leave out
    * pending transactions that {@link #objectionTo} or {@link #objectionToPending} rejects (A3, A6).
    *
-   * <p>Skipped transactions move to the back of the queue and are offered again until they are
-   * {@linkplain #objectionToPending rejected}. If they resulted in an empty block, they do not
-   * trigger another block until other transactions have been decided.
-   *
-   * <p>After a draft that was too large, the leader offers full blocks again after at most 16
-   * drafts that fit. While builds fail, the network decides at most 4 empty blocks a second.
+   * <p>Transactions that it leaves out move to the back of the queue and are offered again until
+   * they are {@linkplain #objectionToPending rejected}. If they resulted in an empty block, they do
+   * not trigger another block until other transactions have been decided.
    *
    * <p>The empty block is validated only once it is needed. A build that blocks the application
    * thread past its deadline therefore delays the view, and can make it fail. For its next 64
@@ -229,9 +249,9 @@ public interface Application {
   }
 
   /**
-   * Validates a proposed block (A1). If the stage fails, the node reports the error and does not
-   * vote. If the block is certified all the same, it retries after 1, 2, 4 ... 32 s, unless the
-   * block is decided in the meantime.
+   * Validates a proposed block (A1). If this <a href="#failures">fails</a> and the block is
+   * certified all the same, the node retries after 1, 2, 4 ... 32 s, unless the block is decided in
+   * the meantime.
    *
    * <p>Also called, on members and observers, right before {@link #onDecide} for a decided block
    * that this node has not accepted; if that call fails or its stage takes over 10 s, the block is
@@ -240,9 +260,9 @@ public interface Application {
    *
    * <p>Return the state that results from the block, and leave it to the node to compare its
    * commitment with the header's. A leader may call this method before it proposes a block, to
-   * {@linkplain BlockDraft#of find that commitment}. The verdict must therefore not depend on the
-   * block's hash or on the state commitment in its header. Reject a malformed block instead of
-   * failing.
+   * {@linkplain BlockDraft#of find that commitment}, or because one of its transactions was in a
+   * block that has failed. The verdict must therefore not depend on the block's hash or on the
+   * state commitment in its header. Reject a malformed block instead of failing.
    */
   CompletionStage<Verdict> validate(ProposedBlock block);
 
@@ -277,8 +297,8 @@ public interface Application {
   /**
    * Applies a decided block (A4). Blocks arrive in height order without gaps, each after the
    * previous stage has completed. The resulting state must be the one that {@link #validate}
-   * computes, even if this node has not validated the block. If this method throws or the stage
-   * fails, the node stops.
+   * computes, even if this node has not validated the block. A member delays its vote while more
+   * than 4 blocks wait for this method, so that a slow application gets fewer, larger blocks.
    */
   @NullUnmarked
   CompletionStage<Void> onDecide(DecidedBlock block);

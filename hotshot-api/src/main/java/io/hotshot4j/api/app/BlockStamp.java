@@ -66,6 +66,12 @@ public interface BlockStamp {
    * Returns the candidates that are in no {@linkplain #undecided undecided} ancestor, in their
    * order, or none if that is unknown. An application with its own pool must propose only those.
    * {@link BuildContext#pending} is filtered already.
+   *
+   * <p>A node's stamp applies the limits of the engine's pool too, so pass the candidates in order
+   * of preference. It leaves out those that are <a href="Application.html#failures">skipped</a>,
+   * and returns only as many as the network's links and the application can handle in a view. That
+   * is at least one, unless the node wants a draft without transactions, and more if recent drafts
+   * have left some out. If it cuts the list, the node keeps blocks coming until it leads again.
    */
   default List<Transaction> withoutUndecided(Collection<Transaction> candidates) {
     Set<Transaction> fresh = new LinkedHashSet<>(candidates);

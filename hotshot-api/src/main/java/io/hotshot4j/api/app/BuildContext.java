@@ -15,7 +15,7 @@ import java.util.List;
  * @param view the view of the new block
  * @param parent the block to extend
  * @param parentState the state after the parent
- * @param pending pending transactions that fit in one block, oldest first
+ * @param pending pending transactions that fit in one block and take a limited time, oldest first
  * @param maxTransactions the maximum number of transactions in this block; 0 if it must be empty
  *     because the data availability committee may have no quorum
  * @param maxPayloadBytes the maximum size of the encoded payload

@@ -24,8 +24,8 @@ public interface Screening {
    * Returns how urgent a pending transaction is. If not all fit in the next block, {@link
    * Application#build} is offered higher priorities first. One that it skips comes last for a
    * while, and {@link Long#MAX_VALUE} counts as 0 beyond 256 transactions of one sending node.
-   * Called on the application thread for the whole pool, so it must be fast. If it throws, the node
-   * stops.
+   * Called on the application thread for the whole pool, so it must be fast. If it throws, the
+   * transaction has the lowest priority.
    */
   default long priority(Transaction pending) {
     return 0;

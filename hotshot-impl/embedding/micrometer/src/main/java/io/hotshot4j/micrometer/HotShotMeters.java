@@ -7,6 +7,7 @@ import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.Role;
 import io.hotshot4j.api.StepListener;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -133,7 +134,10 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
     return ofEthereum(metrics);
   }
 
-  /** Records a node's steps and votes. Call it for each new node if you have used a constructor. */
+  /**
+   * Records a node's steps, votes and skipped transactions. Call it for each new node if you have
+   * used a constructor.
+   */
   public void measure(HotShotNode node) {
     node.addStepListener(
         new StepListener() {
@@ -145,6 +149,11 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
           @Override
           public void onVote(PublicKey member) {
             steps.onVote(member);
+          }
+
+          @Override
+          public void onSkipped(Hash transaction) {
+            steps.onSkipped(transaction);
           }
         });
   }

@@ -1,7 +1,9 @@
 package io.hotshot4j.micrometer;
 
 import io.hotshot4j.api.StepListener;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -12,16 +14,25 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** The histograms of a node's steps, and the votes of each member. Thread-safe. */
+/**
+ * The histograms of a node's steps, the votes of each member, and the skipped transactions.
+ * Thread-safe.
+ */
 final class StepMeters implements StepListener {
   /** The bounds of the buckets double from 125 µs to 33 s. */
   private static final int BUCKETS = 19;
 
   private final Map<Step, Timer> timers = new EnumMap<>(Step.class);
   private final EpochMeters members;
+  private final Counter skipped;
 
   StepMeters(MeterRegistry registry, EpochMeters members) {
     this.members = members;
+    skipped =
+        Counter.builder("hotshot.transactions.skipped")
+            .description(
+                "Transactions that this member skips because its application fails on them.")
+            .register(registry);
     Duration[] bounds =
         IntStream.range(0, BUCKETS)
             .mapToObj(i -> Duration.ofNanos(125_000L << i))
@@ -45,5 +56,10 @@ final class StepMeters implements StepListener {
   @Override
   public void onVote(PublicKey member) {
     members.countVote(member);
+  }
+
+  @Override
+  public void onSkipped(Hash transaction) {
+    skipped.increment();
   }
 }

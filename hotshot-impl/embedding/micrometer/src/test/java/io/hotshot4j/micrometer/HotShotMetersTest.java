@@ -142,6 +142,8 @@ class HotShotMetersTest {
     meters.bindTo(registry);
     listeners.get(0).onStep(StepListener.Step.SIGN, 50_000_000);
     listeners.get(0).onVote(LEADER);
+    listeners.get(0).onSkipped(Hash.ZERO);
+    assertEquals(1, registry.get("hotshot.transactions.skipped").counter().count());
 
     var buckets =
         registry.get("hotshot.step").tag("step", "sign").timer().takeSnapshot().histogramCounts();

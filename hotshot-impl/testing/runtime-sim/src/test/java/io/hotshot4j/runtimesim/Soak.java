@@ -1,11 +1,16 @@
 package io.hotshot4j.runtimesim;
 
+import io.hotshot4j.runtimesim.load.LoadRun;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/** Runs consecutive seeds in which members change. The script {@code soak} starts it. */
+/**
+ * Runs consecutive seeds, each once with changes of members and once with a slow or failing
+ * application. The script {@code soak} starts it.
+ */
 public final class Soak {
   private static final int PROGRESS_EVERY = 250;
 
@@ -30,6 +35,12 @@ public final class Soak {
             if (run.report().violation().isPresent()) {
               failed.set(true);
               System.out.println(run.summary());
+            }
+            Optional<String> underLoad = LoadRun.violation(first + i);
+            tally.addLoadRun(underLoad.isPresent());
+            if (underLoad.isPresent()) {
+              failed.set(true);
+              System.out.println(underLoad.get());
             }
             if ((i + 1) % PROGRESS_EVERY == 0 && i + 1 < seeds) {
               System.out.println(tally.totals());

@@ -32,6 +32,11 @@ final class Tally {
     report.faults().forEach((kind, count) -> faults.merge(kind, count, Long::sum));
   }
 
+  synchronized void addLoadRun(boolean hasViolation) {
+    add("violations", hasViolation ? 1 : 0);
+    add("runs with a slow or failing application", 1);
+  }
+
   private void add(String what, long count) {
     totals.merge(what, count, Long::sum);
   }

@@ -8,6 +8,7 @@ import io.hotshot4j.runtime.internal.apply.ApplyCursor;
 import io.hotshot4j.runtime.internal.boundary.DueChange;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.health.StallDetector;
+import io.hotshot4j.runtime.internal.loop.VoteDelay;
 import java.util.concurrent.CompletableFuture;
 
 /** Records the applied height, and notifies the parts that depend on it. */
@@ -16,6 +17,7 @@ final class AppliedHeight implements ApplyCursor.Listener {
   private final ApplicationLane application;
   private final StallDetector stalls;
   private final DueChange change;
+  private final VoteDelay votes;
   private final BlockHeight replayTo;
   private final CompletableFuture<Void> replayed = new CompletableFuture<>();
   private volatile BlockHeight applied;
@@ -25,12 +27,14 @@ final class AppliedHeight implements ApplyCursor.Listener {
       ApplicationLane application,
       StallDetector stalls,
       DueChange change,
+      VoteDelay votes,
       BlockHeight applied,
       BlockHeight replayTo) {
     this.node = node;
     this.application = application;
     this.stalls = stalls;
     this.change = change;
+    this.votes = votes;
     this.applied = applied;
     this.replayTo = replayTo;
     if (!replayTo.isAfter(applied)) {
@@ -49,6 +53,11 @@ final class AppliedHeight implements ApplyCursor.Listener {
   }
 
   @Override
+  public void onStored(BlockHeight height) {
+    votes.onStored(height);
+  }
+
+  @Override
   public void onStateAfter(Block block) {
     node.parents().add(block.leaf());
     stalls.onApplied(block);
@@ -58,6 +67,7 @@ final class AppliedHeight implements ApplyCursor.Listener {
   @Override
   public void onApplied(BlockHeight height) {
     applied = height;
+    votes.onApplied(height);
     application.onApplied(height);
     if (!replayed.isDone() && !replayTo.isAfter(height)) {
       replayed.complete(null);

@@ -27,6 +27,7 @@ import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.runtime.internal.loop.Forwarder;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.loop.Timers;
+import io.hotshot4j.runtime.internal.loop.VoteDelay;
 import io.hotshot4j.runtime.internal.start.Rollback;
 import io.hotshot4j.runtime.internal.verify.Arrival;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
@@ -52,6 +53,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   private final ReplicaLoop loop;
   private final PayloadMemory memory;
   private final ApplicationLane application;
+  private final VoteDelay votes;
   private final Decisions decisions;
   private final Forwarder forwarder;
   private final BiConsumer<View, Payload> disseminator;
@@ -80,6 +82,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
       ReplicaLoop loop,
       PayloadMemory memory,
       ApplicationLane application,
+      VoteDelay votes,
       Decisions decisions,
       Forwarder forwarder,
       BiConsumer<View, Payload> disseminator,
@@ -89,6 +92,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
     this.loop = loop;
     this.memory = memory;
     this.application = application;
+    this.votes = votes;
     this.decisions = decisions;
     this.forwarder = forwarder;
     this.disseminator = disseminator;
@@ -235,6 +239,9 @@ final class EffectRunner implements ReplicaLoop.Effects {
 
   @Override
   public void onValidate(Effect.Validate effect) {
+    if (effect.checkClock() && effect.block().view().equals(currentView)) {
+      votes.onProposal(effect.block());
+    }
     validate(effect, new Backoff(FIRST_RETRY_NANOS, MAX_RETRY_NANOS));
   }
 
@@ -384,6 +391,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
       forwarder.onViewsFailed(currentView, effect.view());
     }
     currentView = effect.view();
+    votes.onViewEntered();
     viewSpan.end();
     viewSpan = node.steps().begin(Step.VIEW);
     attempts.onViewEntered(currentView, effect.byQc());

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.StepListener.Step;
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.Screening;
@@ -47,6 +48,7 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.loop.Forwarder;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.loop.VoteDelay;
 import io.hotshot4j.runtime.internal.net.AnswerBuilder;
 import io.hotshot4j.runtime.internal.net.ForwardAdmission;
 import io.hotshot4j.runtime.internal.net.NonMemberLimits;
@@ -67,6 +69,8 @@ import io.hotshot4j.runtime.internal.verify.LaneArrivals;
 import io.hotshot4j.runtime.internal.verify.RequestSink;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
 import io.hotshot4j.transport.PeerId;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -166,6 +170,7 @@ final class Parts {
     final AvailabilityMode mode;
     final DueChange change;
     final ApplicationLane application;
+    final VoteDelay votes;
     final StallDetector stalls;
     final AppliedHeight applied;
     final ApplyCursor cursor;
@@ -208,9 +213,19 @@ final class Parts {
       Consumer<EpochMessage> broadcast =
           message -> node.net().outbound().send(Recipients.EVERYONE, message);
       var endings = new EndingBlocks(node.epochs().history(), named, change::book, broadcast);
+      Timing timing = own.options().timing();
+      Duration delay = timing.minProposeTime().plus(timing.roundStartDelay());
       var context =
           new ApplicationContext(
-              app, lane, base.pool, receipts, node.reports()::trouble, base::onPoolChanged);
+              app,
+              lane,
+              base.pool,
+              receipts,
+              node.reports()::trouble,
+              base::onPoolChanged,
+              node.steps()::onSkipped,
+              Collections.max(List.of(delay, own.pacing().spacing())));
+      votes = new VoteDelay(base.loop, node::nanoTime, timing.viewTimeout(), height);
       Membership epoch = node.epochs().current().membership();
       application =
           new ApplicationLane(
@@ -221,12 +236,16 @@ final class Parts {
               node.scheduling(),
               base.memory,
               states,
-              base.loop::post);
+              verdict -> base.loop.execute(() -> votes.onVerdict(verdict)));
 
       stalls =
           new StallDetector(
-              node, change::status, due -> change.book().proposal(due.committee()).isPresent());
-      applied = new AppliedHeight(node, application, stalls, change, height, log.lastDecided());
+              node,
+              application.outage(),
+              change::status,
+              due -> change.book().proposal(due.committee()).isPresent());
+      applied =
+          new AppliedHeight(node, application, stalls, change, votes, height, log.lastDecided());
       boolean repairsPruned = base.startup.replacesLostSnapshot();
       cursor =
           new ApplyCursor(
@@ -311,6 +330,7 @@ final class Parts {
               loop,
               base.memory,
               application,
+              applying.votes,
               decisions,
               base.forwarder,
               mode.disseminator(),

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
@@ -25,8 +26,10 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.context.Contexts;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.loop.Forwarder;
+import io.hotshot4j.runtime.internal.loop.VoteDelay;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.storage.MemoryStorage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +66,8 @@ class EffectRunnerTest {
             false,
             () -> 0,
             null);
-    return new EffectRunner(node, null, null, null, null, forwarder, null, null, null);
+    var votes = new VoteDelay(null, () -> 0, Duration.ZERO, BlockHeight.GENESIS);
+    return new EffectRunner(node, null, null, null, votes, null, forwarder, null, null, null);
   }
 
   @AfterEach

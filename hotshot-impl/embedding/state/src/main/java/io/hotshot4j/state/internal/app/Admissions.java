@@ -19,6 +19,7 @@ import io.hotshot4j.state.internal.wire.EthereumForm;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.support.internal.chain.TimedBuilder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,7 +33,7 @@ import java.util.function.Supplier;
  * Asks {@link StateMachine#check} about requests, on the decided state. No answer affects the
  * validity of a block. Any thread except the replica's.
  */
-public final class Admissions implements Screening {
+public final class Admissions implements Screening, TimedBuilder {
   /** A sender that limits its delay has no copy wait this long. */
   private static final long STALE_NANOS = 30_000_000_000L;
 

@@ -1,9 +1,11 @@
 package io.hotshot4j.runtime.internal.apply;
 
 import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
@@ -15,6 +17,8 @@ import java.util.function.Consumer;
  * @param receipts the outstanding receipts
  * @param trouble receives non-fatal errors, on any thread
  * @param poolChanged called when transactions have left the pool or are proposable again
+ * @param onSkipped receives each transaction that is skipped because it fails alone
+ * @param blockInterval how long leaders are configured to wait between blocks
  */
 public record ApplicationContext(
     Application application,
@@ -22,4 +26,6 @@ public record ApplicationContext(
     TransactionPool pool,
     Receipts receipts,
     Consumer<String> trouble,
-    Runnable poolChanged) {}
+    Runnable poolChanged,
+    Consumer<Hash> onSkipped,
+    Duration blockInterval) {}

@@ -119,8 +119,19 @@ public final class ApplicationLane {
             states.whenKnown(
                 effect.parent().commitment(),
                 parent ->
-                    job.start(parent, undecided(parent.block()), highQc, attempts, recheck::ask)));
+                    job.start(
+                        parent,
+                        () -> states.isKnown(effect.parent().commitment()),
+                        undecided(parent.block()),
+                        highQc,
+                        attempts,
+                        recheck::ask)));
     return job;
+  }
+
+  /** Returns whether the application fails on drafts without transactions. Any thread. */
+  public Outage outage() {
+    return builder.drafts.outage;
   }
 
   private Optional<List<Payload>> undecided(Block parent) {
@@ -195,13 +206,19 @@ public final class ApplicationLane {
       return;
     }
     Vote vote = new Vote(states.failedViewsBefore(block), abandoned);
-    reads.call(
+    builder.validations.call(
+        block,
+        payload,
+        parent,
         () ->
             effect.checkClock()
                 ? execution.validateForVote(block, payload, parent.reference(), vote)
                 : execution.validate(block, payload, parent.reference()),
         (verdict, failure) -> {
-          builder.onVerdict(block.header(), parent, verdict);
+          if (effect.checkClock() && (verdict != null || !vote.isOver())) {
+            Validations.failure(block.header(), parent.reference().commitment(), verdict, failure)
+                .ifPresent(it -> builder.drafts.onProposalFailed(block.view(), payload, it));
+          }
           if (verdict == null) {
             failures.onFailure("validation of " + block, failure);
             failed.run();

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class ApplyCursor {
   /** Follows the application's progress. Called on the lane. */
   public interface Listener {
+    /** The blocks up to this height are durable, so that they can be applied. */
+    default void onStored(BlockHeight height) {}
+
     /** The application's state is the one after this block. */
     default void onStateAfter(Block block) {}
 
@@ -114,6 +117,7 @@ public final class ApplyCursor {
           while (cachedBytes > MAX_CACHED_BYTES && cached.size() > 1) {
             cachedBytes -= cached.remove().length();
           }
+          listener.onStored(decided);
           advance();
         });
   }

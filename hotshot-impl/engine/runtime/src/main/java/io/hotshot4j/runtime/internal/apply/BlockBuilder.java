@@ -16,20 +16,25 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
+import io.hotshot4j.runtime.internal.apply.Draft.Built;
+import io.hotshot4j.runtime.internal.apply.Draft.Cause;
+import io.hotshot4j.runtime.internal.apply.Draft.Failed;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.verify.Arrival;
+import io.hotshot4j.support.internal.text.Problems;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds this node's blocks: fixes the timestamp, asks the application for a draft, and proposes an
- * empty block if the draft is late or fails.
+ * Builds this node's blocks: fixes the timestamp, makes the drafts that {@link Drafts} asks for,
+ * and proposes an empty block if none succeeds in time.
  *
  * <p>That empty block and the draft of the default {@code build} repeat the parent's state
  * commitment, although the block may change the state. The builder corrects such a header with the
@@ -44,6 +49,8 @@ final class BlockBuilder {
   /** This many builds prepare an empty block first, after one held the lane past its deadline. */
   static final int GUARDED_BUILDS = 64;
 
+  final Drafts drafts;
+  final Validations validations;
   private final ApplicationContext context;
   private final Optional<Screening> screening;
   private final Validation validation;
@@ -51,12 +58,9 @@ final class BlockBuilder {
   private final Scheduling scheduling;
   private final Supplier<NetworkTime> time;
   private final StateReads reads;
-  private final FailureReporter failures;
-  private final FailureReporter invalidDrafts;
-  private final Drafts drafts;
   private final BlockMaker maker;
   private final EpochRules epochs;
-  private final StateChanges changes = new StateChanges();
+  private final StateChanges changes;
 
   /** Nothing is known about the speed of the first build. On the lane. */
   private int guardedBuilds = 1;
@@ -78,9 +82,9 @@ final class BlockBuilder {
       StateReads reads) {
     this.reads = reads;
     this.context = context;
-    this.failures = new FailureReporter(context.trouble(), scheduling::nanoTime);
-    this.invalidDrafts = new FailureReporter(context.trouble(), scheduling::nanoTime);
-    this.drafts = new Drafts(context, reads, scheduling::nanoTime);
+    this.drafts = new Drafts(context, scheduling::nanoTime);
+    this.validations = new Validations(reads, drafts, scheduling::nanoTime);
+    this.changes = validations.changes;
     this.screening = context.application().screening();
     this.validation = validation;
     this.genesis = genesis;
@@ -88,13 +92,6 @@ final class BlockBuilder {
     this.time = time;
     this.maker = new BlockMaker(context.application(), genesis, memory);
     this.epochs = epochs;
-  }
-
-  /** Learns from a verdict on any member's block. On the lane. */
-  void onVerdict(BlockHeader header, States.State parent, @Nullable Verdict verdict) {
-    if (verdict instanceof Verdict.Accepted accepted) {
-      changes.onAccepted(header, parent.reference().commitment(), accepted.state().commitment());
-    }
   }
 
   /** Returns a job that passes blocks to {@code answer}; only the first of them counts. */
@@ -122,9 +119,7 @@ final class BlockBuilder {
     private volatile @Nullable Arrival uncorrected;
 
     private volatile boolean failed;
-
-    /** The empty block, with the end of the epoch, if this block must be empty. On the lane. */
-    private @Nullable BlockHeader substitute;
+    private volatile boolean isLate;
 
     private Job(Effect.Build effect, Consumer<Arrival> answer) {
       this.effect = effect;
@@ -136,60 +131,201 @@ final class BlockBuilder {
     /**
      * Calls the application. On the lane.
      *
-     * @param onDraft run on the lane once {@code build} has completed or failed
+     * @param hasParent whether the application still has the parent's state
+     * @param onDraft run on the lane once the last draft has completed or failed
      */
     void start(
         States.State parent,
+        BooleanSupplier hasParent,
         Optional<List<Payload>> undecided,
         QuorumCertificate highQc,
         PayloadAttempts attempts,
         Runnable onDraft) {
-      long began = scheduling.nanoTime();
-      Optional<NextEpoch> end = epochs.endToPropose(membership.epoch(), parent.reference());
-      int maxPayloadBytes = maker.maxPayloadBytes(end);
-      boolean allowsPayload = !mustBeEmpty(end) && attempts.allowsPayload(end.isPresent());
-      int maxTransactions = allowsPayload ? genesis.maxTransactions() : 0;
-      screening.ifPresent(it -> context.pool().prioritize(it, maxTransactions, maxPayloadBytes));
-      List<Transaction> pending =
-          context
-              .pool()
-              .select(
-                  effect.view(), effect.parent().commitment(), maxTransactions, maxPayloadBytes);
-      BlockHeader empty = maker.emptyHeader(timestamp(), parentState);
-      substitute = allowsPayload ? null : end.map(empty::ending).orElse(empty);
-      prepareEmpty(empty, parent);
-      BuildContext building =
-          new BuildContext(
-              effect.view(),
-              effect.parent(),
-              parent.reference(),
-              pending,
-              maxTransactions,
-              maxPayloadBytes,
-              Duration.ofNanos(Math.max(0, effect.budgetNanos() - scheduling.nanoTime() + began)));
-      BlockStamp stamp =
-          new Stamp(effect, membership, empty.timestampMillis(), end, undecided, highQc);
-      long called = scheduling.nanoTime();
-      drafts.request(
-          building,
-          stamp,
-          (draft, failure) -> {
-            if (draft == null) {
-              failures.onFailure("building the block for view " + effect.view(), failure);
-              replaceDraft(parent, this::answerEmpty);
-            } else {
-              finish(draft, empty, end, parent);
-            }
-            onDraft.run();
-          },
-          this::answerEmpty);
-      boolean heldLane = scheduling.nanoTime() - called >= effect.budgetNanos();
-      guardedBuilds = heldLane ? GUARDED_BUILDS : Math.max(0, guardedBuilds - 1);
+      var block = new Drafting(parent, hasParent, undecided, highQc, attempts, onDraft);
+      prepareEmpty(block.empty, parent);
+      validations.noteOverdue();
+      guardedBuilds = Math.max(0, guardedBuilds - 1);
+      drafts.request(effect, block.maxTransactions, block.maxPayloadBytes, block);
     }
 
-    /** Rule W1. */
-    private boolean mustBeEmpty(Optional<NextEpoch> end) {
-      return end.isPresent() && membership.hasSettlementTree();
+    /** Makes the block's drafts, which share its timestamp and limits. On the lane. */
+    private final class Drafting implements Drafts.Target {
+      private final long dueNanos = scheduling.nanoTime() + effect.budgetNanos();
+      private final States.State parent;
+      private final BooleanSupplier hasParent;
+      private final Optional<List<Payload>> undecided;
+      private final QuorumCertificate highQc;
+      private final Runnable onDraft;
+      private final Optional<NextEpoch> end;
+      private final BlockHeader empty;
+      private final int maxTransactions;
+      private final int maxPayloadBytes;
+
+      Drafting(
+          States.State parent,
+          BooleanSupplier hasParent,
+          Optional<List<Payload>> undecided,
+          QuorumCertificate highQc,
+          PayloadAttempts attempts,
+          Runnable onDraft) {
+        this.parent = parent;
+        this.hasParent = hasParent;
+        this.undecided = undecided;
+        this.highQc = highQc;
+        this.onDraft = onDraft;
+        end = epochs.endToPropose(membership.epoch(), parent.reference());
+        maxPayloadBytes = maker.maxPayloadBytes(end);
+        boolean allowsPayload = !mustBeEmpty() && attempts.allowsPayload(end.isPresent());
+        maxTransactions = allowsPayload ? genesis.maxTransactions() : 0;
+        empty = maker.emptyHeader(timestamp(), parentState);
+      }
+
+      /** Rule W1. */
+      private boolean mustBeEmpty() {
+        return end.isPresent() && membership.hasSettlementTree();
+      }
+
+      @Override
+      public List<Transaction> select(int maxCount) {
+        screening.ifPresent(it -> context.pool().prioritize(it, maxCount, maxPayloadBytes));
+        return context
+            .pool()
+            .select(effect.view(), effect.parent().commitment(), maxCount, maxPayloadBytes);
+      }
+
+      @Override
+      public boolean isCurrent() {
+        return hasParent.getAsBoolean();
+      }
+
+      @Override
+      public void draft(Offer offer, BooleanSupplier validates, Consumer<Draft> next) {
+        long called = scheduling.nanoTime();
+        BuildContext building =
+            new BuildContext(
+                effect.view(),
+                effect.parent(),
+                parent.reference(),
+                offer.pending(),
+                maxTransactions,
+                maxPayloadBytes,
+                Duration.ofNanos(Math.max(0, dueNanos - called)));
+        BlockStamp stamp =
+            new Stamp(effect, membership, empty.timestampMillis(), end, undecided, highQc, offer);
+        reads.timed(
+            () -> context.application().build(building, stamp),
+            scheduling::nanoTime,
+            (draft, failure, nanos) -> {
+              if (draft == null) {
+                next.accept(
+                    new Failed(Cause.THROWN, "build", "failed: " + Problems.describe(failure)));
+              } else {
+                drafts.size.onBuilt(offer.all(), draft.payload(), nanos);
+                complete(draft, validates.getAsBoolean(), next);
+              }
+            },
+            Job.this::answerEmpty);
+        if (scheduling.nanoTime() - called >= effect.budgetNanos()) {
+          guardedBuilds = GUARDED_BUILDS;
+        }
+      }
+
+      /** Gives a draft its header, and validates the block if that is wanted or may correct it. */
+      private void complete(BlockDraft draft, boolean validates, Consumer<Draft> next) {
+        Payload payload = draft.payload();
+        Optional<String> excess = maker.excess(payload, end);
+        if (excess.isPresent()) {
+          next.accept(new Failed(Cause.TOO_LARGE, "build", excess.get(), payload));
+          return;
+        }
+        BlockHeader header;
+        Arrival asBuilt;
+        try {
+          header = maker.header(draft, empty.timestampMillis(), end);
+          asBuilt = maker.built(effect, header, payload);
+        } catch (RuntimeException e) {
+          // Failure policy: the header is too long or commit has failed, so the draft has.
+          String reason = "returned an unusable draft: " + Problems.describe(e);
+          next.accept(new Failed(Cause.THROWN, "build", reason));
+          return;
+        }
+        Consumer<BlockHeader> propose =
+            right ->
+                answer.accept(right.equals(header) ? asBuilt : maker.built(effect, right, payload));
+        if (maxTransactions == 0 && header.payloadLength() > 0) {
+          next.accept(new Built(payload, false, () -> refuse(header, payload, propose)));
+        } else if (!validates && header.equals(empty)) {
+          next.accept(new Built(payload, false, Job.this::answerEmpty));
+        } else if (!validates && !mayNeedCorrection(header)) {
+          next.accept(new Built(payload, false, () -> propose.accept(header)));
+        } else {
+          uncorrected = validates || changes.needsCorrection(header) ? null : asBuilt;
+          validate(
+              header,
+              payload,
+              parent,
+              right -> next.accept(new Built(payload, true, () -> propose.accept(right))),
+              failure -> {
+                uncorrected = null;
+                next.accept(failure);
+              },
+              () -> {
+                if (validates) {
+                  answerEmpty();
+                } else {
+                  propose.accept(header);
+                }
+              });
+        }
+      }
+
+      @Override
+      public void finish(@Nullable Built draft) {
+        if (draft != null) {
+          draft.propose().run();
+        } else if (!isLate) {
+          replaceDraft(Job.this::answerEmpty);
+        }
+        onDraft.run();
+      }
+
+      /** Replaces a draft that has transactions although the block must be empty. */
+      private void refuse(BlockHeader header, Payload payload, Consumer<BlockHeader> propose) {
+        context
+            .trouble()
+            .accept(
+                "the block for view %s has transactions although %s;"
+                        .formatted(
+                            effect.view(),
+                            mustBeEmpty()
+                                ? "it ends the epoch"
+                                : "the DA committee may have no quorum")
+                    + " make build return an empty payload when maxTransactions is 0");
+        replaceDraft(
+            mustBeEmpty()
+                ? Job.this::answerEmpty
+                : () -> correct(header, payload, parent, propose));
+      }
+
+      /**
+       * If the block must be empty, proposes the empty one with the end of the epoch, provided that
+       * the application accepts it. A rejected one would never be decided, so this leader would
+       * never try a payload again.
+       */
+      private void replaceDraft(Runnable otherwise) {
+        failed = true;
+        if (maxTransactions > 0) {
+          otherwise.run();
+          return;
+        }
+        validate(
+            end.map(empty::ending).orElse(empty),
+            Payload.EMPTY,
+            parent,
+            right -> answer.accept(maker.built(effect, right, Payload.EMPTY)),
+            failure -> otherwise.run(),
+            Job.this::answerEmpty);
+      }
     }
 
     /** Validation runs the application's hooks, so it waits until the empty block is needed. */
@@ -213,61 +349,8 @@ final class BlockBuilder {
       prepare.run();
     }
 
-    private void finish(
-        BlockDraft draft, BlockHeader empty, Optional<NextEpoch> end, States.State parent) {
-      BlockHeader header;
-      Arrival asBuilt;
-      try {
-        header = maker.header(draft, empty.timestampMillis(), end);
-        asBuilt = maker.built(effect, header, draft.payload());
-      } catch (IllegalArgumentException e) {
-        invalidDrafts.report(String.valueOf(e.getMessage()));
-        replaceDraft(parent, this::answerEmpty);
-        return;
-      }
-      if (header.equals(empty)) {
-        answerEmpty();
-        return;
-      }
-      boolean isInvalid = mustBeEmpty(end) && header.payloadLength() > 0;
-      uncorrected = isInvalid || changes.needsCorrection(header) ? null : asBuilt;
-      Consumer<BlockHeader> propose =
-          right ->
-              answer.accept(
-                  right.equals(header) ? asBuilt : maker.built(effect, right, draft.payload()));
-      Runnable proposeDraft = () -> correct(header, draft.payload(), parent, propose);
-      if (substitute == null || header.payloadLength() == 0) {
-        proposeDraft.run();
-        return;
-      }
-      context
-          .trouble()
-          .accept(
-              "the block for view %s has transactions although %s;"
-                      .formatted(
-                          effect.view(),
-                          isInvalid ? "it ends the epoch" : "the DA committee may have no quorum")
-                  + " make build return an empty payload when maxTransactions is 0");
-      replaceDraft(parent, isInvalid ? this::answerEmpty : proposeDraft);
-    }
-
-    /**
-     * Proposes the substitute if there is one and the application accepts it. A rejected one would
-     * never be decided, so this leader would never try a payload again.
-     */
-    private void replaceDraft(States.State parent, Runnable otherwise) {
-      failed = true;
-      if (substitute == null) {
-        otherwise.run();
-        return;
-      }
-      validate(
-          substitute,
-          Payload.EMPTY,
-          parent,
-          right -> answer.accept(maker.built(effect, right, Payload.EMPTY)),
-          otherwise,
-          this::answerEmpty);
+    private boolean mayNeedCorrection(BlockHeader header) {
+      return header.stateCommitment().equals(parentState) && changes.mayChange(header, parentState);
     }
 
     /**
@@ -276,13 +359,12 @@ final class BlockBuilder {
      */
     private void correct(
         BlockHeader header, Payload payload, States.State parent, Consumer<BlockHeader> next) {
-      if (!header.stateCommitment().equals(parentState)
-          || !changes.mayChange(header, parentState)) {
+      if (!mayNeedCorrection(header)) {
         next.accept(header);
         return;
       }
       Runnable unchanged = () -> next.accept(header);
-      validate(header, payload, parent, next, unchanged, unchanged);
+      validate(header, payload, parent, next, failure -> unchanged.run(), unchanged);
     }
 
     /** Passes the header with the resulting state to {@code next} if the application accepts it. */
@@ -291,18 +373,21 @@ final class BlockBuilder {
         Payload payload,
         States.State parent,
         Consumer<BlockHeader> next,
-        Runnable rejected,
+        Consumer<Failed> rejected,
         Runnable discarded) {
       Block trial =
           Block.extending(effect.parent().leaf(), effect.view(), membership.epoch(), header);
-      reads.call(
+      validations.call(
+          trial,
+          payload,
+          parent,
           () -> validation.validate(trial, payload, parent.reference()),
-          (verdict, failure) -> {
-            onVerdict(header, parent, verdict);
-            if (verdict instanceof Verdict.Accepted accepted) {
+          (verdict, thrown) -> {
+            Optional<Failed> failure = Validations.failure(header, parentState, verdict, thrown);
+            if (failure.isEmpty() && verdict instanceof Verdict.Accepted accepted) {
               next.accept(header.withStateCommitment(accepted.state().commitment()));
             } else {
-              rejected.run();
+              rejected.accept(failure.orElseThrow());
             }
           },
           discarded);
@@ -315,6 +400,8 @@ final class BlockBuilder {
 
     @Override
     public void onLate() {
+      isLate = true;
+      context.lane().execute(drafts::expire);
       Arrival asBuilt = uncorrected;
       BlockHeader unchanged = maker.emptyHeader(timestamp(), parentState);
       if (asBuilt != null) {

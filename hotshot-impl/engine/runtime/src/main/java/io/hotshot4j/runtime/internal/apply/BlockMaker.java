@@ -24,21 +24,27 @@ import java.util.Optional;
 /** Turns the application's drafts into blocks. Any thread. */
 record BlockMaker(Application application, Genesis genesis, PayloadMemory memory) {
 
+  /** Returns how a payload exceeds the limits of a block, if it does. */
+  Optional<String> excess(Payload payload, Optional<NextEpoch> end) {
+    int count = payload.transactions().size();
+    int length = payload.encoded().length();
+    return count > genesis.maxTransactions() || length > maxPayloadBytes(end)
+        ? Optional.of(
+            "returned %d transactions and %d bytes, but the limits are %d and %d"
+                .formatted(count, length, genesis.maxTransactions(), maxPayloadBytes(end)))
+        : Optional.empty();
+  }
+
   /**
-   * Returns the header for a draft.
+   * Returns the header for a draft whose payload is within the limits.
    *
-   * @throws IllegalArgumentException if no voter could accept it
+   * @throws IllegalArgumentException if the application's part is too long
    */
   BlockHeader header(BlockDraft draft, long timestampMillis, Optional<NextEpoch> end) {
     Custody custody = memory.custody();
     Payload payload = draft.payload();
     int count = payload.transactions().size();
     int length = payload.encoded().length();
-    if (count > genesis.maxTransactions() || length > maxPayloadBytes(end)) {
-      throw new IllegalArgumentException(
-          "The application built a block of %d transactions and %d bytes; the limits are %d and %d"
-              .formatted(count, length, genesis.maxTransactions(), maxPayloadBytes(end)));
-    }
     Hash commitment = length == 0 ? memory.emptyCommitment() : application.commit(payload);
     Hash vid = custody.isDispersed() && length > 0 ? custody.disperse(payload) : Hash.ZERO;
     var header =

@@ -14,10 +14,18 @@ public final class FailureReporter {
 
   private final Consumer<String> trouble;
   private final LongSupplier nanoTime;
+  private final int maxReports;
   private @Nullable String reported;
   private long reportedNanos;
+  private int reports;
 
   public FailureReporter(Consumer<String> trouble, LongSupplier nanoTime) {
+    this(trouble, nanoTime, 1);
+  }
+
+  /** Reports a cause so many times before it pauses. */
+  FailureReporter(Consumer<String> trouble, LongSupplier nanoTime, int maxReports) {
+    this.maxReports = maxReports;
     this.trouble = trouble;
     this.nanoTime = nanoTime;
   }
@@ -42,6 +50,10 @@ public final class FailureReporter {
     if (!cause.equals(reported) || now - reportedNanos >= PAUSE_NANOS) {
       reported = cause;
       reportedNanos = now;
+      reports = 0;
+    }
+    if (reports < maxReports) {
+      reports++;
       trouble.accept(message);
     }
   }

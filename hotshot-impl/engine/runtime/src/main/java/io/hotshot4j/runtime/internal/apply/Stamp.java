@@ -7,7 +7,9 @@ import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,8 +20,14 @@ record Stamp(
     long timestampMillis,
     Optional<NextEpoch> end,
     Optional<List<Payload>> undecided,
-    QuorumCertificate highQc)
+    QuorumCertificate highQc,
+    Offer offer)
     implements BlockStamp {
+  @Override
+  public List<Transaction> withoutUndecided(Collection<Transaction> candidates) {
+    return offer.admit(BlockStamp.super.withoutUndecided(candidates));
+  }
+
   @Override
   public Proposer proposer() {
     return membership.leader(build.view());

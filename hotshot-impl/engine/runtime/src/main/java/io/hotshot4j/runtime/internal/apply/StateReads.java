@@ -4,7 +4,9 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Stages;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,22 @@ final class StateReads {
             idle.complete(null);
           }
         });
+  }
+
+  /** Receives the outcome of a call, and the time until its stage completed. */
+  interface Timed<T> {
+    void accept(@Nullable T result, @Nullable Throwable failure, long nanos);
+  }
+
+  /** Like {@link #call}, and measures the call without the wait for the lane afterwards. */
+  <T> void timed(
+      Supplier<CompletionStage<T>> call, LongSupplier nanoTime, Timed<T> next, Runnable discarded) {
+    long began = nanoTime.getAsLong();
+    AtomicLong ended = new AtomicLong();
+    call(
+        () -> Stages.called(call).whenComplete((any, failure) -> ended.set(nanoTime.getAsLong())),
+        (result, failure) -> next.accept(result, failure, ended.get() - began),
+        discarded);
   }
 
   /** Returns a number that changes with each {@link #discard}. */

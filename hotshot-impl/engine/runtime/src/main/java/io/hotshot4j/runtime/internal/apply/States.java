@@ -77,6 +77,11 @@ public final class States {
     }
   }
 
+  /** Returns whether the state after a leaf is available. */
+  boolean isKnown(Hash leaf) {
+    return !suspended && find(leaf) != null;
+  }
+
   /** The application's own state counts only while it is exactly that of the last decided block. */
   private @Nullable State find(Hash leaf) {
     State validated = byLeaf.get(leaf);

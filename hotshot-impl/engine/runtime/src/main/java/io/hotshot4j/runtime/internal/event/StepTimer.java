@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.event;
 
 import io.hotshot4j.api.StepListener;
 import io.hotshot4j.api.StepListener.Step;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.support.internal.warmup.NodeLog;
@@ -76,6 +77,10 @@ public final class StepTimer {
       VoteEvent.record(node, member, view);
     }
     tell(listener -> listener.onVote(member));
+  }
+
+  public void onSkipped(Hash transaction) {
+    tell(listener -> listener.onSkipped(transaction));
   }
 
   private void tell(Consumer<StepListener> call) {

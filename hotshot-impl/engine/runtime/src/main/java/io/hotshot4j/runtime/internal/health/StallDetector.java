@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.runtime.internal.apply.Outage;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class StallDetector {
   private static final String CHANGE_IS_DUE = "a change of members or version is due";
 
   private final NodeContext node;
+  private final Outage outage;
   private final Supplier<Optional<EpochStatus.Change>> dueChange;
   private final Predicate<EpochStatus.Change> canTakePlace;
 
@@ -65,9 +67,11 @@ public final class StallDetector {
    */
   public StallDetector(
       NodeContext node,
+      Outage outage,
       Supplier<Optional<EpochStatus.Change>> dueChange,
       Predicate<EpochStatus.Change> canTakePlace) {
     this.node = node;
+    this.outage = outage;
     this.dueChange = dueChange;
     this.canTakePlace = canTakePlace;
   }
@@ -83,7 +87,9 @@ public final class StallDetector {
     }
   }
 
-  /** Returns the cause and the remedy if work has waited for this long plus a few views. */
+  /**
+   * Returns the cause and the remedy if drafts fail, or work has waited this long plus a few views.
+   */
   synchronized Optional<String> check(NodeStatus status, long limitNanos, long viewNanos) {
     long now = node.nanoTime();
     Timing timing = node.components().options().timing();
@@ -103,6 +109,11 @@ public final class StallDetector {
     long workNanos = work.nanos(connected && pending.isPresent(), height, now);
     long idleNanos = idle.nanos(connected && unhurried.isPresent(), height, now);
     Optional<String> leftOut = leftOut(status, membership, limit, now);
+    Optional<String> failure = outage.reason(workNanos >= limit);
+    if (failure.isPresent()) {
+      String waits = pending.or(() -> unhurried).map(what -> what + ", but ").orElse("");
+      return Optional.of(waits + failure.get());
+    }
     if (leftOut.isPresent()) {
       return leftOut;
     }

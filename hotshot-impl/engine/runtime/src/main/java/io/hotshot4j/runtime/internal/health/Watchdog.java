@@ -92,7 +92,7 @@ public final class Watchdog {
     loggedMethods.retainAll(overdue.stream().map(CallbackTracker.Overdue::method).toList());
     Optional<String> work = undecided.get();
     if (!stalled && overdue.isEmpty()) {
-      work.ifPresent(why -> node.reports().warn("stalled: " + why + ". Check the members"));
+      work.ifPresent(why -> node.reports().warn("stalled: " + why));
     }
     boolean before = stalled;
     stalled = work.isPresent() || !overdue.isEmpty();

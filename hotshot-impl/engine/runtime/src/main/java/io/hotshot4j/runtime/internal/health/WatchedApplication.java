@@ -70,7 +70,10 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
       }
       result = method.invoke(target, arguments);
     } catch (InvocationTargetException e) {
-      throw Callbacks.blame(method.getName(), e.getTargetException());
+      Throwable cause = e.getTargetException();
+      throw Callbacks.blame(
+          method.getName(),
+          cause instanceof StackOverflowError overflow ? Callbacks.asException(overflow) : cause);
     } finally {
       CompletionStage<?> stage = result instanceof CompletionStage<?> it ? it : null;
       if (stage == null) {

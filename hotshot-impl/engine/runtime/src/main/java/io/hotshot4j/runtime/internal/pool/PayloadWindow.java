@@ -35,7 +35,7 @@ public final class PayloadWindow {
     minTransactions = count;
   }
 
-  synchronized int minTransactions() {
+  public synchronized int minTransactions() {
     return minTransactions;
   }
 
@@ -72,7 +72,7 @@ public final class PayloadWindow {
   }
 
   /** Returns the bytes to select. Skipped transactions are not sent, so they do not count. */
-  synchronized long wantedBytes() {
+  public synchronized long wantedBytes() {
     return bytes + 2 * skippedBytes;
   }
 }

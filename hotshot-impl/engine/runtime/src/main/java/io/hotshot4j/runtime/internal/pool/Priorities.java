@@ -1,7 +1,6 @@
 package io.hotshot4j.runtime.internal.pool;
 
 import io.hotshot4j.api.app.Screening;
-import io.hotshot4j.support.internal.text.Callbacks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,8 +31,7 @@ final class Priorities {
     Map<Sender, Integer> urgent = new HashMap<>();
     for (Pending each : all) {
       boolean isResting = each.takeRestingTurn();
-      long priority =
-          isResting ? 0 : Callbacks.call("priority", () -> screening.priority(each.transaction));
+      long priority = isResting ? 0 : priority(screening, each);
       if (priority == Long.MAX_VALUE
           && urgent.merge(new Sender(each.quota, each.sender), 1, Integer::sum) > MAX_URGENT) {
         priority = 0;
@@ -42,5 +40,14 @@ final class Priorities {
     }
     ranked.sort(ORDER);
     return ranked.stream().map(Ranked::pending).toList();
+  }
+
+  private static long priority(Screening screening, Pending pending) {
+    try {
+      return screening.priority(pending.transaction);
+    } catch (RuntimeException | StackOverflowError e) {
+      // Failure policy: one transaction must not stop the node, so it comes last.
+      return Long.MIN_VALUE;
+    }
   }
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * <p>Two open-addressed tables index the current and the previous lap of the ring. Entries are
  * never removed from them: a lookup checks the entry against the ring.
  */
-final class RecentHashes {
+public final class RecentHashes {
   private static final int FIRST_CAPACITY = 1024;
   private static final int FREE = 0;
 
@@ -39,7 +39,8 @@ final class RecentHashes {
   /** Never read. It keeps the compiler from eliminating the prefetching loads. */
   int prefetched;
 
-  RecentHashes(int capacity) {
+  /** Creates an empty set that grows up to this size. */
+  public RecentHashes(int capacity) {
     this(capacity, Math.min(capacity, FIRST_CAPACITY));
   }
 
@@ -61,7 +62,7 @@ final class RecentHashes {
   }
 
   /** Prefetches all table entries before it adds the hashes, so that the cache misses overlap. */
-  void addAll(List<Transaction> all) {
+  public void addAll(List<Transaction> all) {
     long[] prefixes = new long[2 * all.size()];
     for (int i = 0; i < all.size(); i++) {
       Hash hash = all.get(i).hash();
@@ -96,7 +97,7 @@ final class RecentHashes {
     insert(next++);
   }
 
-  boolean contains(Hash hash) {
+  public boolean contains(Hash hash) {
     return contains(hash.prefix(), hash.secondPrefix());
   }
 

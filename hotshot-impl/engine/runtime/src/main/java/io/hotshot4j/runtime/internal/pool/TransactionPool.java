@@ -52,6 +52,7 @@ public final class TransactionPool {
   private final Function<Transaction, Optional<String>> objections;
   private final UnseenPayloads unseen;
   private final PayloadWindow window;
+  private final SkippedTransactions skipped;
 
   // All guarded by this.
   private final LinkedHashMap<Hash, Pending> pending = new LinkedHashMap<>();
@@ -68,6 +69,7 @@ public final class TransactionPool {
   private boolean seesPayloads;
   private int inBlocks;
   private int offeredInVain;
+  private boolean isOwnPoolWaiting;
   private long bytes;
   private volatile int proposable;
 
@@ -95,6 +97,7 @@ public final class TransactionPool {
     recent = new RecentHashes(RECENT_PER_TRANSACTION * Math.max(limits.transactions(), 10_000));
     unseen = new UnseenPayloads(learnsPayloads, recent.capacity());
     window = new PayloadWindow(genesis.maxBlockBytes());
+    skipped = new SkippedTransactions(nanoTime);
     own = new Quota(limits.transactions(), limits.bytes(), false);
     forwards = new ForwardQueue(limits, Membership.of(genesis), seesPayloads, nanoTime);
     this.seesPayloads = seesPayloads;
@@ -110,6 +113,31 @@ public final class TransactionPool {
     return window;
   }
 
+  public SkippedTransactions skipped() {
+    return skipped;
+  }
+
+  /** Makes the transactions proposable again that were only waiting for their first trial. */
+  public void releaseUntried() {
+    skipped.untried().forEach(this::release);
+  }
+
+  /** Makes a skipped transaction proposable again. */
+  public synchronized void release(Hash hash) {
+    skipped.release(hash);
+    Optional.ofNullable(pending.get(hash)).ifPresent(this::clearInVain);
+    publishCount();
+  }
+
+  /**
+   * Sets whether the engine has kept a transaction of the application's own pool out of the latest
+   * draft. It then counts as proposable, so that blocks keep coming until this member leads again.
+   */
+  public synchronized void setOwnPoolWaiting(boolean isWaiting) {
+    isOwnPoolWaiting = isWaiting;
+    publishCount();
+  }
+
   /** Replaces the peers whose forwards have a quota of their own. */
   public synchronized void setMembers(Collection<PeerId> peers) {
     forwarding.setMembers(peers);
@@ -118,6 +146,7 @@ public final class TransactionPool {
   /** Forwards to the leaders of an epoch, in which this node does or does not receive payloads. */
   public synchronized void onEpoch(Membership membership, boolean sees) {
     seesPayloads = sees;
+    setOwnPoolWaiting(false);
     forwards.onEpoch(membership, sees);
     window.onEpoch();
   }
@@ -227,7 +256,7 @@ public final class TransactionPool {
   private static List<Transaction> admitted(Screening screening, List<Transaction> forwarded) {
     try {
       return List.copyOf(screening.admitted(forwarded));
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | StackOverflowError e) {
       // Failure policy: one transaction must not keep out the others.
       return passing(each -> !screening.admitted(List.of(each)).isEmpty(), forwarded);
     }
@@ -242,7 +271,7 @@ public final class TransactionPool {
   private static boolean passes(Predicate<Transaction> check, Transaction transaction) {
     try {
       return check.test(transaction);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | StackOverflowError e) {
       // Failure policy: an application that fails on a transaction does not want it.
       LOG.get().debug("The application failed on transaction {}", transaction, e);
       return false;
@@ -387,7 +416,9 @@ public final class TransactionPool {
         break;
       }
       int length = Payload.encodedLength(each.transaction);
-      if (length <= room
+      if (skipped.contains(each.transaction.hash())) {
+        markInVain(each);
+      } else if (length <= room
           && (takesShared || each.forwards == 0 || (forwards.givesUpOn(each) && takesOverdue))
           && !(each.quota == own
               && selected.size() + 1 >= minTransactions
@@ -399,6 +430,7 @@ public final class TransactionPool {
         wanted -= length;
       }
     }
+    publishCount();
     return selected;
   }
 
@@ -486,13 +518,20 @@ public final class TransactionPool {
       if (known != null) {
         pending.put(each, known);
         known.onSkipped();
-        if (inVain && known.inBlocks == 0 && !known.inVain) {
-          known.inVain = true;
-          offeredInVain++;
+        if (inVain) {
+          markInVain(known);
         }
       }
     }
     publishCount();
+  }
+
+  private void markInVain(Pending known) {
+    if (known.inBlocks == 0 && !known.inVain) {
+      known.inVain = true;
+      offeredInVain++;
+      markPassedOver(known);
+    }
   }
 
   private void clearInVain(Pending known) {
@@ -528,7 +567,9 @@ public final class TransactionPool {
     List<UndecidedChain.Node> over = undecided.removeUpTo(view);
     if (offeredInVain > 0 && !decided.transactions().isEmpty()) {
       // The new state may make a skipped transaction valid.
-      passedOver.values().forEach(this::clearInVain);
+      passedOver.values().stream()
+          .filter(known -> !skipped.contains(known.transaction.hash()))
+          .forEach(this::clearInVain);
     }
     recent.addAll(decided.transactions());
     for (Pending known : UndecidedChain.pooled(decided.transactions(), over, pending)) {
@@ -590,7 +631,7 @@ public final class TransactionPool {
   }
 
   private void publishCount() {
-    proposable = pending.size() - inBlocks - offeredInVain;
+    proposable = pending.size() - inBlocks - offeredInVain + (isOwnPoolWaiting ? 1 : 0);
   }
 
   /** Counts the transactions that are in no undecided block and have not led to an empty one. */
@@ -601,6 +642,13 @@ public final class TransactionPool {
   /** Counts the transactions that await a decision: those that have not led to an empty block. */
   public synchronized int waiting() {
     return pending.size() - offeredInVain;
+  }
+
+  /** Returns a pending transaction, unless it is in an undecided block. */
+  public synchronized Optional<Transaction> find(Hash hash) {
+    return Optional.ofNullable(pending.get(hash))
+        .filter(known -> known.inBlocks == 0)
+        .map(known -> known.transaction);
   }
 
   public synchronized boolean contains(Hash transaction) {

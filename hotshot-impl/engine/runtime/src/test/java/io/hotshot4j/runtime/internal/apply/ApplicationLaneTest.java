@@ -123,7 +123,15 @@ class ApplicationLaneTest {
   private final States states = new States(genesis.block(), BlockHeight.GENESIS);
   private final ApplicationLane lane =
       new ApplicationLane(
-          new ApplicationContext(application, tasks, pool, new Receipts(), troubles::add, () -> {}),
+          new ApplicationContext(
+              application,
+              tasks,
+              pool,
+              new Receipts(),
+              troubles::add,
+              () -> {},
+              any -> {},
+              Duration.ZERO),
           new DivergenceCheck(
               new WholeBlocks(
                   application,

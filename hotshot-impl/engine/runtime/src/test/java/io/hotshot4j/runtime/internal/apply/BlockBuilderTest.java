@@ -46,6 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,7 @@ class BlockBuilderTest {
   private final List<BlockHeader> answers = new ArrayList<>();
   private final List<BlockHeader> validated = new ArrayList<>();
   private final List<String> troubles = new ArrayList<>();
+  private final List<Hash> skipped = new ArrayList<>();
   private final Tasks lane = new Tasks();
   private final StateReads reads = new StateReads(lane);
   private final PayloadAttempts attempts = new PayloadAttempts(Duration.ZERO, () -> 0);
@@ -104,10 +106,18 @@ class BlockBuilderTest {
           any -> Optional.empty(),
           true,
           true,
-          () -> 0);
+          () -> (now - START) * 1_000_000);
   private final BlockBuilder builder =
       new BlockBuilder(
-          new ApplicationContext(application, lane, pool, new Receipts(), troubles::add, () -> {}),
+          new ApplicationContext(
+              application,
+              lane,
+              pool,
+              new Receipts(),
+              troubles::add,
+              () -> {},
+              skipped::add,
+              Duration.ZERO),
           (block, payload, parent) ->
               application.validate(new ProposedBlock(block, payload, parent)),
           GENESIS,
@@ -173,6 +183,7 @@ class BlockBuilderTest {
     pool.withdraw(Transaction.ofUtf8("pending").hash());
     IntStream.range(0, 20).forEach(i -> pool.submit(filler(i, TENTH)));
     List<Integer> offers = new ArrayList<>();
+    validate = block -> accept(stateAt(7));
     build =
         (context, stamp) -> {
           now += millis;
@@ -222,18 +233,116 @@ class BlockBuilderTest {
     List<Integer> offers = offersToAdding(offer -> offer.contains(first) ? 10 * TENTH : 0, 0);
     start(job());
     start(job());
-    assertEquals(List.of(10, 5, 2, 1, 9, 10), offers);
+    assertEquals(List.of(10, 5, 2, 1, 0, 9, 0, 1, 10), offers, "its trial follows the first block");
+    assertEquals(List.of(first.hash()), skipped);
     assertEquals(List.of(10, 11), counts(answers));
     assertTrue(troubles.get(1).contains("skipping transaction " + first.hash()), troubles.get(1));
     assertTrue(pool.contains(first.hash()));
   }
 
   @Test
-  void aRunOfSuchTransactionsCostsOneDraftEach() {
+  void aRunOfSuchTransactionsCostsOneDraftAndOneTrialEach() {
     List<Transaction> run = IntStream.range(0, 4).mapToObj(i -> filler(i, TENTH)).toList();
-    List<Integer> offers = offersToAdding(offer -> run.contains(offer.get(0)) ? 10 * TENTH : 0, 0);
+    List<Integer> offers =
+        offersToAdding(offer -> offer.stream().anyMatch(run::contains) ? 10 * TENTH : 0, 0);
     start(job());
-    assertEquals(List.of(10, 5, 2, 1, 9, 4, 2, 1, 1, 1, 1), offers);
+    assertEquals(List.of(10, 5, 2, 1, 0, 9, 4, 2, 1, 1, 1, 1), offers.subList(0, 12));
+    assertEquals(List.of(0, 1, 0, 1, 0, 1, 0, 1), offers.subList(12, offers.size()));
+  }
+
+  /** Returns the sizes of the offers to an application that throws on some of 20 transactions. */
+  private List<Integer> offersToThrowing(Predicate<List<Transaction>> throwsOn) {
+    pool.withdraw(Transaction.ofUtf8("pending").hash());
+    IntStream.range(0, 20).forEach(i -> pool.submit(filler(i, 0)));
+    List<Integer> offers = new ArrayList<>();
+    build =
+        (context, stamp) -> {
+          offers.add(context.pending().size());
+          if (throwsOn.test(context.pending())) {
+            throw new IllegalArgumentException("malformed");
+          }
+          Hash state = stateAt(stamp.timestampMillis());
+          return completedStage(new BlockDraft(Payload.of(context.pending()), state, Bytes.EMPTY));
+        };
+    return offers;
+  }
+
+  @Test
+  void oneBlockPassesAllTransactionsThatThrow() {
+    List<Transaction> bad = List.of(filler(3, 0), filler(4, 0), filler(17, 0));
+    offersToThrowing(offer -> offer.stream().anyMatch(bad::contains));
+
+    start(job());
+
+    assertEquals(List.of(17), counts(answers));
+    assertEquals(bad.stream().map(Transaction::hash).toList(), skipped);
+    assertEquals(17, pool.proposable());
+    assertEquals(Optional.empty(), builder.drafts.outage.reason(true));
+  }
+
+  @Test
+  void aTransactionThatFailsOnlyBesideAnotherIsNotSkipped() {
+    offersToThrowing(offer -> offer.containsAll(List.of(filler(3, 0), filler(9, 0))));
+
+    start(job());
+
+    assertEquals(List.of(19), counts(answers));
+    assertEquals(List.of(), skipped);
+    assertEquals(20, pool.proposable());
+  }
+
+  @Test
+  void aSkippedTransactionIsTriedAloneAtGrowingIntervalsUntilItSucceeds() {
+    List<Long> trials = new ArrayList<>();
+    Transaction bad = filler(5, 0);
+    offersToThrowing(
+        offer -> {
+          if (offer.equals(List.of(bad))) {
+            trials.add((now - START) / 1_000);
+          }
+          return offer.contains(bad) && now - START < 10_000;
+        });
+
+    for (int second = 0; second <= 16; second++, now += 1_000) {
+      start(job());
+    }
+
+    assertEquals(List.of(0L, 1L, 3L, 7L, 15L), trials);
+    assertEquals(List.of(19, 20), counts(answers.subList(15, 17)));
+    assertEquals(List.of(bad.hash()), skipped);
+  }
+
+  @Test
+  void anOutageSkipsNothingAndEndsWithTheFirstDraftThatSucceeds() {
+    List<Integer> offers = offersToThrowing(offer -> answers.isEmpty());
+
+    start(job());
+    assertTrue(builder.drafts.outage.reason(false).orElseThrow().contains("build failed"));
+    assertEquals(20, pool.proposable());
+    start(job());
+
+    assertEquals(List.of(20, 10, 5, 2, 1, 0, 20), offers);
+    assertEquals(List.of(), skipped);
+    assertEquals(Optional.empty(), builder.drafts.outage.reason(true));
+  }
+
+  @Test
+  void anOwnPoolIsOfferedNoMoreThanTheWindowAndKeepsBlocksComing() {
+    pool.withdraw(Transaction.ofUtf8("pending").hash());
+    pool.window().onSent(new View(1), 8 * TENTH);
+    pool.window().onViewEntered(new View(2), false);
+    List<Transaction> own = IntStream.range(0, 3).mapToObj(i -> filler(i, 3 * TENTH)).toList();
+    build =
+        (context, stamp) -> {
+          assertEquals(GENESIS.maxBlockBytes(), context.maxPayloadBytes());
+          Payload payload = Payload.of(stamp.withoutUndecided(own));
+          return completedStage(BlockDraft.of(payload, context.parentState()));
+        };
+
+    start(job());
+
+    assertEquals(List.of(1), counts(answers));
+    assertEquals(1, pool.proposable());
   }
 
   @Test
@@ -241,9 +350,11 @@ class BlockBuilderTest {
     BlockBuilder.Job job = job();
     build =
         (context, stamp) -> {
-          now += 500;
-          job.onLate();
-          assertAnswer(0, START, stateAt(START));
+          if (!context.pending().isEmpty()) {
+            now += 500;
+            job.onLate();
+            assertAnswer(0, START, stateAt(START));
+          }
           return new CompletableFuture<>();
         };
     start(job);
@@ -289,7 +400,8 @@ class BlockBuilderTest {
   void aStateThatStartsAtZeroIsCorrectedOnceItHasChanged() {
     initial = Hash.ZERO;
     start(job());
-    builder.onVerdict(answers.remove(0), parent(), Verdict.accept(StateRef.of(stateAt(START))));
+    builder.validations.onVerdict(
+        answers.remove(0), parent(), Verdict.accept(StateRef.of(stateAt(START))));
     start(job());
     assertAnswer(1, START, stateAt(START));
   }
@@ -327,10 +439,13 @@ class BlockBuilderTest {
   }
 
   @Test
-  void aDraftThatIsRejectedInAdvanceIsProposedAsBuilt() {
+  void aDraftThatIsRejectedInAdvanceIsNotProposed() {
     validate = block -> completedStage(Verdict.reject("no"));
     start(job());
-    assertAnswer(1, START, INITIAL);
+    assertAnswer(0, START, INITIAL);
+    assertEquals(List.of(), skipped);
+    assertEquals(Optional.empty(), builder.drafts.outage.reason(false));
+    assertTrue(builder.drafts.outage.reason(true).orElseThrow().contains("rejects the block: no"));
   }
 
   @Test
@@ -439,7 +554,7 @@ class BlockBuilderTest {
 
   private void learnThatEmptyBlocksChangeTheState(Hash declared) {
     BlockHeader header = GENESIS.header().withStateCommitment(declared);
-    builder.onVerdict(header, parent(), Verdict.accept(StateRef.of(stateAt(1))));
+    builder.validations.onVerdict(header, parent(), Verdict.accept(StateRef.of(stateAt(1))));
   }
 
   private States.State parent() {
@@ -455,6 +570,7 @@ class BlockBuilderTest {
   private void start(BlockBuilder.Job job) {
     job.start(
         parent(),
+        () -> true,
         Optional.of(List.of()),
         Membership.of(GENESIS).rootCertificate(),
         attempts,

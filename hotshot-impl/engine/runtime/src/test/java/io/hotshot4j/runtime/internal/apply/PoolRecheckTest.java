@@ -15,6 +15,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -69,7 +70,14 @@ class PoolRecheckTest {
   private final PoolRecheck recheck =
       new PoolRecheck(
           new ApplicationContext(
-              application, tasks, pool, new Receipts(), troubles::add, () -> changes++));
+              application,
+              tasks,
+              pool,
+              new Receipts(),
+              troubles::add,
+              () -> changes++,
+              any -> {},
+              Duration.ZERO));
 
   /** In the pool, and a leader has had them. */
   private static List<Transaction> numbered(int from, int to) {

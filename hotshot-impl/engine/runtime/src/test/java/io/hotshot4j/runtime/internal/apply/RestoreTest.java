@@ -107,7 +107,15 @@ class RestoreTest {
           text -> {});
   private final ApplicationLane lane =
       new ApplicationLane(
-          new ApplicationContext(application, tasks, pool, new Receipts(), text -> {}, () -> {}),
+          new ApplicationContext(
+              application,
+              tasks,
+              pool,
+              new Receipts(),
+              text -> {},
+              () -> {},
+              any -> {},
+              Duration.ZERO),
           new WholeBlocks(application, snapshots, states, tasks, Optional.empty()),
           Membership.of(genesis),
           new OneEpoch(genesis),

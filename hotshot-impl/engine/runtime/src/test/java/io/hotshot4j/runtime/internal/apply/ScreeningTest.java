@@ -23,6 +23,7 @@ import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.pool.ScreeningQueue;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.transport.PeerId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -77,6 +78,9 @@ class ScreeningTest {
 
     @Override
     public long priority(Transaction pending) {
+      if (pending.utf8().equals("deep")) {
+        throw new StackOverflowError();
+      }
       return pending.utf8().startsWith("!") ? Long.MAX_VALUE : pending.bytes().length();
     }
 
@@ -139,7 +143,8 @@ class ScreeningTest {
   @Test
   void aCopyIsDroppedOnceItHasBeenSkippedOften() {
     var context =
-        new ApplicationContext(application, lane, pool, new Receipts(), done::add, () -> {});
+        new ApplicationContext(
+            application, lane, pool, new Receipts(), done::add, () -> {}, any -> {}, Duration.ZERO);
     PoolRecheck recheck = new PoolRecheck(context);
     pool.submit(Transaction.ofUtf8("own"));
     pool.addForwarded(ONE, payload("copy").transactions());
@@ -158,6 +163,15 @@ class ScreeningTest {
     pool.submit(Transaction.ofUtf8("own"));
     pool.prioritize(application, 280, 1 << 20);
     assertEquals(256, select(280).indexOf("own"));
+  }
+
+  @Test
+  void aTransactionOnWhichPriorityOverflowsTheStackComesLast() {
+    payload("deep", "a").transactions().forEach(pool::submit);
+
+    pool.prioritize(application, 1, 1 << 20);
+
+    assertEquals(List.of("a", "deep"), select(9));
   }
 
   @Test

@@ -36,6 +36,7 @@ import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,7 +89,9 @@ class WaitingDecisionsTest {
                 node.components().newPool(node.epochs().current(), node::nanoTime),
                 new Receipts(),
                 trouble -> {},
-                () -> {}),
+                () -> {},
+                any -> {},
+                Duration.ZERO),
             new WholeBlocks(none, null, null, null, Optional.empty()),
             Membership.of(GENESIS),
             new OneEpoch(GENESIS),

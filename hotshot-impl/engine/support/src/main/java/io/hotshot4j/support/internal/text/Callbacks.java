@@ -35,7 +35,14 @@ public final class Callbacks {
     } catch (RuntimeException e) {
       // Failure policy: the caller gets the same exception.
       throw blame(method, e);
+    } catch (StackOverflowError e) {
+      throw blame(method, asException(e));
     }
+  }
+
+  /** Wraps a stack overflow, which one transaction can provoke and which leaves the JVM intact. */
+  public static RuntimeException asException(StackOverflowError overflow) {
+    return new IllegalStateException(overflow.toString(), overflow);
   }
 
   /** Returns the note for the end of a message, or an empty string. */

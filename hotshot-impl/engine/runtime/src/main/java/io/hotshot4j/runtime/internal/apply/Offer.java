@@ -1,0 +1,82 @@
+package io.hotshot4j.runtime.internal.apply;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The transactions that one call of {@code build} may use: some from the engine's pool, and some of
+ * those that the application passes to {@code BlockStamp.withoutUndecided}. Thread-safe.
+ */
+final class Offer {
+  private final Predicate<Hash> isAllowed;
+  private final int maxCount;
+  private final List<Transaction> pending;
+  private final boolean hasMorePending;
+  private final Set<Transaction> own = new LinkedHashSet<>();
+  private long bytesLeft;
+  private boolean hasMoreOwn;
+
+  /**
+   * Offers the first allowed transactions.
+   *
+   * @param maxBytes the window, which the engine's pool has applied to the candidates already
+   */
+  Offer(List<Transaction> candidates, Predicate<Hash> isAllowed, int maxCount, long maxBytes) {
+    this.isAllowed = isAllowed;
+    this.maxCount = maxCount;
+    List<Transaction> allowed = new ArrayList<>(candidates);
+    allowed.removeIf(each -> !isAllowed.test(each.hash()));
+    pending = allowed.subList(0, Math.min(maxCount, allowed.size()));
+    hasMorePending = allowed.size() > maxCount;
+    bytesLeft = maxBytes;
+  }
+
+  List<Transaction> pending() {
+    return pending;
+  }
+
+  /** Returns the part of an own pool that is offered, which is at least one allowed transaction. */
+  synchronized List<Transaction> admit(List<Transaction> candidates) {
+    List<Transaction> admitted = new ArrayList<>();
+    for (Transaction each : candidates) {
+      if (own.contains(each)) {
+        admitted.add(each);
+      } else if (isAllowed.test(each.hash())) {
+        if (!own.isEmpty() && (bytesLeft <= 0 || pending.size() + own.size() >= maxCount)) {
+          hasMoreOwn = true;
+          break;
+        }
+        own.add(each);
+        admitted.add(each);
+        bytesLeft -= Payload.encodedLength(each);
+      }
+    }
+    return List.copyOf(admitted);
+  }
+
+  /** Returns the offered transactions of both pools. */
+  synchronized List<Transaction> all() {
+    if (own.isEmpty()) {
+      return pending;
+    }
+    Set<Transaction> all = new LinkedHashSet<>(pending);
+    all.addAll(own);
+    return List.copyOf(all);
+  }
+
+  /** Returns whether a limit has kept out a transaction of either pool. */
+  synchronized boolean hasMore() {
+    return hasMorePending || hasMoreOwn;
+  }
+
+  /** Returns whether the own pool has a transaction left, given whether its draft is proposed. */
+  synchronized boolean leavesOwn(boolean isProposed) {
+    return isProposed ? hasMoreOwn : !own.isEmpty();
+  }
+}

@@ -1,0 +1,63 @@
+package io.hotshot4j.runtime.internal.apply;
+
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Records that the application fails even on a draft without transactions. Thread-safe. */
+public final class Outage {
+  /**
+   * A failure expires after this time if other leaders have had transactions accepted, because in
+   * an idle network this member's next draft may be minutes away.
+   */
+  private static final long EXPIRY_NANOS = 10_000_000_000L;
+
+  private final LongSupplier nanoTime;
+  private Draft.@Nullable Failed failure;
+  private long failedNanos;
+  private boolean othersProceed;
+
+  Outage(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  synchronized void begin(Draft.Failed cause) {
+    failure = cause;
+    failedNanos = nanoTime.getAsLong();
+    othersProceed = false;
+  }
+
+  /** Ends the outage, unless it is one of validation and the draft was not validated. */
+  synchronized void onBuilt(Draft.Built draft) {
+    failure = isOfValidation() && !draft.isValidated() ? failure : null;
+  }
+
+  /** The application has accepted a block of any leader. */
+  synchronized void onAccepted(boolean hasTransactions) {
+    failure = isOfValidation() ? null : failure;
+    othersProceed |= hasTransactions;
+  }
+
+  private boolean isOfValidation() {
+    return failure != null && failure.callback().equals("validate");
+  }
+
+  /**
+   * Returns why the node is not ready, if so. An application may reject empty blocks on purpose, so
+   * a rejection counts only while work is not decided.
+   */
+  public synchronized Optional<String> reason(boolean isStalled) {
+    if (failure == null
+        || failure.cause() == Draft.Cause.REJECTED && !isStalled
+        || othersProceed && nanoTime.getAsLong() - failedNanos > EXPIRY_NANOS) {
+      return Optional.empty();
+    }
+    return Optional.of(describe(failure));
+  }
+
+  static String describe(Draft.Failed failure) {
+    return "even for a block without transactions, "
+        + failure.describe()
+        + "; check the application and what it depends on, such as its database";
+  }
+}

@@ -1,0 +1,173 @@
+package io.hotshot4j.runtimesim.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.StepListener;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.runtimesim.load.Workload.Failure;
+import io.hotshot4j.runtimesim.load.Workload.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Networks with default settings whose applications fail. */
+@Tag("slow")
+class FailingApplicationTest extends LoadScenario {
+  /** The transactions that the members have begun to skip. */
+  private final List<Hash> skipped = new ArrayList<>();
+
+  private void start(Kind kind, Failure failure) {
+    workload.kind = kind;
+    workload.failure = failure;
+    start();
+    for (LoadNode each : network().nodes) {
+      each.engine()
+          .addStepListener(
+              new StepListener() {
+                @Override
+                public void onStep(Step step, long nanos) {}
+
+                @Override
+                public void onSkipped(Hash transaction) {
+                  skipped.add(transaction);
+                }
+              });
+    }
+  }
+
+  private void requireAllReady() {
+    network()
+        .nodes
+        .forEach(it -> assertTrue(it.engine().readiness().isReady(), network()::toString));
+  }
+
+  private void load(int count, int badEvery) {
+    for (int i = 1; i <= count; i++) {
+      network().submit(network().dice.below(4), i % badEvery == 0 ? "bad" : "good", 1);
+      network().pass(20);
+      if (i % 50 == 0) {
+        requireAllReady();
+      }
+    }
+    requireDecidedWithin(5_000);
+    System.out.printf("%s: p99 %d ms, at most %d%n", workload, percentile(99), percentile(100));
+    assertTrue(percentile(99) < 2_000, percentile(99) + " ms");
+  }
+
+  /** For ten minutes, run it with {@code -Dload.transactions=30000}. */
+  @ParameterizedTest
+  @CsvSource({
+    "DEFAULT_BUILD, THROWS",
+    "STATELESS, REJECTED",
+    "CUSTOM_BUILD, OVERFLOWS",
+    "CARELESS_BUILD, THROWS",
+    "OWN_POOL, THROWS",
+    "STATE_MACHINE, OVERFLOWS"
+  })
+  void oneBadTransactionInAHundredDelaysFewOthersBy2Seconds(Kind kind, Failure failure) {
+    start(kind, failure);
+    load(Integer.getInteger("load.transactions", 1_500), 100);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CUSTOM_BUILD", "CARELESS_BUILD"})
+  void norDoesEverySecondOne(Kind kind) {
+    start(kind, Failure.THROWS);
+    load(1_000, 2);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DEFAULT_BUILD", "STATELESS", "OWN_POOL"})
+  void aRunOfBadTransactionsHoldsUpTheNextOneOnlyBriefly(Kind kind) {
+    start(kind, Failure.THROWS);
+    IntStream.range(0, 1_000).forEach(any -> network().submit(0, "bad", 0));
+    network().submit(0, "good", 0);
+
+    requireDecidedWithin(10_000);
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "STATE_MACHINE")
+  void aBadTransactionIsSkippedOnceByEachMemberAndDecidedAfterARepair(Kind kind) {
+    start(kind, Failure.THROWS);
+    Transaction bad = network().submit(0, "bad", 0);
+    steadyLoad(100, 200);
+    assertEquals(Collections.nCopies(4, bad.hash()), skipped);
+    requireIdle();
+    network().pass(120_000);
+    requireAllReady();
+
+    network().nodes.forEach(each -> each.counter.isRepaired = true);
+    network().open.put(bad, new LoadNetwork.Submitted(0, 0, 0));
+    requireDecidedWithin(300_000);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DEFAULT_BUILD", "CUSTOM_BUILD", "OWN_POOL"})
+  void aTransactionWhoseStageNeverCompletesIsSkipped(Kind kind) {
+    start(kind, Failure.HANGS);
+    steadyLoad(5, 100);
+    Transaction bad = network().submit(0, "bad", 0);
+    steadyLoad(200, 500);
+
+    requireDecidedWithin(20_000);
+    System.out.printf("%s: at most %d ms%n", workload, percentile(100));
+    assertEquals(List.of(bad.hash()), skipped.stream().distinct().toList());
+  }
+
+  @Test
+  void aHealthyNetworkValidatesEachBlockOnce() {
+    start(Kind.CUSTOM_BUILD, Failure.THROWS);
+    network().submit(0, "bad", 0);
+    steadyLoad(8, 100);
+    LoadNode first = network().nodes.get(0);
+    network().submit(0, "good", 0);
+    network().pass(500);
+    long extra = first.validations - first.engine().status().view().value();
+    steadyLoad(100, 100);
+
+    // The trials of the bad transaction validate an empty block after 1, 2, 4 and 8 s.
+    assertTrue(first.validations - first.engine().status().view().value() - extra <= 4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CUSTOM_BUILD, build, false",
+    "CUSTOM_BUILD, validate, false",
+    "DEFAULT_BUILD, validate, false",
+    "OWN_POOL, build, false",
+    "CUSTOM_BUILD, build, true"
+  })
+  void anOutageSkipsNoTransactionAndMakesTheMembersSayWhy(
+      Kind kind, String callback, boolean hangs) {
+    start(kind, Failure.THROWS);
+    steadyLoad(5, 100);
+    network().nodes.forEach(each -> (hangs ? each.hanging : each.broken).add(callback));
+    steadyLoad(hangs ? 120 : 60, 1_000);
+    for (LoadNode each : network().nodes) {
+      NodeReadiness readiness = each.engine().readiness();
+      assertEquals(NodeReadiness.Reason.STALLED, readiness.reason());
+      String expected =
+          callback
+              + (hangs
+                  ? " has not completed"
+                  : " failed: java.lang.IllegalStateException: the database is down");
+      assertTrue(readiness.detail().contains(expected), readiness.detail());
+    }
+
+    network().nodes.forEach(each -> (hangs ? each.hanging : each.broken).clear());
+    requireDecidedWithin(90_000);
+    network().pass(hangs ? 150_000 : 11_000);
+    requireAllReady();
+    assertEquals(List.of(), skipped);
+  }
+}

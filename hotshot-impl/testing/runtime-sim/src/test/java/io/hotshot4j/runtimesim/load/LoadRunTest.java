@@ -1,0 +1,26 @@
+package io.hotshot4j.runtimesim.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotshot4j.sim.kit.FreshSeeds;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Seeds of applications that take time and fail. */
+@Tag("slow")
+class LoadRunTest {
+  @Test
+  void freshSeeds() {
+    long first = Long.getLong("load.first", FreshSeeds.first("application load"));
+    long end = first + Long.getLong("load.seeds", 30);
+    System.out.printf("seeds %d..%d%n", first, end - 1);
+    assertEquals(
+        "",
+        LongStream.range(first, end)
+            .mapToObj(LoadRun::violation)
+            .flatMap(found -> found.stream())
+            .collect(Collectors.joining("\n")));
+  }
+}
