@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.accounts;
 
+import java.time.Duration;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtimesim.app.ApplicationSimulation;
 import java.util.Map;
@@ -20,4 +21,17 @@ class AccountsSimulationTest {
         .run();
   }
   // end:simulation
+
+  @Tag("slow")
+  @Test
+  void keepsUpWithASlowDatabase() {
+    // snippet:costs
+    ApplicationSimulation.of(() -> new Accounts(BALANCES))
+        .initialState(Accounts.initialState(BALANCES))
+        .transactions(number -> Transaction.ofUtf8("alice " + (number + 1) + " bob 1"))
+        .transactionCost(transaction -> Duration.ofMillis(10))
+        .commitTime(Duration.ofMillis(300))
+        .run();
+    // end:costs
+  }
 }

@@ -9,6 +9,8 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.state.machine.StateMachine;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,6 +62,8 @@ public final class ApplicationSimulation<A extends Application> {
   Hash initialState = Hash.ZERO;
   BiConsumer<A, HotShotNode> attach = (own, engine) -> {};
   Optional<BiConsumer<A, Transaction>> ownPool = Optional.empty();
+  Optional<Function<Transaction, Duration>> transactionCost = Optional.empty();
+  Duration commitTime = Duration.ZERO;
   int nodes = 4;
   int protocolVersion = SigningDomain.PROTOCOL_VERSION;
   @Nullable Consumer<String> log;
@@ -202,6 +206,35 @@ public final class ApplicationSimulation<A extends Application> {
     requireApplication("ownPool");
     ownPool = Optional.of(submit);
     return this;
+  }
+
+  /**
+   * Sets the virtual time that each transaction adds to {@code validate}, and to a {@code build}
+   * that computes the state commitment (default: none). The application thread is blocked
+   * meanwhile. For a state machine, the function gets the signed request.
+   */
+  public ApplicationSimulation<A> transactionCost(Function<Transaction, Duration> cost) {
+    transactionCost = Optional.of(cost);
+    return this;
+  }
+
+  /**
+   * Sets the virtual time after which the stage of each {@code onDecide} completes, from 0, the
+   * default, to 10 s.
+   */
+  public ApplicationSimulation<A> commitTime(Duration time) {
+    if (time.isNegative() || time.compareTo(Duration.ofSeconds(10)) > 0) {
+      throw new IllegalArgumentException("commitTime is " + time + "; it must be 0 to 10 s");
+    }
+    commitTime = time;
+    return this;
+  }
+
+  /** Returns the time that these transactions take. */
+  long costNanos(Collection<Transaction> all) {
+    return transactionCost
+        .map(cost -> all.stream().map(cost).mapToLong(it -> Math.max(0, it.toNanos())).sum())
+        .orElse(0L);
   }
 
   /** Sets the number of members, which must be at least 4 (default: 4). */

@@ -22,11 +22,11 @@ import io.hotshot4j.runtimesim.app.History.Objection;
 import io.hotshot4j.runtimesim.app.History.Seen;
 import io.hotshot4j.support.internal.chain.ForwardingApplication;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -147,7 +147,8 @@ class CheckedApplication extends ForwardingApplication {
     BlockDraft draft = result("build", height, () -> application.build(context, stamp));
     history.drafts.put(context.view(), new Seen<>(member.index(), draft));
     requireNoRepeats(context, draft);
-    return CompletableFuture.completedStage(draft);
+    boolean hasExecuted = !draft.stateCommitment().equals(context.parentState().commitment());
+    return member.afterExecuting(hasExecuted ? draft.payload().transactions() : List.of(), draft);
   }
 
   /** Only the clients' transactions count, because an application may repeat its own on purpose. */
@@ -208,7 +209,7 @@ class CheckedApplication extends ForwardingApplication {
           "node %d built the block with state %s\nnode %d %s"
               .formatted(built.node(), claimed, member.index(), describe(verdict)));
     }
-    return CompletableFuture.completedStage(verdict);
+    return member.afterExecuting(proposed.payload().transactions(), verdict);
   }
 
   private Verdict compareVerdict(
@@ -264,7 +265,7 @@ class CheckedApplication extends ForwardingApplication {
       history.decided.add(transaction);
     }
     member.applied(block);
-    return CompletableFuture.completedStage(null);
+    return member.afterCommit();
   }
 
   /** Called before each call that may execute a block. */

@@ -3,6 +3,7 @@ package io.hotshot4j.runtimesim.app;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
@@ -12,6 +13,7 @@ import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.runtimesim.disk.Platter;
+import io.hotshot4j.runtimesim.kit.CallTime;
 import io.hotshot4j.runtimesim.kit.NodeClock;
 import io.hotshot4j.runtimesim.kit.PaddedSignatures;
 import io.hotshot4j.runtimesim.kit.Universe;
@@ -27,6 +29,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** One member of a run: its disk, its application, and the node that runs on them, if one does. */
@@ -47,6 +51,7 @@ final class Member<A extends Application> {
   private @Nullable StateApplication<?> machine;
   private @Nullable SimProcess running;
   private @Nullable HotShotNode node;
+  private CallTime calls;
   private int starts;
   private long height;
   private long highest;
@@ -61,6 +66,7 @@ final class Member<A extends Application> {
     this.crypto = crypto;
     this.dice = dice;
     this.clock = new NodeClock(universe, dice.split());
+    this.calls = new CallTime(universe.time, nanos -> {});
   }
 
   /** Starts a node unless one runs. */
@@ -74,6 +80,7 @@ final class Member<A extends Application> {
     SimProcess parts =
         new SimProcess(universe, dice, run.net, index, clock, platter, () -> crash(true));
     running = parts;
+    calls = new CallTime(universe.time, parts.scheduling::occupy);
     parts.scheduling.onHostThread("start-" + index, () -> start(checked, parts));
   }
 
@@ -117,6 +124,11 @@ final class Member<A extends Application> {
     boolean hasSnapshots =
         checked instanceof SnapshotApplication || checked instanceof StreamingSnapshotApplication;
     NodeOptions options = hasSnapshots ? SimProcess.WITH_SNAPSHOTS : SimProcess.OPTIONS;
+    if (run.settings.transactionCost.isPresent() || !run.settings.commitTime.isZero()) {
+      // The time that a leader has to build, and that a vote waits, derives from this limit.
+      options =
+          options.withTiming(options.timing().withViewTimeout(Timing.defaults().viewTimeout()));
+    }
     try {
       HotShotNode started =
           parts.start(run.genesis, crypto, checked, options, run.genesis.protocolVersion());
@@ -217,6 +229,17 @@ final class Member<A extends Application> {
     } else if (node != null) {
       node.submit(transaction);
     }
+  }
+
+  /** Returns a stage that completes once the application has executed these transactions. */
+  <T> CompletionStage<T> afterExecuting(List<Transaction> transactions, T result) {
+    calls.spend(run.settings.costNanos(transactions));
+    return calls.call(() -> CompletableFuture.completedStage(result));
+  }
+
+  /** Returns a stage that completes once the application has committed a block. */
+  CompletionStage<Void> afterCommit() {
+    return calls.after(run.settings.commitTime.toNanos(), CompletableFuture.completedStage(null));
   }
 
   Optional<HotShotNode> node() {

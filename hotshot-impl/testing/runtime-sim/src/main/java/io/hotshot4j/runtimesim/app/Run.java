@@ -158,7 +158,10 @@ final class Run<A extends Application> {
     runUntil(ready, 10 * SECOND);
     // Clients pause from here on, because a node that is stuck gets slower with every new block.
     paused = true;
-    runUntil(ready, (CATCH_UP_SECONDS - 10) * SECOND);
+    // A member may have to validate and commit every block again.
+    long replayNanos =
+        2 * (settings.costNanos(history.submitted) + target * settings.commitTime.toNanos());
+    runUntil(ready, (CATCH_UP_SECONDS - 10) * SECOND + replayNanos);
     paused = false;
     for (Member<A> member : members) {
       if (!member.isReadyAt(target)) {
@@ -168,7 +171,7 @@ final class Run<A extends Application> {
             "it is not voting at height %d, %d s after %s\nthe nodes are at heights %s\n%s"
                 .formatted(
                     target,
-                    CATCH_UP_SECONDS,
+                    CATCH_UP_SECONDS + replayNanos / SECOND,
                     since,
                     members.stream().map(Member::height).toList(),
                     member

@@ -19,6 +19,7 @@ import io.hotshot4j.runtimesim.app.Counter.Defect;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -59,6 +60,26 @@ class ApplicationSimulationTest {
       System.out.println(result);
       assertTrue(result.restarts() > 1 && result.lostMessages() > 0, result::toString);
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void anApplicationWithCostsGetsFewerBlocks() {
+    Result instant = durable(Defect.NONE).seed(1).run().get(0);
+    Result executing =
+        durable(Defect.NONE).transactionCost(any -> Duration.ofMillis(60)).seed(1).run().get(0);
+    Result committing = durable(Defect.NONE).commitTime(Duration.ofSeconds(1)).seed(1).run().get(0);
+
+    System.out.println(List.of(instant, executing, committing));
+    assertNotEquals(
+        executing.trace(),
+        durable(Defect.NONE).transactionCost(any -> Duration.ZERO).seed(1).run().get(0).trace());
+    assertTrue(
+        committing.transactions() * instant.blocks()
+            > 2 * instant.transactions() * committing.blocks());
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> durable(Defect.NONE).commitTime(Duration.ofMillis(-1)));
   }
 
   @Test
