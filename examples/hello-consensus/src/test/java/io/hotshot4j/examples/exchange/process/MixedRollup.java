@@ -46,7 +46,7 @@ final class MixedRollup implements AutoCloseable {
     Path old = release.resolve("examples/hello-consensus/target");
     // Not the jar, whose manifest would add the old libraries behind the new ones.
     String exchange = old.resolve("classes") + File.pathSeparator;
-    oldClassPath = exchange + old + "/lib/*" + File.pathSeparator + sqliteDriver(release);
+    oldClassPath = exchange + old + "/lib/*";
     newClassPath = exchange + Path.of("target").toAbsolutePath() + "/lib/*";
     environment =
         Map.of("ROLLUP_L1_PROVIDER", l1.toString(), "ROLLUP_GENESIS", "" + file("genesis.json"));
@@ -146,14 +146,6 @@ final class MixedRollup implements AutoCloseable {
     List<String> command = Program.java("-cp", classPath, Exchange.class.getName());
     command.addAll(arguments);
     return command;
-  }
-
-  /** Release 5 has packaged the driver with the sequencer, but not with the exchange. */
-  private static Path sqliteDriver(Path release) throws IOException {
-    Path libraries = release.resolve("examples/sequencer/target/lib");
-    try (var jars = Files.newDirectoryStream(libraries, "sqlite-jdbc-*.jar")) {
-      return jars.iterator().next();
-    }
   }
 
   private Path file(String name) {
