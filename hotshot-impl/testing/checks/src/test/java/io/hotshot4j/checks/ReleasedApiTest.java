@@ -25,10 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs written for a release keep working, and the API grows only where it can. */
 class ReleasedApiTest {
-  private static final String LATEST = "6de4c083";
+  private static final String LATEST = "9797db719";
 
   @ParameterizedTest
-  @ValueSource(strings = {"8ff7183", "c486f2dc", "1a0ed743", "a8d39cef", LATEST})
+  @ValueSource(strings = {"8ff7183", "c486f2dc", "1a0ed743", "a8d39cef", "6de4c083", LATEST})
   void everythingAProgramCouldCallIsThere(String release) throws IOException {
     assertEquals("", ReleasedApi.broken(released(release), ReleasedApi.jar(library())));
   }
