@@ -13,7 +13,6 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,11 +25,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Checks an {@link Application} against rules A1 to A4, A6 and related requirements. */
-public abstract class ApplicationTck {
+public abstract class ApplicationTck extends ApplicationFixture {
   private static final int BLOCKS = 8;
   private static final int PER_BLOCK = 5;
-
-  private final KitChain known = new KitChain();
 
   /**
    * Returns a new application in its initial state. Each call represents a different node.
@@ -62,34 +59,8 @@ public abstract class ApplicationTck {
     return application();
   }
 
-  /**
-   * Returns the commitment to the state before the first block, which your networks pass to {@code
-   * Genesis.withInitialState}. The default is {@link Hash#ZERO}.
-   */
-  protected Hash initialState() {
-    return Hash.ZERO;
-  }
-
-  /**
-   * Adds transactions to the application's own pool and returns true, if it has one. By default
-   * they are passed to {@code build} as pending.
-   */
-  protected boolean submitToOwnPool(Application application, List<Transaction> transactions) {
-    return false;
-  }
-
-  /** Returns the time limit for one call. */
-  protected Duration patience() {
-    return Duration.ofSeconds(20);
-  }
-
   private ApplicationDriver driver() throws Exception {
-    var driver =
-        new ApplicationDriver(known, application(), initialState(), new Waiting(patience()));
-    driver.offerTo(
-        transactions ->
-            submitToOwnPool(driver.application(), transactions) ? List.of() : transactions);
-    return driver;
+    return drive(application());
   }
 
   private Application fresh() throws Exception {

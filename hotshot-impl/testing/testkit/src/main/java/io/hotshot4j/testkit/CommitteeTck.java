@@ -4,11 +4,9 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -18,10 +16,8 @@ import org.junit.jupiter.api.Test;
  * covers the other rules, so run both kits. The application learns the kit's genesis committee from
  * {@link Application#setEpochHistory}.
  */
-public abstract class CommitteeTck {
+public abstract class CommitteeTck extends ApplicationFixture {
   private static final int BLOCKS = 6;
-
-  private final KitChain known = new KitChain();
 
   /**
    * Returns a new application in its initial state. Each call represents a different node.
@@ -36,18 +32,8 @@ public abstract class CommitteeTck {
    */
   protected abstract List<Transaction> change(int number, Genesis genesis);
 
-  /** Returns the commitment to the state before the first block, {@link Hash#ZERO} by default. */
-  protected Hash initialState() {
-    return Hash.ZERO;
-  }
-
-  /** Returns the time limit for one call. */
-  protected Duration patience() {
-    return Duration.ofSeconds(20);
-  }
-
   private ApplicationDriver driver() throws Exception {
-    return new ApplicationDriver(known, application(), initialState(), new Waiting(patience()));
+    return drive(application());
   }
 
   private ApplicationDriver.Step changing(ApplicationDriver leader, int number) {

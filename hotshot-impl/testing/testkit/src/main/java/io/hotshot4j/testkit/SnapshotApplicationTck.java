@@ -17,7 +17,6 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,11 +31,9 @@ import org.junit.jupiter.api.Test;
  * Checks a {@link SnapshotApplication} against rule A5, and its behaviour after a restore. {@link
  * ApplicationTck} covers the other rules, so run both kits.
  */
-public abstract class SnapshotApplicationTck {
+public abstract class SnapshotApplicationTck extends ApplicationFixture {
   private static final int BLOCKS = 8;
   static final int PER_BLOCK = 5;
-
-  private final KitChain known = new KitChain();
 
   /** The height of an application that has fallen behind. */
   static final int BEHIND = 2;
@@ -70,16 +67,6 @@ public abstract class SnapshotApplicationTck {
    */
   protected SnapshotApplication restarted(Application application) throws Exception {
     return application();
-  }
-
-  /** Returns what your networks pass to {@code Genesis.withInitialState}; zero by default. */
-  protected Hash initialState() {
-    return Hash.ZERO;
-  }
-
-  /** Returns the time limit for one call. */
-  protected Duration patience() {
-    return Duration.ofSeconds(20);
   }
 
   @Test
@@ -242,8 +229,7 @@ public abstract class SnapshotApplicationTck {
 
   List<Checkpoint> chain(int perBlock) throws Exception {
     SnapshotApplication application = application();
-    ApplicationDriver leader =
-        new ApplicationDriver(known, application, initialState(), new Waiting(patience()));
+    ApplicationDriver leader = drive(application);
     List<Checkpoint> chain = new ArrayList<>();
     for (int first = 0; chain.size() < BLOCKS; first += perBlock) {
       ApplicationDriver.Step step =

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
  * kits. The state after 25 transactions should have several chunks, and must fit in the heap many
  * times.
  */
-public abstract class StreamingSnapshotApplicationTck {
+public abstract class StreamingSnapshotApplicationTck extends ApplicationFixture {
   private final Restoring kit = new Restoring();
 
   /**
@@ -61,16 +61,6 @@ public abstract class StreamingSnapshotApplicationTck {
    */
   protected StreamingSnapshotApplication restarted(Application application) throws Exception {
     return application();
-  }
-
-  /** Returns what your networks pass to {@code Genesis.withInitialState}; zero by default. */
-  protected Hash initialState() {
-    return Hash.ZERO;
-  }
-
-  /** Returns the time limit for one call. */
-  protected Duration patience() {
-    return Duration.ofSeconds(20);
   }
 
   @Test
@@ -169,6 +159,11 @@ public abstract class StreamingSnapshotApplicationTck {
     @Override
     protected Hash initialState() {
       return outer.initialState();
+    }
+
+    @Override
+    protected boolean submitToOwnPool(Application application, List<Transaction> transactions) {
+      return outer.submitToOwnPool(JoinedChunks.unwrap(application), transactions);
     }
 
     @Override
