@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.*;
 import java.util.*;
 import java.util.concurrent.*;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Orders the notes of its own pool, rewards voters, and removes a member that signs twice. */
@@ -20,6 +21,9 @@ public final class ProofOfStake implements ManagedApplication {
   private @Nullable Ledger ledger;
   private @Nullable HotShotNode engine;
   private Consumer<Bytes> gossip = message -> {};
+
+  /** Whether this member's next block may take a transaction from its pool. */
+  private boolean mayHaveWork;
 
   ProofOfStake(Verifier verifier, Consumer<String> output) {
     this.verifier = verifier;
@@ -53,6 +57,7 @@ public final class ProofOfStake implements ManagedApplication {
     boolean fits = pool.size() < 10_000 && transaction.bytes().length() <= 1_024;
     boolean isWanted = fits && !decided.contains(transaction) && ledger().admits(transaction);
     if (isWanted && pool.add(transaction) && engine != null) {
+      mayHaveWork = true;
       engine.requestBlock();
     }
     return isWanted;
@@ -63,6 +68,9 @@ public final class ProofOfStake implements ManagedApplication {
     Ledger next = ledger(context.parentState()).copy(context.view());
     var fresh = context.fit(stamp.withoutUndecided(pool));
     var payload = Payload.of(fresh.stream().filter(next::execute).toList());
+    // An undecided block may be abandoned, so its transactions count too.
+    var payloads = Stream.concat(Stream.of(payload), stamp.undecided().orElse(List.of()).stream());
+    mayHaveWork = payloads.anyMatch(each -> !each.transactions().isEmpty());
     var votes = stamp.certificate().map(it -> it.write(new CanonicalWriter(0)).toBytes());
     next.reward(stamp.missedLeaders(), stamp.certificate());
     Hash state = next.commitment(context.view());
@@ -97,9 +105,12 @@ public final class ProofOfStake implements ManagedApplication {
     pool.removeIf(each -> decided.contains(each) || !ledger().admits(each));
     if (engine != null) {
       engine.equivocations().forEach(proof -> submit(Transaction.of(proof.encoded())));
-      if (!pool.isEmpty()) {
+      // snippet:request
+      mayHaveWork |= !block.transactions().isEmpty(); // They may have unblocked others.
+      if (mayHaveWork && !pool.isEmpty()) {
         engine.requestBlock();
       }
+      // end:request
     }
     return completedStage(null);
   }
