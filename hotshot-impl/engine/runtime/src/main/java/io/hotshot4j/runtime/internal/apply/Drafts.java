@@ -359,6 +359,9 @@ final class Drafts {
               skip(offer.all().get(0), failure, lastDraftNanos);
             } else {
               pool.release(hash);
+              if (offer.leavesOwn(false)) {
+                pool.setOwnPoolWaiting(true);
+              }
               context.poolChanged().run();
             }
             later(() -> runTrials(untilNanos));
