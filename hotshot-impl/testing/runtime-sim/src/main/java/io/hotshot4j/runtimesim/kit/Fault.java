@@ -77,5 +77,7 @@ public enum Fault {
   /** A node is closed at any moment, and started again. */
   CLOSE,
   /** A node loses its disk and its application's state. Only in runs that change members. */
-  WIPE
+  WIPE,
+  /** The application throws on one transaction in fifty, until the faults end. */
+  BAD_TRANSACTION
 }

@@ -91,6 +91,7 @@ class SimApp implements Application {
         "build",
         () -> {
           Payload payload = Payload.of(context.pending());
+          failOnBad(payload, 0);
           Hash parent = context.parentState().commitment();
           Committee latest = world.latest().committee();
           int named = world.succession().map(steps -> steps.wantedAfter(parent, latest)).orElse(0);
@@ -104,6 +105,7 @@ class SimApp implements Application {
     return called(
         "validate",
         () -> {
+          failOnBad(block.payload(), 1);
           Hash state =
               execute(block.parentState().commitment(), block.payload(), claimed(block.block()));
           return block.block().header().stateCommitment().equals(state)
@@ -135,6 +137,16 @@ class SimApp implements Application {
     database.add(execute(database.last(), payload, claimed(block)));
     witness.inCallback();
     return slowly(null);
+  }
+
+  /** Half of the bad transactions fail in {@code build}, and the others only in validation. */
+  private void failOnBad(Payload payload, int remainder) {
+    if (universe.faults.intensity(Fault.BAD_TRANSACTION) > 0
+        && payload.transactions().stream()
+            .anyMatch(each -> Math.floorMod(each.hash().prefix(), 100) == remainder)) {
+      universe.faults.count(Fault.BAD_TRANSACTION);
+      throw new IllegalArgumentException("injected: a bad transaction");
+    }
   }
 
   private <T> CompletionStage<T> called(String what, Supplier<T> answer) {
