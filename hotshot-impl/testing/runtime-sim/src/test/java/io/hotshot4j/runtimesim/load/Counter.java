@@ -101,7 +101,9 @@ final class Counter implements Application, StateMachine<Long> {
   @Override
   public CompletionStage<Verdict> validate(ProposedBlock block) {
     List<Transaction> transactions = block.payload().transactions();
-    if (run(transactions)) {
+    if (workload.rejectsEmpty && transactions.isEmpty()) {
+      return completedStage(Verdict.reject("a block needs a transaction"));
+    } else if (run(transactions)) {
       return completedStage(Verdict.accept(StateRef.of(after(block.parentState(), transactions))));
     }
     return workload.failure == Failure.REJECTED

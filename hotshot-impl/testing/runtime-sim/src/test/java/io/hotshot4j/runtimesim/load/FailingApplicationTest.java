@@ -79,6 +79,49 @@ class FailingApplicationTest extends LoadScenario {
   }
 
   @ParameterizedTest
+  @CsvSource({"CUSTOM_BUILD, 50", "DEFAULT_BUILD, 25", "CARELESS_BUILD, 15"})
+  void norDoesItIfEveryCallIsSlow(Kind kind, long callMillis) {
+    workload.callMillis = callMillis;
+    start(kind, Failure.THROWS);
+    load(3_000, 100);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CUSTOM_BUILD, false", "DEFAULT_BUILD, false", "CUSTOM_BUILD, true"})
+  void aTransactionThatTakes100SecondsIsSkipped(Kind kind, boolean blocks) {
+    workload.blocks = blocks;
+    start(kind, Failure.THROWS);
+    Transaction slow = network().submit(0, "slow", 100_000);
+    steadyLoad(100, 10_000);
+
+    requireDecidedWithin(300_000);
+    System.out.printf("%s: at most %d ms%n", workload, percentile(100));
+    assertEquals(List.of(slow.hash()), skipped.stream().distinct().toList());
+  }
+
+  @Test
+  void anApplicationThatRejectsEmptyBlocksSkipsABadTransactionToo() {
+    workload.rejectsEmpty = true;
+    start(Kind.CUSTOM_BUILD, Failure.THROWS);
+    steadyLoad(100, 2);
+    Transaction bad = network().submit(0, "bad", 0);
+    steadyLoad(3_000, 2);
+
+    assertTrue(network().waits.size() > 2_500, network()::toString);
+    assertEquals(List.of(bad.hash()), skipped.stream().distinct().toList());
+  }
+
+  @Test
+  void eachMemberSkipsATransactionThatFailsOnlyAfterItsParentIsDecided() {
+    workload.blocks = false;
+    start(Kind.CUSTOM_BUILD, Failure.THROWS);
+    Transaction bad = network().submit(0, "bad", 100);
+    steadyLoad(500, 20);
+
+    assertEquals(Collections.nCopies(4, bad.hash()), skipped);
+  }
+
+  @ParameterizedTest
   @EnumSource(names = {"CUSTOM_BUILD", "CARELESS_BUILD"})
   void norDoesEverySecondOne(Kind kind) {
     start(kind, Failure.THROWS);
@@ -112,12 +155,12 @@ class FailingApplicationTest extends LoadScenario {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"DEFAULT_BUILD", "CUSTOM_BUILD", "OWN_POOL"})
+  @EnumSource(names = {"DEFAULT_BUILD", "CUSTOM_BUILD", "CARELESS_BUILD", "OWN_POOL"})
   void aTransactionWhoseStageNeverCompletesIsSkipped(Kind kind) {
     start(kind, Failure.HANGS);
     steadyLoad(5, 100);
     Transaction bad = network().submit(0, "bad", 0);
-    steadyLoad(200, 500);
+    steadyLoad(200, 2_000);
 
     requireDecidedWithin(20_000);
     System.out.printf("%s: at most %d ms%n", workload, percentile(100));

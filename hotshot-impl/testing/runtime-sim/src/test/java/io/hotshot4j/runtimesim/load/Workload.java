@@ -43,6 +43,9 @@ final class Workload {
   /** The time from {@code onDecide} until its stage completes. */
   long commitMillis;
 
+  /** Whether {@code validate} rejects every block without transactions. */
+  boolean rejectsEmpty;
+
   /** Whether the work blocks the application thread, or runs on another one. */
   boolean blocks = true;
 

@@ -206,8 +206,8 @@ public final class ApplicationLane {
       return;
     }
     Vote vote = new Vote(states.failedViewsBefore(block), abandoned);
-    builder.validations.call(
-        block,
+    builder.validate(
+        block.header(),
         payload,
         parent,
         () ->
@@ -216,7 +216,11 @@ public final class ApplicationLane {
                 : execution.validate(block, payload, parent.reference()),
         (verdict, failure) -> {
           if (effect.checkClock() && (verdict != null || !vote.isOver())) {
-            Validations.failure(block.header(), parent.reference().commitment(), verdict, failure)
+            Draft.Failed.of(
+                    block.header().stateCommitment(),
+                    parent.reference().commitment(),
+                    verdict,
+                    failure)
                 .ifPresent(it -> builder.drafts.onProposalFailed(block.view(), payload, it));
           }
           if (verdict == null) {
@@ -375,6 +379,7 @@ public final class ApplicationLane {
   /** Another epoch begins, and the undecided blocks of this one are abandoned. Any thread. */
   public void begin(Membership next, int self) {
     time = time.in(next, self);
+    outage().onEpoch();
     lane.execute(
         () -> {
           pool.onDecided(new View(View.MAX_VALUE), Payload.EMPTY);

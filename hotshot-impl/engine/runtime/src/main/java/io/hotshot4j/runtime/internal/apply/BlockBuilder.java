@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -50,7 +51,6 @@ final class BlockBuilder {
   static final int GUARDED_BUILDS = 64;
 
   final Drafts drafts;
-  final Validations validations;
   private final ApplicationContext context;
   private final Optional<Screening> screening;
   private final Validation validation;
@@ -60,7 +60,10 @@ final class BlockBuilder {
   private final StateReads reads;
   private final BlockMaker maker;
   private final EpochRules epochs;
-  private final StateChanges changes;
+  private final StateChanges changes = new StateChanges();
+
+  /** The payload of the latest validation, until the application has accepted it. On the lane. */
+  private @Nullable Payload unaccepted;
 
   /** Nothing is known about the speed of the first build. On the lane. */
   private int guardedBuilds = 1;
@@ -83,8 +86,6 @@ final class BlockBuilder {
     this.reads = reads;
     this.context = context;
     this.drafts = new Drafts(context, scheduling::nanoTime);
-    this.validations = new Validations(reads, drafts, scheduling::nanoTime);
-    this.changes = validations.changes;
     this.screening = context.application().screening();
     this.validation = validation;
     this.genesis = genesis;
@@ -92,6 +93,49 @@ final class BlockBuilder {
     this.time = time;
     this.maker = new BlockMaker(context.application(), genesis, memory);
     this.epochs = epochs;
+  }
+
+  /**
+   * Like {@link StateReads#call}, for the validation of any block, which later drafts learn from.
+   */
+  void validate(
+      BlockHeader header,
+      Payload payload,
+      States.State parent,
+      Supplier<CompletionStage<Verdict>> validate,
+      BiConsumer<@Nullable Verdict, @Nullable Throwable> next,
+      Runnable discarded) {
+    suspectUnaccepted();
+    unaccepted = payload;
+    reads.timed(
+        validate,
+        scheduling::nanoTime,
+        (verdict, failure, nanos) -> {
+          if (verdict instanceof Verdict.Accepted accepted
+              && Failed.of(
+                      header.stateCommitment(), parent.reference().commitment(), accepted, null)
+                  .isEmpty()) {
+            unaccepted = payload.equals(unaccepted) ? null : unaccepted;
+            drafts.size.validations.add(header.transactionCount(), nanos);
+            drafts.outage.onAccepted(header.transactionCount() > 0);
+          }
+          onVerdict(header, parent, verdict);
+          next.accept(verdict, failure);
+        },
+        discarded);
+  }
+
+  /** The latest validation has failed, or may never complete. */
+  private void suspectUnaccepted() {
+    Optional.ofNullable(unaccepted).ifPresent(payload -> drafts.suspect(payload.transactions()));
+    unaccepted = null;
+  }
+
+  /** Learns from a verdict on any member's block. On the lane. */
+  void onVerdict(BlockHeader header, States.State parent, @Nullable Verdict verdict) {
+    if (verdict instanceof Verdict.Accepted accepted) {
+      changes.onAccepted(header, parent.reference().commitment(), accepted.state().commitment());
+    }
   }
 
   /** Returns a job that passes blocks to {@code answer}; only the first of them counts. */
@@ -143,7 +187,6 @@ final class BlockBuilder {
         Runnable onDraft) {
       var block = new Drafting(parent, hasParent, undecided, highQc, attempts, onDraft);
       prepareEmpty(block.empty, parent);
-      validations.noteOverdue();
       guardedBuilds = Math.max(0, guardedBuilds - 1);
       drafts.request(effect, block.maxTransactions, block.maxPayloadBytes, block);
     }
@@ -200,6 +243,7 @@ final class BlockBuilder {
 
       @Override
       public void draft(Offer offer, BooleanSupplier validates, Consumer<Draft> next) {
+        suspectUnaccepted();
         long called = scheduling.nanoTime();
         BuildContext building =
             new BuildContext(
@@ -377,13 +421,14 @@ final class BlockBuilder {
         Runnable discarded) {
       Block trial =
           Block.extending(effect.parent().leaf(), effect.view(), membership.epoch(), header);
-      validations.call(
-          trial,
+      BlockBuilder.this.validate(
+          header,
           payload,
           parent,
           () -> validation.validate(trial, payload, parent.reference()),
           (verdict, thrown) -> {
-            Optional<Failed> failure = Validations.failure(header, parentState, verdict, thrown);
+            Optional<Failed> failure =
+                Failed.of(header.stateCommitment(), parentState, verdict, thrown);
             if (failure.isEmpty() && verdict instanceof Verdict.Accepted accepted) {
               next.accept(header.withStateCommitment(accepted.state().commitment()));
             } else {

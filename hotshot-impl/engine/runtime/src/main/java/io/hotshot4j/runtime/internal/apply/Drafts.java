@@ -1,5 +1,7 @@
 package io.hotshot4j.runtime.internal.apply;
 
+import static java.util.function.Predicate.not;
+
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
@@ -9,9 +11,7 @@ import io.hotshot4j.runtime.internal.apply.Draft.Built;
 import io.hotshot4j.runtime.internal.apply.Draft.Cause;
 import io.hotshot4j.runtime.internal.apply.Draft.Failed;
 import io.hotshot4j.runtime.internal.pool.RecentHashes;
-import io.hotshot4j.runtime.internal.pool.SkippedTransactions;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
-import io.hotshot4j.support.internal.chain.TimedBuilder;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,13 +49,11 @@ final class Drafts {
   final Outage outage;
   private final ApplicationContext context;
   private final TransactionPool pool;
-  private final SkippedTransactions skipped;
   private final LongSupplier nanoTime;
   private final FailureReporter reductions;
   private final FailureReporter skips;
-  private final FailureReporter outages;
 
-  /** The transactions of blocks that have failed validation. Null until there is one. */
+  /** The transactions of blocks that validation has not accepted. Null until there is one. */
   private @Nullable RecentHashes suspects;
 
   /** The drafts that the application has not completed. */
@@ -65,14 +64,14 @@ final class Drafts {
   /** The most transactions to offer, beyond those that have succeeded in the same view. */
   private int limit = ALL;
 
-  /** Whether the limit serves to find a transaction, so that it may grow within a view. */
-  private boolean isSearching;
+  /** The last failure of a draft with transactions. */
+  private @Nullable Failed lastFailure;
 
   /** The number of drafts that have succeeded since the offer was reduced. */
   private int succeeded;
 
-  /** Whether a transaction was skipped, and no draft has succeeded since. */
-  private boolean hasSkipped;
+  /** Whether a transaction was left out, and no draft has succeeded since. */
+  private boolean hasLeftOut;
 
   /** The block that drafts are made for. */
   interface Target {
@@ -89,20 +88,16 @@ final class Drafts {
     void finish(@Nullable Built draft);
   }
 
-  /** A draft that counts as too late if it is still running when it is checked after a time. */
-  private record Running(long beganNanos, long lateNanos, Consumer<Draft> next) {}
+  private record Running(long lateNanos, Consumer<Draft> next) {}
 
   Drafts(ApplicationContext context, LongSupplier nanoTime) {
     this.context = context;
     this.pool = context.pool();
-    this.skipped = pool.skipped();
     this.nanoTime = nanoTime;
-    boolean limitsItself = context.application().screening().orElse(null) instanceof TimedBuilder;
-    size = new OfferSize(context.blockInterval().toNanos(), limitsItself);
-    outage = new Outage(nanoTime);
+    size = new OfferSize(context);
+    outage = new Outage(context.trouble(), nanoTime);
     reductions = new FailureReporter(context.trouble(), nanoTime);
     skips = new FailureReporter(context.trouble(), nanoTime, MAX_NAMED);
-    outages = new FailureReporter(context.trouble(), nanoTime);
   }
 
   /** Finds a draft for a block with these limits. */
@@ -117,18 +112,13 @@ final class Drafts {
   void expire() {
     for (Running each : List.copyOf(running)) {
       if (nanoTime.getAsLong() - each.lateNanos() >= 0 && running.remove(each)) {
-        each.next().accept(tooLate(each));
+        each.next().accept(Failed.LATE);
       }
     }
   }
 
-  private Failed tooLate(Running draft) {
-    long millis = (nanoTime.getAsLong() - draft.beganNanos()) / 1_000_000;
-    return new Failed(Cause.TOO_LATE, "build or validate", "did not end within " + millis + " ms");
-  }
-
   /**
-   * Marks the transactions of a block that has failed validation. A draft with one of them is
+   * Marks the transactions of a block that validation has not accepted. A draft with one of them is
    * validated before it is proposed, or each leader would lose several views to find the bad one.
    */
   void suspect(List<Transaction> transactions) {
@@ -143,7 +133,6 @@ final class Drafts {
 
   /** The application has rejected a proposal of any leader, or has failed on it. */
   void onProposalFailed(View view, Payload payload, Failed failure) {
-    suspect(payload.transactions());
     Search own = latest;
     if (own == null
         || own.best == null
@@ -153,47 +142,27 @@ final class Drafts {
     }
     suspect(own.passed);
     if (own.passed.isEmpty()) {
-      onOutage(failure);
-    } else if (own.best.isValidated()) { // Otherwise the next draft finds the cause in one view.
-      if (own.passed.size() == 1) {
+      outage.begin(failure);
+    } else if (own.best.isValidated()) {
+      // Only the vote fails, so further validations before proposing would not find the cause.
+      limit = Math.max(1, own.passed.size() / 2);
+      lastFailure = null;
+      succeeded = 0;
+      if (own.passed.size() == 1 && outage.reason(true).isEmpty()) {
         skip(own.passed.get(0), failure, 0);
-      } else {
-        reduce(view, own.passed.size(), own.passed.size() / 2, failure);
-        isSearching = false;
       }
     }
   }
 
-  private void reduce(View view, int offered, int next, Failed failure) {
-    limit = next;
-    succeeded = 0;
-    isSearching = isSpecific(failure);
-    reductions.report(
-        "the draft for view %s has failed: %s; offering build %d transactions instead of %d"
-            .formatted(view, failure.describe(), limit, offered));
-  }
-
-  /** Returns whether a failure comes from a transaction rather than from their number. */
-  private static boolean isSpecific(Failed failure) {
-    return failure.cause() == Cause.THROWN || failure.cause() == Cause.REJECTED;
-  }
-
   private void skip(Transaction transaction, Failed failure, long draftNanos) {
-    if (skipped.onFailed(transaction.hash(), draftNanos)) {
+    if (pool.skipped().onFailed(transaction.hash(), draftNanos)) {
       context.onSkipped().accept(transaction.hash());
       skips.report(
-          "skipping transaction %s, for which %s. It is tried again at growing intervals; make the"
-                  .formatted(transaction.hash(), failure.describe())
-              + " application reject such a transaction when it is submitted");
+          ("skipping transaction %s, for which %s. It is tried again at growing intervals; make the"
+                  + " application reject such a transaction when it is submitted")
+              .formatted(transaction.hash(), failure.describe()));
     }
     pool.onBuilt(List.of(transaction), Payload.EMPTY);
-    context.poolChanged().run();
-  }
-
-  private void onOutage(Failed failure) {
-    limit = ALL;
-    outage.begin(failure);
-    outages.report(Outage.describe(failure));
   }
 
   /** The drafts for one block. */
@@ -202,243 +171,266 @@ final class Drafts {
     private final int maxTransactions;
     private final int maxPayloadBytes;
     private final Target target;
-    private final long beganNanos = nanoTime.getAsLong();
     private final long draftNanos;
     private final int maxCount;
     private final List<Transaction> candidates;
-
-    /** The transactions that a failure was narrowed down to. They wait for a later block. */
-    private final Set<Hash> leftOut = new HashSet<>();
+    private long beganNanos = nanoTime.getAsLong();
 
     /** The largest draft that has succeeded, and the transactions that it was offered. */
     private @Nullable Built best;
 
     private List<Transaction> passed = List.of();
-    private boolean validatesAll;
-    private boolean wasLate;
-    private boolean isFinished;
+
+    /** Further transactions with which a draft has failed, so that one of them is the cause. */
+    private List<Transaction> failing = List.of();
+
+    private int leftOut;
+    private boolean isProposed;
     private int drafts;
-    private long lastDraftNanos;
+    private long lastNanos;
 
     Search(Effect.Build effect, int maxTransactions, int maxPayloadBytes, Target target) {
       this.effect = effect;
       this.maxTransactions = maxTransactions;
       this.maxPayloadBytes = maxPayloadBytes;
       this.target = target;
-      draftNanos = Math.min(size.draftNanos(effect.budgetNanos()), effect.budgetNanos() / 2);
+      draftNanos = size.draftNanos(effect);
       maxCount = Math.max(size.limit(effect), pool.window().minTransactions());
       candidates = target.select(Math.min(maxCount, maxTransactions));
     }
 
     void offer() {
+      Set<Transaction> wanted = new HashSet<>(passed);
+      wanted.addAll(failing.subList(0, Math.min(limit, failing.size())));
+      Predicate<Transaction> isAllowed =
+          failing.isEmpty() ? each -> !pool.skipped().contains(each.hash()) : wanted::contains;
       int count = (int) Math.min(maxCount, (long) passed.size() + limit);
-      Offer offer =
-          new Offer(
-              candidates,
-              hash -> !skipped.contains(hash) && !leftOut.contains(hash),
-              count,
-              pool.window().wantedBytes());
+      Offer offer = new Offer(candidates, isAllowed, count, pool.window().wantedBytes());
       draft(
           offer,
           false,
           draft -> {
-            pool.setOwnPoolWaiting(offer.leavesOwn(draft instanceof Built));
+            pool.setOwnPoolWaiting(offer.leavesOwn(draft instanceof Built && failing.isEmpty()));
             if (draft instanceof Built built) {
-              onBuilt(offer, built, count < maxCount);
+              next(onBuilt(offer, built) && passed.size() < maxCount);
+            } else if (offer.all().isEmpty()) {
+              isOutage((Failed) draft);
+              next(false);
             } else {
               onFailed(offer.all(), (Failed) draft);
+              next(true);
             }
           });
     }
 
-    private void onBuilt(Offer offer, Built built, boolean wasReduced) {
+    /** Returns whether the block should get more transactions than this draft has. */
+    private boolean onBuilt(Offer offer, Built built) {
       boolean hasGrown = offer.all().size() > passed.size();
+      boolean isSearching = lastFailure != null && lastFailure.isSpecific() && limit != ALL;
       best = built;
       passed = offer.all();
-      hasSkipped = false;
-      if (++succeeded >= REDUCED_DRAFTS || isSearching && !offer.hasMore()) {
+      failing = without(failing, passed);
+      if (isSearching && !failing.isEmpty()) {
+        hasLeftOut = false;
+        narrow(failing.size() / 2);
+        return hasGrown;
+      }
+      if (++succeeded >= REDUCED_DRAFTS || isSearching && (hasLeftOut || !offer.hasMore())) {
         limit = ALL;
-      } else if (fits(built.payload(), 2) && 2 * lastDraftNanos <= effect.budgetNanos()
-          || isSearching) {
+      } else if (isSearching || fitsTwice(built.payload())) {
         limit = (int) Math.min(ALL, 2L * limit);
       }
-      next(isSearching && wasReduced && hasGrown && offer.hasMore());
+      hasLeftOut = false;
+      return isSearching && hasGrown && offer.hasMore();
+    }
+
+    private boolean fitsTwice(Payload built) {
+      return 2L * built.transactions().size() <= maxTransactions
+          && 2L * built.encoded().length() <= maxPayloadBytes
+          && 2 * lastNanos <= effect.budgetNanos();
     }
 
     private void onFailed(List<Transaction> offered, Failed failure) {
-      if (failure.callback().equals("validate")) {
-        validatesAll = true;
-        suspect(offered);
-      }
-      wasLate = failure.cause() == Cause.TOO_LATE && !offered.isEmpty();
-      List<Transaction> added = new ArrayList<>(offered);
-      added.removeAll(new HashSet<>(passed));
-      if (offered.isEmpty()) {
-        onOutage(failure);
-        next(false);
-      } else if (added.size() > 1 && limit > 1) {
-        reduce(effect.view(), added.size(), reduced(added, failure), failure);
-        if (limit == 1 && failure.cause() == Cause.TOO_LATE) {
-          skipped.suspect(added.get(0).hash()); // Its trial costs no view, unlike its draft.
-        }
-        next(true);
-      } else {
-        // With both pools, the smallest offer has one transaction of each.
-        added.forEach(each -> skipped.suspect(each.hash()));
-        added.forEach(each -> leftOut.add(each.hash()));
-        isSearching = isSpecific(failure);
-        // In a run of such transactions, halving the offer again would isolate each one anew.
-        limit = hasSkipped || !passed.isEmpty() ? 1 : ALL;
-        hasSkipped = true;
-        if (best == null && hasTime()) {
-          later(() -> tryEmpty(() -> next(true)));
-        } else {
-          next(!added.isEmpty());
-        }
+      boolean isFirst = failing.isEmpty() && passed.isEmpty();
+      lastFailure = failure;
+      failing = without(offered, passed);
+      // With both pools, the smallest offer has one transaction of each.
+      narrow(limit == 1 ? 0 : reduced(failure, isFirst));
+      succeeded = 0;
+      if (!failing.isEmpty()) {
+        reductions.report(
+            "the draft for view %s has failed: %s; offering build %d transactions instead of %d"
+                .formatted(
+                    effect.view(), failure.describe(), passed.size() + limit, offered.size()));
       }
     }
 
-    /** Returns how many of the transactions of a failed draft to offer next. */
-    private int reduced(List<Transaction> offered, Failed failure) {
-      int half = offered.size() / 2;
+    /** Returns how many of the failing transactions to offer next. */
+    private int reduced(Failed failure, boolean isFirst) {
+      int half = Math.min(limit, failing.size()) / 2;
       if (failure.cause() == Cause.TOO_LATE) {
-        return (int)
-            Math.max(1, Math.min(half, offered.size() * draftNanos / (lastDraftNanos + 1)));
-      } else if (failure.cause() != Cause.TOO_LARGE || limit != ALL && succeeded == 0) {
-        return half;
+        return (int) Math.min(half, Math.max(1, failing.size() * draftNanos / (lastNanos + 1)));
+      } else if (failure.isSpecific()) {
+        // A bad transaction moves to the front as other leaders decide those around it.
+        return isFirst && limit == ALL && lastNanos < draftNanos / 3 ? Math.min(1, half) : half;
       }
-      // The rest of the draft is assumed to stay as it is.
+      // The first guess for a draft that is too large is that the rest of it stays as it is.
       int count = failure.payload().transactions().size();
       long bytes = failure.payload().encoded().length();
-      int kept = offered.size();
+      int kept = limit != ALL && succeeded == 0 ? half : failing.size();
       while (kept > half && (count > maxTransactions || bytes > maxPayloadBytes)) {
         count--;
-        bytes -= Payload.encodedLength(offered.get(--kept));
+        bytes -= Payload.encodedLength(failing.get(--kept));
       }
-      return kept < offered.size() ? kept : half;
+      return kept;
     }
 
-    private boolean fits(Payload built, long times) {
-      return times * built.transactions().size() <= maxTransactions
-          && times * built.encoded().length() <= maxPayloadBytes;
-    }
-
-    /** Continues only if a draft without transactions succeeds. Otherwise none is to blame. */
-    private void tryEmpty(Runnable next) {
-      draft(
-          new Offer(List.of(), any -> false, 0, 0),
-          true,
-          empty -> {
-            if (empty instanceof Built built) {
-              best = best == null && !isFinished ? built : best;
-              next.run();
-            } else {
-              pool.releaseUntried();
-              onOutage((Failed) empty);
-              propose();
-            }
-          });
-    }
-
-    /** Runs the trials that are due, for a limited time. */
-    private void runTrials(long untilNanos) {
-      if (maxTransactions > 0 && drafts < 2 * MAX_DRAFTS && nanoTime.getAsLong() - untilNanos < 0) {
-        skipped
-            .takeDue(effect.budgetNanos())
-            .ifPresent(hash -> tryEmpty(() -> later(() -> tryAlone(hash, untilNanos))));
+    /** Offers so many of the failing transactions next. With 0, they wait for their trials. */
+    private void narrow(int count) {
+      limit = count;
+      if (count == 0) {
+        failing.forEach(each -> pool.skipped().suspect(each.hash()));
+        failing = List.of();
+        leftOut++;
+        // In a run of such transactions, halving the offer again would isolate each one anew.
+        limit = hasLeftOut ? 1 : ALL;
+        hasLeftOut = true;
       }
     }
 
-    private void tryAlone(Hash hash, long untilNanos) {
-      Offer offer = new Offer(pool.find(hash).stream().toList(), hash::equals, 1, 0);
-      draft(
-          offer,
-          true,
-          alone -> {
-            if (alone instanceof Failed failure && !offer.all().isEmpty()) {
-              skip(offer.all().get(0), failure, lastDraftNanos);
-            } else {
-              pool.release(hash);
-              if (offer.leavesOwn(false)) {
-                pool.setOwnPoolWaiting(true);
-              }
-              context.poolChanged().run();
-            }
-            later(() -> runTrials(untilNanos));
-          });
-    }
-
-    private void draft(Offer offer, boolean isTrial, Consumer<Draft> next) {
-      long began = nanoTime.getAsLong();
-      Consumer<Draft> timed =
-          draft -> {
-            lastDraftNanos = nanoTime.getAsLong() - began;
-            if (draft instanceof Built built) {
-              outage.onBuilt(built);
-            }
-            next.accept(draft);
-          };
-      // Only a draft that has used up about the whole budget may cause a skip or an outage.
-      boolean mayBlame = isTrial || offer.pending().isEmpty();
-      long patience = mayBlame ? effect.budgetNanos() * 9 / 10 : draftNanos;
-      var call = new Running(began, began + patience, timed);
-      drafts++;
-      running.add(call);
-      target.draft(
-          offer,
-          () -> isTrial || validatesAll || hasSuspect(offer),
-          draft -> {
-            boolean isLate = nanoTime.getAsLong() - began > effect.budgetNanos();
-            if (running.remove(call) && (isLate || draft instanceof Built || target.isCurrent())) {
-              timed.accept(isLate ? tooLate(call) : draft);
-            }
-          });
-    }
-
-    /** Asks for another draft if one is wanted and there is time, and otherwise finishes. */
+    /** Asks for another draft if one is wanted and there is time, and otherwise proposes. */
     private void next(boolean isWanted) {
-      if (isWanted && hasTime()) {
+      if (!isWanted || !isWithin(draftNanos * 3 / 2 - lastNanos / 2)) {
+        propose();
+      } else if (best == null && leftOut == 2) {
+        later(() -> tryEmpty(() -> next(true))); // Or an outage would leave out all transactions.
+      } else {
         later(this::offer);
-        return;
       }
-      propose();
-      if (skipped.isDue()) {
-        later(() -> runTrials(nanoTime.getAsLong() + draftNanos / 4));
-      } else if (wasLate) {
-        later(() -> tryEmpty(() -> {})); // Shows whether the application hangs for every block.
-      }
-    }
-
-    /** Transactions that could be proposed wait only briefly for more. */
-    private boolean hasTime() {
-      long allowed = passed.isEmpty() ? draftNanos * 3 / 2 : draftNanos / 4;
-      return drafts < MAX_DRAFTS && nanoTime.getAsLong() - beganNanos < allowed;
-    }
-
-    /** Continues in another task, so that validations and decisions can run in between. */
-    private void later(Runnable step) {
-      context
-          .lane()
-          .execute(
-              () -> {
-                if (latest == this && target.isCurrent()) {
-                  step.run();
-                }
-              });
     }
 
     private void propose() {
-      if (latest != this || isFinished) {
+      if (latest != this || isProposed) {
         return;
       }
-      isFinished = true;
+      isProposed = true;
       if (best != null) {
-        limit = isSearching ? Math.max(limit, passed.size()) : limit;
         size.onProposed(passed, best.payload());
         pool.onBuilt(passed, best.payload());
       }
       target.finish(best);
       context.poolChanged().run();
+      beganNanos = nanoTime.getAsLong();
+      drafts = 0;
+      if (pool.skipped().isDue()) {
+        later(this::runTrials);
+      } else if (best == null && Failed.LATE.equals(lastFailure)) {
+        later(() -> tryEmpty(() -> {})); // A later call that completes keeps the node ready.
+      }
     }
+
+    private void runTrials() {
+      if (maxTransactions > 0 && isWithin(draftNanos / 4)) {
+        pool.skipped()
+            .takeDue(effect.budgetNanos())
+            .ifPresent(hash -> tryEmpty(() -> later(() -> tryAlone(hash))));
+      }
+    }
+
+    /** Continues unless a draft without transactions shows that none is to blame. */
+    private void tryEmpty(Runnable next) {
+      leftOut++;
+      draft(
+          new Offer(List.of(), any -> false, 0, 0),
+          true,
+          empty -> {
+            if (empty instanceof Failed failure && isOutage(failure)) {
+              propose();
+            } else {
+              best = best == null && !isProposed && empty instanceof Built built ? built : best;
+              next.run();
+            }
+          });
+    }
+
+    /** Records the failure of a draft without transactions, and returns whether it excuses them. */
+    private boolean isOutage(Failed failure) {
+      if (failure.cause() == Cause.TOO_LATE || !target.isCurrent()) {
+        return true; // It may have waited for a slow draft. The watchdog reports a call that hangs.
+      }
+      outage.begin(failure);
+      if (failure.cause() == Cause.REJECTED && !failure.equals(lastFailure)) {
+        return false; // The application may reject only empty blocks.
+      }
+      pool.skipped().untried().forEach(pool::release);
+      limit = ALL;
+      hasLeftOut = false;
+      return true;
+    }
+
+    private void tryAlone(Hash hash) {
+      Offer offer =
+          new Offer(pool.find(hash).stream().toList(), it -> it.hash().equals(hash), 1, 0);
+      draft(
+          offer,
+          true,
+          alone -> {
+            if (alone instanceof Failed failure && !offer.all().isEmpty()) {
+              skip(offer.all().get(0), failure, lastNanos);
+            } else {
+              pool.release(hash);
+              if (offer.leavesOwn(false)) {
+                pool.setOwnPoolWaiting(true);
+              }
+            }
+            context.poolChanged().run();
+            later(this::runTrials);
+          });
+    }
+
+    private void draft(Offer offer, boolean isTrial, Consumer<Draft> next) {
+      long began = nanoTime.getAsLong();
+      // Only a draft that has used up about the whole budget may get its transaction skipped.
+      long patience = isTrial ? effect.budgetNanos() * 9 / 10 : draftNanos;
+      Running call =
+          new Running(
+              began + patience,
+              draft -> {
+                lastNanos = nanoTime.getAsLong() - began;
+                if (draft instanceof Built built) {
+                  outage.onBuilt(built);
+                }
+                next.accept(lastNanos > effect.budgetNanos() ? Failed.LATE : draft);
+              });
+      drafts++;
+      running.add(call);
+      target.draft(
+          offer,
+          () -> isTrial || hasSuspect(offer),
+          draft -> {
+            if (running.remove(call)) {
+              call.next().accept(draft);
+            }
+          });
+    }
+
+    private boolean isWithin(long nanos) {
+      return drafts < MAX_DRAFTS && nanoTime.getAsLong() - beganNanos < nanos;
+    }
+
+    /** Continues in another task, so that validations and decisions can run in between. */
+    private void later(Runnable step) {
+      Runnable unlessOutdated =
+          () -> {
+            if (latest == this && target.isCurrent()) {
+              step.run();
+            }
+          };
+      context.lane().execute(unlessOutdated);
+    }
+  }
+
+  private static List<Transaction> without(List<Transaction> all, List<Transaction> some) {
+    return all.isEmpty() ? all : all.stream().filter(not(new HashSet<>(some)::contains)).toList();
   }
 }

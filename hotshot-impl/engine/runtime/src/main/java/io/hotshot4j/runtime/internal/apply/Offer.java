@@ -1,6 +1,5 @@
 package io.hotshot4j.runtime.internal.apply;
 
-import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import java.util.ArrayList;
@@ -14,7 +13,7 @@ import java.util.function.Predicate;
  * those that the application passes to {@code BlockStamp.withoutUndecided}. Thread-safe.
  */
 final class Offer {
-  private final Predicate<Hash> isAllowed;
+  private final Predicate<Transaction> isAllowed;
   private final int maxCount;
   private final List<Transaction> pending;
   private final boolean hasMorePending;
@@ -23,15 +22,16 @@ final class Offer {
   private boolean hasMoreOwn;
 
   /**
-   * Offers the first allowed transactions.
+   * Offers the first allowed transactions of each pool.
    *
    * @param maxBytes the window, which the engine's pool has applied to the candidates already
    */
-  Offer(List<Transaction> candidates, Predicate<Hash> isAllowed, int maxCount, long maxBytes) {
+  Offer(
+      List<Transaction> candidates, Predicate<Transaction> isAllowed, int maxCount, long maxBytes) {
     this.isAllowed = isAllowed;
     this.maxCount = maxCount;
     List<Transaction> allowed = new ArrayList<>(candidates);
-    allowed.removeIf(each -> !isAllowed.test(each.hash()));
+    allowed.removeIf(isAllowed.negate());
     pending = allowed.subList(0, Math.min(maxCount, allowed.size()));
     hasMorePending = allowed.size() > maxCount;
     bytesLeft = maxBytes;
@@ -47,8 +47,8 @@ final class Offer {
     for (Transaction each : candidates) {
       if (own.contains(each)) {
         admitted.add(each);
-      } else if (isAllowed.test(each.hash())) {
-        if (!own.isEmpty() && (bytesLeft <= 0 || pending.size() + own.size() >= maxCount)) {
+      } else if (isAllowed.test(each)) {
+        if (!own.isEmpty() && (bytesLeft <= 0 || own.size() >= maxCount)) {
           hasMoreOwn = true;
           break;
         }

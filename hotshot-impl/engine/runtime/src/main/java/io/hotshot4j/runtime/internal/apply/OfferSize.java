@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.apply;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
+import io.hotshot4j.support.internal.chain.TimedBuilder;
 import java.util.HashSet;
 import java.util.List;
 
@@ -18,21 +19,62 @@ final class OfferSize {
   private static final long TARGET_NANOS = 400_000_000L;
 
   /** The least limit after a failed view. */
-  static final int AFTER_FAILED_VIEW = 64;
+  private static final int AFTER_FAILED_VIEW = 64;
 
-  private static final int FAR_TOO_SLOW = 16;
-
-  private final CallCost builds = new CallCost();
-  final CallCost validations = new CallCost();
+  final Cost validations = new Cost();
+  private final Cost builds = new Cost();
   private final long targetNanos;
   private final boolean limitsItself;
+
+  /** How many of the offered transactions the last proposed draft has used and left out. */
   private int used;
+
   private int unused;
 
+  /** The cost of one callback, estimated from its latest calls. */
+  static final class Cost {
+    /** The shorter of the last two calls without transactions. One may have waited for another. */
+    private long emptyNanos;
+
+    private long lastEmptyNanos = Long.MAX_VALUE;
+
+    /** What a call with one transaction takes beyond that, which no smaller offer can save. */
+    private long singleNanos;
+
+    /** The transactions of the latest call that had any, and the time attributed to them. */
+    private int count;
+
+    private long nanos;
+
+    void add(int transactions, long callNanos) {
+      if (transactions == 0) {
+        emptyNanos = Math.min(callNanos, lastEmptyNanos);
+        lastEmptyNanos = callNanos;
+        return;
+      }
+      count = transactions;
+      emptyNanos = 2 * callNanos < emptyNanos ? 0 : emptyNanos;
+      nanos = Math.max(0, callNanos - emptyNanos);
+      singleNanos = count == 1 ? nanos : 2 * nanos < singleNanos ? 0 : singleNanos;
+      // A cost that seems to be fixed may not be, so the offer grows at most 16 times.
+      nanos = count == 1 ? nanos : Math.max(nanos - singleNanos, nanos / 8);
+    }
+
+    /** Raises a target to the fixed cost, so that such a cost does not shrink the blocks. */
+    private long allowedNanos(long target) {
+      return Math.max(target, Math.max(2 * singleNanos, emptyNanos));
+    }
+
+    private long limit(long target) {
+      double fitting = (double) count * allowedNanos(target) / nanos;
+      return nanos == 0 ? Integer.MAX_VALUE : Math.max(1, (int) fitting);
+    }
+  }
+
   /** Gives a block as much time as leaders are configured to wait for one, if that is longer. */
-  OfferSize(long blockIntervalNanos, boolean limitsItself) {
-    this.limitsItself = limitsItself;
-    targetNanos = Math.max(TARGET_NANOS, blockIntervalNanos);
+  OfferSize(ApplicationContext context) {
+    targetNanos = Math.max(TARGET_NANOS, context.blockInterval().toNanos());
+    limitsItself = context.application().screening().orElse(null) instanceof TimedBuilder;
   }
 
   /** Records the time of a build. One that leaves out all transactions shows no cost. */
@@ -43,7 +85,6 @@ final class OfferSize {
     }
   }
 
-  /** Records how many of the offered transactions the proposed draft has left out. */
   void onProposed(List<Transaction> offered, Payload draft) {
     used = countUsed(offered, draft);
     unused = offered.size() - used;
@@ -55,33 +96,22 @@ final class OfferSize {
         : (int) offered.stream().filter(new HashSet<>(draft.transactions())::contains).count();
   }
 
-  /** Returns whether a validation has taken many times as long as a block of a limited offer. */
-  boolean isFarTooSlow(long nanos) {
-    return nanos > FAR_TOO_SLOW * targetNanos;
-  }
-
   /** Returns how long one draft should take. */
-  long draftNanos(long budgetNanos) {
-    long target = target(budgetNanos);
-    return Math.max(builds.allowedNanos(target), validations.allowedNanos(target));
-  }
-
-  private long target(long budgetNanos) {
-    return Math.min(targetNanos, budgetNanos / 2);
+  long draftNanos(Effect.Build build) {
+    long nanos = Math.max(builds.allowedNanos(targetNanos), validations.allowedNanos(targetNanos));
+    return Math.min(nanos, build.budgetNanos() / 2);
   }
 
   /** Returns the most transactions to offer for a block. */
   int limit(Effect.Build build) {
-    if (limitsItself) {
-      return Integer.MAX_VALUE;
-    }
-    long target = target(build.budgetNanos());
+    long target = Math.min(targetNanos, build.budgetNanos() / 2);
     long limit = Math.min(builds.limit(target), validations.limit(target));
     if (!build.view().follows(build.parent().view())) {
       // The previous leader may still be building the same backlog, which nobody has measured.
-      limit = Math.min(limit, Math.max(AFTER_FAILED_VIEW, 2L * validations.count()));
+      limit = Math.min(limit, Math.max(AFTER_FAILED_VIEW, 2L * validations.count));
     }
     // Transactions that the builder leaves out must not keep the others from it.
-    return (int) Math.min(Integer.MAX_VALUE, limit + (2L * used < limit ? 2L : 1L) * unused);
+    limit += (2L * used < limit ? 2L : 1L) * unused;
+    return limitsItself ? Integer.MAX_VALUE : (int) Math.min(Integer.MAX_VALUE, limit);
   }
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.apply;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,12 +13,14 @@ public final class Outage {
    */
   private static final long EXPIRY_NANOS = 10_000_000_000L;
 
+  private final FailureReporter reporter;
   private final LongSupplier nanoTime;
   private Draft.@Nullable Failed failure;
   private long failedNanos;
   private boolean othersProceed;
 
-  Outage(LongSupplier nanoTime) {
+  Outage(Consumer<String> trouble, LongSupplier nanoTime) {
+    this.reporter = new FailureReporter(trouble, nanoTime);
     this.nanoTime = nanoTime;
   }
 
@@ -25,6 +28,12 @@ public final class Outage {
     failure = cause;
     failedNanos = nanoTime.getAsLong();
     othersProceed = false;
+    reporter.report(describe(cause));
+  }
+
+  /** Forgets the failure, because this node may not lead in the epoch that begins. */
+  synchronized void onEpoch() {
+    failure = null;
   }
 
   /** Ends the outage, unless it is one of validation and the draft was not validated. */
@@ -55,7 +64,7 @@ public final class Outage {
     return Optional.of(describe(failure));
   }
 
-  static String describe(Draft.Failed failure) {
+  private static String describe(Draft.Failed failure) {
     return "even for a block without transactions, "
         + failure.describe()
         + "; check the application and what it depends on, such as its database";

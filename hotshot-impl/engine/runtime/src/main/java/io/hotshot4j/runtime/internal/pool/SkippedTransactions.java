@@ -66,7 +66,7 @@ public final class SkippedTransactions {
   }
 
   /** Returns the transactions that are left out although they have not failed a trial. */
-  synchronized List<Hash> untried() {
+  public synchronized List<Hash> untried() {
     return skipped.stream().filter(each -> each.pauseNanos() == 0).map(Entry::hash).toList();
   }
 

@@ -117,11 +117,6 @@ public final class TransactionPool {
     return skipped;
   }
 
-  /** Makes the transactions proposable again that were only waiting for their first trial. */
-  public void releaseUntried() {
-    skipped.untried().forEach(this::release);
-  }
-
   /** Makes a skipped transaction proposable again. */
   public synchronized void release(Hash hash) {
     skipped.release(hash);

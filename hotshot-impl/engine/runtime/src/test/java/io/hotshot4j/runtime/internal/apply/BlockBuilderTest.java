@@ -400,8 +400,7 @@ class BlockBuilderTest {
   void aStateThatStartsAtZeroIsCorrectedOnceItHasChanged() {
     initial = Hash.ZERO;
     start(job());
-    builder.validations.onVerdict(
-        answers.remove(0), parent(), Verdict.accept(StateRef.of(stateAt(START))));
+    builder.onVerdict(answers.remove(0), parent(), Verdict.accept(StateRef.of(stateAt(START))));
     start(job());
     assertAnswer(1, START, stateAt(START));
   }
@@ -554,7 +553,7 @@ class BlockBuilderTest {
 
   private void learnThatEmptyBlocksChangeTheState(Hash declared) {
     BlockHeader header = GENESIS.header().withStateCommitment(declared);
-    builder.validations.onVerdict(header, parent(), Verdict.accept(StateRef.of(stateAt(1))));
+    builder.onVerdict(header, parent(), Verdict.accept(StateRef.of(stateAt(1))));
   }
 
   private States.State parent() {
