@@ -43,7 +43,9 @@ import org.jspecify.annotations.NullUnmarked;
  *   <li><b>A transaction whose draft fails alone</b> is skipped and named in the log. It stays in
  *       the pool, and is tried again at growing intervals, in drafts that are not proposed.
  *   <li><b>If a draft without transactions fails too</b>, no transaction is skipped. The node is
- *       not ready, and the network decides at most 4 empty blocks a second.
+ *       not ready, and the network decides at most 4 empty blocks a second. The node controls only
+ *       the transactions in {@link BuildContext#pending} and those that {@link
+ *       BlockStamp#withoutUndecided} returns.
  *   <li><b>If {@code validate} fails on a proposal</b>, the node reports that and does not vote.
  *   <li><b>If a check of one transaction fails</b>, the node goes on: {@code objectionTo} and
  *       {@code quotaKey} keep it out of the pool, and {@code objectionToPending} leaves it in.
@@ -298,7 +300,8 @@ public interface Application {
    * Applies a decided block (A4). Blocks arrive in height order without gaps, each after the
    * previous stage has completed. The resulting state must be the one that {@link #validate}
    * computes, even if this node has not validated the block. A member delays its vote while more
-   * than 4 blocks wait for this method, so that a slow application gets fewer, larger blocks.
+   * than 4 blocks wait for this method, so that a slow application gets fewer, larger blocks. It
+   * does not wait for a call that has taken a quarter of the view timeout.
    */
   @NullUnmarked
   CompletionStage<Void> onDecide(DecidedBlock block);

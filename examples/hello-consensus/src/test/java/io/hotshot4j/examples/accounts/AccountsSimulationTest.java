@@ -1,26 +1,14 @@
 package io.hotshot4j.examples.accounts;
 
-import java.time.Duration;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtimesim.app.ApplicationSimulation;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AccountsSimulationTest {
   private static final Map<String, Long> BALANCES = Map.of("alice", 1_000L, "bob", 0L);
-
-  @Tag("slow")
-  // snippet:simulation
-  @Test
-  void survivesCrashesAndLostMessages() {
-    ApplicationSimulation.of(() -> new Accounts(BALANCES))
-        .initialState(Accounts.initialState(BALANCES))
-        .transactions(number -> Transaction.ofUtf8("alice " + (number + 1) + " bob 1"))
-        .state(Accounts::toString)
-        .run();
-  }
-  // end:simulation
 
   @Tag("slow")
   @Test
@@ -34,4 +22,16 @@ class AccountsSimulationTest {
         .run();
     // end:costs
   }
+
+  @Tag("slow")
+  // snippet:simulation
+  @Test
+  void survivesCrashesAndLostMessages() {
+    ApplicationSimulation.of(() -> new Accounts(BALANCES))
+        .initialState(Accounts.initialState(BALANCES))
+        .transactions(number -> Transaction.ofUtf8("alice " + (number + 1) + " bob 1"))
+        .state(Accounts::toString)
+        .run();
+  }
+  // end:simulation
 }

@@ -13,7 +13,6 @@ import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.runtimesim.disk.Platter;
-import io.hotshot4j.runtimesim.kit.CallTime;
 import io.hotshot4j.runtimesim.kit.NodeClock;
 import io.hotshot4j.runtimesim.kit.PaddedSignatures;
 import io.hotshot4j.runtimesim.kit.Universe;
@@ -51,7 +50,6 @@ final class Member<A extends Application> {
   private @Nullable StateApplication<?> machine;
   private @Nullable SimProcess running;
   private @Nullable HotShotNode node;
-  private CallTime calls;
   private int starts;
   private long height;
   private long highest;
@@ -66,7 +64,6 @@ final class Member<A extends Application> {
     this.crypto = crypto;
     this.dice = dice;
     this.clock = new NodeClock(universe, dice.split());
-    this.calls = new CallTime(universe.time, nanos -> {});
   }
 
   /** Starts a node unless one runs. */
@@ -80,7 +77,6 @@ final class Member<A extends Application> {
     SimProcess parts =
         new SimProcess(universe, dice, run.net, index, clock, platter, () -> crash(true));
     running = parts;
-    calls = new CallTime(universe.time, parts.scheduling::occupy);
     parts.scheduling.onHostThread("start-" + index, () -> start(checked, parts));
   }
 
@@ -233,13 +229,25 @@ final class Member<A extends Application> {
 
   /** Returns a stage that completes once the application has executed these transactions. */
   <T> CompletionStage<T> afterExecuting(List<Transaction> transactions, T result) {
-    calls.spend(run.settings.costNanos(transactions));
-    return calls.call(() -> CompletableFuture.completedStage(result));
+    long nanos = run.settings.costNanos(transactions);
+    if (running != null && nanos > 0) {
+      running.scheduling.occupy(nanos);
+    }
+    return after(nanos).thenApply(any -> result);
   }
 
   /** Returns a stage that completes once the application has committed a block. */
   CompletionStage<Void> afterCommit() {
-    return calls.after(run.settings.commitTime.toNanos(), CompletableFuture.completedStage(null));
+    return after(run.settings.commitTime.toNanos());
+  }
+
+  private CompletionStage<Void> after(long nanos) {
+    if (nanos == 0) {
+      return CompletableFuture.completedStage(null);
+    }
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    universe.time.after(nanos, () -> over.complete(null));
+    return over;
   }
 
   Optional<HotShotNode> node() {

@@ -15,7 +15,6 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.runtimesim.kit.CallTime;
 import io.hotshot4j.runtimesim.load.Workload.Failure;
 import io.hotshot4j.runtimesim.load.Workload.Kind;
 import io.hotshot4j.state.machine.BlockInfo;

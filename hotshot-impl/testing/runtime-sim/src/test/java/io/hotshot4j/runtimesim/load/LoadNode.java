@@ -7,7 +7,6 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtimesim.disk.Platter;
-import io.hotshot4j.runtimesim.kit.CallTime;
 import io.hotshot4j.runtimesim.kit.NodeClock;
 import io.hotshot4j.runtimesim.load.Workload.Kind;
 import io.hotshot4j.runtimesim.node.SimProcess;

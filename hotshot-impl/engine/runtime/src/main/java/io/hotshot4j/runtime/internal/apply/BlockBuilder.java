@@ -25,6 +25,7 @@ import io.hotshot4j.runtime.internal.verify.Arrival;
 import io.hotshot4j.support.internal.text.Problems;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -115,7 +116,7 @@ final class BlockBuilder {
               && Failed.of(
                       header.stateCommitment(), parent.reference().commitment(), accepted, null)
                   .isEmpty()) {
-            unaccepted = payload.equals(unaccepted) ? null : unaccepted;
+            unaccepted = Objects.equals(payload, unaccepted) ? null : unaccepted;
             drafts.size.validations.add(header.transactionCount(), nanos);
             drafts.outage.onAccepted(header.transactionCount() > 0);
           }

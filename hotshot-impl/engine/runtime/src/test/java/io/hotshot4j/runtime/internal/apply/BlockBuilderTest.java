@@ -233,7 +233,7 @@ class BlockBuilderTest {
     List<Integer> offers = offersToAdding(offer -> offer.contains(first) ? 10 * TENTH : 0, 0);
     start(job());
     start(job());
-    assertEquals(List.of(10, 5, 2, 1, 0, 9, 0, 1, 10), offers, "its trial follows the first block");
+    assertEquals(List.of(10, 5, 2, 1, 9, 0, 1, 10), offers, "its trial follows the first block");
     assertEquals(List.of(first.hash()), skipped);
     assertEquals(List.of(10, 11), counts(answers));
     assertTrue(troubles.get(1).contains("skipping transaction " + first.hash()), troubles.get(1));
@@ -246,7 +246,7 @@ class BlockBuilderTest {
     List<Integer> offers =
         offersToAdding(offer -> offer.stream().anyMatch(run::contains) ? 10 * TENTH : 0, 0);
     start(job());
-    assertEquals(List.of(10, 5, 2, 1, 0, 9, 4, 2, 1, 1, 1, 1), offers.subList(0, 12));
+    assertEquals(List.of(10, 5, 2, 1, 9, 4, 2, 1, 0, 1, 1, 1), offers.subList(0, 12));
     assertEquals(List.of(0, 1, 0, 1, 0, 1, 0, 1), offers.subList(12, offers.size()));
   }
 
@@ -321,7 +321,7 @@ class BlockBuilderTest {
     assertEquals(20, pool.proposable());
     start(job());
 
-    assertEquals(List.of(20, 10, 5, 2, 1, 0, 20), offers);
+    assertEquals(List.of(20, 1, 19, 1, 0, 20), offers);
     assertEquals(List.of(), skipped);
     assertEquals(Optional.empty(), builder.drafts.outage.reason(true));
   }

@@ -1,4 +1,4 @@
-package io.hotshot4j.runtimesim.kit;
+package io.hotshot4j.runtimesim.load;
 
 import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.sim.kit.VirtualTime;
@@ -8,7 +8,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** Makes an application's calls take virtual time, one after the other. */
-public final class CallTime {
+final class CallTime {
   private final VirtualTime time;
   private final LongConsumer occupy;
   private long busyUntilNanos;
@@ -19,23 +19,23 @@ public final class CallTime {
    * @param occupy blocks the calling thread for a time, or does nothing if another one does the
    *     work
    */
-  public CallTime(VirtualTime time, LongConsumer occupy) {
+  CallTime(VirtualTime time, LongConsumer occupy) {
     this.time = time;
     this.occupy = occupy;
   }
 
   /** Returns the time at which the work so far ends. */
-  public long nanoTime() {
+  long nanoTime() {
     return Math.max(busyUntilNanos, time.nowNanos());
   }
 
   /** Adds work to the current call. */
-  public void spend(long nanos) {
+  void spend(long nanos) {
     busyUntilNanos = nanoTime() + nanos;
   }
 
   /** Makes a call, and delays its result or failure until all work so far is done. */
-  public <T> CompletionStage<T> call(Supplier<CompletionStage<T>> call) {
+  <T> CompletionStage<T> call(Supplier<CompletionStage<T>> call) {
     CompletionStage<T> stage = Stages.called(call);
     long nanos = busyUntilNanos - time.nowNanos();
     if (nanos > 0) {
@@ -45,7 +45,7 @@ public final class CallTime {
   }
 
   /** Delays a stage without occupying the application, as a database's commit does. */
-  public <T> CompletionStage<T> after(long nanos, CompletionStage<T> stage) {
+  <T> CompletionStage<T> after(long nanos, CompletionStage<T> stage) {
     if (nanos <= 0) {
       return stage;
     }
