@@ -262,9 +262,9 @@ public interface Application {
    *
    * <p>Return the state that results from the block, and leave it to the node to compare its
    * commitment with the header's. A leader may call this method before it proposes a block, to
-   * {@linkplain BlockDraft#of find that commitment}, or because one of its transactions was in a
-   * block that has failed. The verdict must therefore not depend on the block's hash or on the
-   * state commitment in its header. Reject a malformed block instead of failing.
+   * {@linkplain BlockDraft#of find that commitment}, or for a while after a validation has failed.
+   * The verdict must therefore not depend on the block's hash or on the state commitment in its
+   * header. Reject a malformed block instead of failing.
    */
   CompletionStage<Verdict> validate(ProposedBlock block);
 

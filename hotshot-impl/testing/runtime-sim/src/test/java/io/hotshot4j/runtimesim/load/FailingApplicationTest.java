@@ -168,17 +168,17 @@ class FailingApplicationTest extends LoadScenario {
   }
 
   @Test
-  void aHealthyNetworkValidatesEachBlockOnce() {
-    start(Kind.CUSTOM_BUILD, Failure.THROWS);
+  void soonAfterAFailureEachBlockIsValidatedOnceAgain() {
+    start(Kind.CARELESS_BUILD, Failure.THROWS);
     network().submit(0, "bad", 0);
-    steadyLoad(8, 100);
+    steadyLoad(50, 100);
     LoadNode first = network().nodes.get(0);
     network().submit(0, "good", 0);
     network().pass(500);
     long extra = first.validations - first.engine().status().view().value();
     steadyLoad(100, 100);
 
-    // The trials of the bad transaction validate an empty block after 1, 2, 4 and 8 s.
+    // The two trials of the bad transaction in this time validate two blocks each.
     assertTrue(first.validations - first.engine().status().view().value() - extra <= 4);
   }
 

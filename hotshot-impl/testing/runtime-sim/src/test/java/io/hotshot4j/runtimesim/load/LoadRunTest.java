@@ -3,6 +3,7 @@ package io.hotshot4j.runtimesim.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.sim.kit.FreshSeeds;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -11,6 +12,12 @@ import org.junit.jupiter.api.Test;
 /** Seeds of applications that take time and fail. */
 @Tag("slow")
 class LoadRunTest {
+  /** Beside a dead member, a leader lost every other turn to new bad transactions. */
+  @Test
+  void aSeedThatOnceFailedDoesNotFailAgain() {
+    assertEquals(Optional.empty(), LoadRun.violation(95_000_036));
+  }
+
   @Test
   void freshSeeds() {
     long first = Long.getLong("load.first", FreshSeeds.first("application load"));

@@ -7,6 +7,7 @@ import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
@@ -206,22 +207,21 @@ public final class ApplicationLane {
       return;
     }
     Vote vote = new Vote(states.failedViewsBefore(block), abandoned);
+    builder.drafts.onProposal();
     builder.validate(
         block.header(),
-        payload,
         parent,
         () ->
             effect.checkClock()
                 ? execution.validateForVote(block, payload, parent.reference(), vote)
                 : execution.validate(block, payload, parent.reference()),
         (verdict, failure) -> {
-          if (effect.checkClock() && (verdict != null || !vote.isOver())) {
-            Draft.Failed.of(
-                    block.header().stateCommitment(),
-                    parent.reference().commitment(),
-                    verdict,
-                    failure)
-                .ifPresent(it -> builder.drafts.onProposalFailed(block.view(), payload, it));
+          Hash before = parent.reference().commitment();
+          var refusal = Draft.Failed.of(block.header().stateCommitment(), before, verdict, failure);
+          if (refusal.isEmpty()) {
+            builder.drafts.onProposalAccepted();
+          } else if (verdict != null || !vote.isOver()) {
+            builder.drafts.onProposalFailed(block.view(), payload, refusal.get());
           }
           if (verdict == null) {
             failures.onFailure("validation of " + block, failure);

@@ -25,7 +25,6 @@ import io.hotshot4j.runtime.internal.verify.Arrival;
 import io.hotshot4j.support.internal.text.Problems;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -63,9 +62,6 @@ final class BlockBuilder {
   private final EpochRules epochs;
   private final StateChanges changes = new StateChanges();
 
-  /** The payload of the latest validation, until the application has accepted it. On the lane. */
-  private @Nullable Payload unaccepted;
-
   /** Nothing is known about the speed of the first build. On the lane. */
   private int guardedBuilds = 1;
 
@@ -101,22 +97,15 @@ final class BlockBuilder {
    */
   void validate(
       BlockHeader header,
-      Payload payload,
       States.State parent,
       Supplier<CompletionStage<Verdict>> validate,
       BiConsumer<@Nullable Verdict, @Nullable Throwable> next,
       Runnable discarded) {
-    suspectUnaccepted();
-    unaccepted = payload;
     reads.timed(
         validate,
         scheduling::nanoTime,
         (verdict, failure, nanos) -> {
-          if (verdict instanceof Verdict.Accepted accepted
-              && Failed.of(
-                      header.stateCommitment(), parent.reference().commitment(), accepted, null)
-                  .isEmpty()) {
-            unaccepted = Objects.equals(payload, unaccepted) ? null : unaccepted;
+          if (verdict instanceof Verdict.Accepted) {
             drafts.size.validations.add(header.transactionCount(), nanos);
             drafts.outage.onAccepted(header.transactionCount() > 0);
           }
@@ -124,12 +113,6 @@ final class BlockBuilder {
           next.accept(verdict, failure);
         },
         discarded);
-  }
-
-  /** The latest validation has failed, or may never complete. */
-  private void suspectUnaccepted() {
-    Optional.ofNullable(unaccepted).ifPresent(payload -> drafts.suspect(payload.transactions()));
-    unaccepted = null;
   }
 
   /** Learns from a verdict on any member's block. On the lane. */
@@ -243,8 +226,7 @@ final class BlockBuilder {
       }
 
       @Override
-      public void draft(Offer offer, BooleanSupplier validates, Consumer<Draft> next) {
-        suspectUnaccepted();
+      public void draft(Offer offer, boolean validates, Consumer<Draft> next) {
         long called = scheduling.nanoTime();
         BuildContext building =
             new BuildContext(
@@ -266,7 +248,7 @@ final class BlockBuilder {
                     new Failed(Cause.THROWN, "build", "failed: " + Problems.describe(failure)));
               } else {
                 drafts.size.onBuilt(offer.all(), draft.payload(), nanos);
-                complete(draft, validates.getAsBoolean(), next);
+                complete(draft, validates, next);
               }
             },
             Job.this::answerEmpty);
@@ -424,7 +406,6 @@ final class BlockBuilder {
           Block.extending(effect.parent().leaf(), effect.view(), membership.epoch(), header);
       BlockBuilder.this.validate(
           header,
-          payload,
           parent,
           () -> validation.validate(trial, payload, parent.reference()),
           (verdict, thrown) -> {

@@ -10,13 +10,11 @@ import io.hotshot4j.core.Effect;
 import io.hotshot4j.runtime.internal.apply.Draft.Built;
 import io.hotshot4j.runtime.internal.apply.Draft.Cause;
 import io.hotshot4j.runtime.internal.apply.Draft.Failed;
-import io.hotshot4j.runtime.internal.pool.RecentHashes;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -42,7 +40,6 @@ final class Drafts {
   /** The most skipped transactions that are named in the log within 10 s. */
   static final int MAX_NAMED = 100;
 
-  private static final int MAX_SUSPECTS = 1 << 17;
   private static final int ALL = Integer.MAX_VALUE;
 
   final OfferSize size;
@@ -53,8 +50,14 @@ final class Drafts {
   private final FailureReporter reductions;
   private final FailureReporter skips;
 
-  /** The transactions of blocks that validation has not accepted. Null until there is one. */
-  private @Nullable RecentHashes suspects;
+  /** The number of proposals since this leader's last turn that validation has not accepted. */
+  private int unaccepted;
+
+  /**
+   * For how many more blocks the drafts are validated, because a validation has failed. Otherwise a
+   * transaction that only validation fails on would cost a view for each halving at each leader.
+   */
+  private int validatedBlocks;
 
   /** The drafts that the application has not completed. */
   private final List<Running> running = new ArrayList<>();
@@ -78,8 +81,10 @@ final class Drafts {
     /** Takes up to so many transactions from the pool. */
     List<Transaction> select(int maxCount);
 
-    /** Calls {@code build}. {@code validates} is asked afterwards, once the offer is known. */
-    void draft(Offer offer, BooleanSupplier validates, Consumer<Draft> next);
+    /**
+     * Calls {@code build}. If {@code validates} is false, it validates only to correct a header.
+     */
+    void draft(Offer offer, boolean validates, Consumer<Draft> next);
 
     /** Returns whether the application still has the parent's state. */
     boolean isCurrent();
@@ -102,6 +107,8 @@ final class Drafts {
 
   /** Finds a draft for a block with these limits. */
   void request(Effect.Build effect, int maxTransactions, int maxPayloadBytes, Target target) {
+    validatedBlocks = unaccepted > 0 ? REDUCED_DRAFTS : Math.max(0, validatedBlocks - 1);
+    unaccepted = 0;
     latest = null;
     expire();
     latest = new Search(effect, maxTransactions, maxPayloadBytes, target);
@@ -117,18 +124,13 @@ final class Drafts {
     }
   }
 
-  /**
-   * Marks the transactions of a block that validation has not accepted. A draft with one of them is
-   * validated before it is proposed, or each leader would lose several views to find the bad one.
-   */
-  void suspect(List<Transaction> transactions) {
-    suspects = suspects == null ? new RecentHashes(MAX_SUSPECTS) : suspects;
-    suspects.addAll(transactions);
+  /** The validation of any leader's proposal begins. It may fail, or never complete. */
+  void onProposal() {
+    unaccepted++;
   }
 
-  private boolean hasSuspect(Offer offer) {
-    RecentHashes known = suspects;
-    return known != null && offer.all().stream().anyMatch(each -> known.contains(each.hash()));
+  void onProposalAccepted() {
+    unaccepted = Math.max(0, unaccepted - 1);
   }
 
   /** The application has rejected a proposal of any leader, or has failed on it. */
@@ -140,7 +142,6 @@ final class Drafts {
         || !own.best.payload().equals(payload)) {
       return;
     }
-    suspect(own.passed);
     if (own.passed.isEmpty()) {
       outage.begin(failure);
     } else if (own.best.isValidated()) {
@@ -253,6 +254,7 @@ final class Drafts {
     private void onFailed(List<Transaction> offered, Failed failure) {
       boolean isFirst = failing.isEmpty() && passed.isEmpty();
       lastFailure = failure;
+      validatedBlocks = failure.callback().equals("validate") ? REDUCED_DRAFTS : validatedBlocks;
       failing = without(offered, passed);
       // With both pools, the smallest offer has one transaction of each.
       narrow(limit == 1 ? 0 : reduced(failure, isFirst));
@@ -406,7 +408,7 @@ final class Drafts {
       running.add(call);
       target.draft(
           offer,
-          () -> isTrial || hasSuspect(offer),
+          isTrial || validatedBlocks > 0 && !size.limitsItself,
           draft -> {
             if (running.remove(call)) {
               call.next().accept(draft);

@@ -24,7 +24,7 @@ final class OfferSize {
   final Cost validations = new Cost();
   private final Cost builds = new Cost();
   private final long targetNanos;
-  private final boolean limitsItself;
+  final boolean limitsItself;
 
   /** How many of the offered transactions the last proposed draft has used and left out. */
   private int used;

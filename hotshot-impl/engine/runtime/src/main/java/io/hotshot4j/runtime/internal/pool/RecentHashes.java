@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * <p>Two open-addressed tables index the current and the previous lap of the ring. Entries are
  * never removed from them: a lookup checks the entry against the ring.
  */
-public final class RecentHashes {
+final class RecentHashes {
   private static final int FIRST_CAPACITY = 1024;
   private static final int FREE = 0;
 
@@ -39,8 +39,7 @@ public final class RecentHashes {
   /** Never read. It keeps the compiler from eliminating the prefetching loads. */
   int prefetched;
 
-  /** Creates an empty set that grows up to this size. */
-  public RecentHashes(int capacity) {
+  RecentHashes(int capacity) {
     this(capacity, Math.min(capacity, FIRST_CAPACITY));
   }
 
@@ -62,7 +61,7 @@ public final class RecentHashes {
   }
 
   /** Prefetches all table entries before it adds the hashes, so that the cache misses overlap. */
-  public void addAll(List<Transaction> all) {
+  void addAll(List<Transaction> all) {
     long[] prefixes = new long[2 * all.size()];
     for (int i = 0; i < all.size(); i++) {
       Hash hash = all.get(i).hash();
@@ -97,7 +96,7 @@ public final class RecentHashes {
     insert(next++);
   }
 
-  public boolean contains(Hash hash) {
+  boolean contains(Hash hash) {
     return contains(hash.prefix(), hash.secondPrefix());
   }
 
