@@ -24,7 +24,11 @@ public final class LoadRun {
   /** The blocks that a transaction may wait for besides the work ahead of it. */
   private static final int BLOCKS = 12;
 
-  private static final long SLACK_MILLIS = 15_000;
+  /** A view whose members disagree on waiting for a slow build lasts 15 s, the time to build. */
+  private static final long SLACK_MILLIS = 2 * 15_000;
+
+  /** Less than the time between the blocks of an idle network. */
+  private static final long IDLE_MILLIS = 15_000;
 
   /** The most work that a block should have, by which a backlog's blocks are counted. */
   private static final long BLOCK_WORK_MILLIS = 200;
@@ -83,7 +87,7 @@ public final class LoadRun {
     for (int i = 0; height != network.height; i++) {
       Violation.unless(i < 30, "idle", () -> "blocks do not end");
       height = network.height;
-      pass(SLACK_MILLIS);
+      pass(IDLE_MILLIS);
     }
     pass(network.height * network.workload.commitMillis);
     for (LoadNode each : network.nodes.subList(0, healthy)) {

@@ -12,10 +12,14 @@ import org.junit.jupiter.api.Test;
 /** Seeds of applications that take time and fail. */
 @Tag("slow")
 class LoadRunTest {
-  /** Beside a dead member, a leader lost every other turn to new bad transactions. */
+  /**
+   * In the first, a leader beside a dead member lost every other turn to new bad transactions. In
+   * the second, a member whose application hangs demanded blocks for them without end.
+   */
   @Test
-  void aSeedThatOnceFailedDoesNotFailAgain() {
+  void seedsThatOnceFailedDoNotFailAgain() {
     assertEquals(Optional.empty(), LoadRun.violation(95_000_036));
+    assertEquals(Optional.empty(), LoadRun.violation(95_100_089));
   }
 
   @Test

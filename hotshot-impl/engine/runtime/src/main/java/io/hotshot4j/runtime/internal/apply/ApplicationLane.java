@@ -130,6 +130,11 @@ public final class ApplicationLane {
     return job;
   }
 
+  /** Returns whether no block can be built until the decided ones are applied. Any thread. */
+  public boolean awaitsApply() {
+    return states.awaitsApply();
+  }
+
   /** Returns whether the application fails on drafts without transactions. Any thread. */
   public Outage outage() {
     return builder.drafts.outage;

@@ -39,6 +39,7 @@ public final class States {
 
   private BlockHeight applied;
   private boolean suspended;
+  private volatile boolean awaitsApply;
 
   private record Call(Hash leaf, Consumer<State> next) {}
 
@@ -75,6 +76,11 @@ public final class States {
     } else if (isExpected(leaf)) {
       waiting.add(new Call(leaf, call));
     }
+  }
+
+  /** Returns whether the last decided block was not validated here. Any thread. */
+  boolean awaitsApply() {
+    return awaitsApply;
   }
 
   /** Returns whether the state after a leaf is available. */
@@ -152,6 +158,7 @@ public final class States {
   /** Drops the states below a decided block. */
   void decided(Block block) {
     State validated = byLeaf.get(block.commitment());
+    awaitsApply = validated == null;
     byLeaf.values().removeIf(state -> !state.block().view().isAfter(block.view()));
     if (validated != null) {
       byLeaf.put(block.commitment(), validated);

@@ -50,6 +50,7 @@ public final class Forwarder {
   private long requestedHeight;
 
   private volatile boolean requesting;
+  private volatile boolean canLead = true;
 
   /**
    * Creates the forwarder of a node.
@@ -124,6 +125,14 @@ public final class Forwarder {
     }
   }
 
+  /**
+   * A member that cannot lead only forwards its transactions, and demands no blocks for them. It
+   * would never learn that leaders skip one, and so cause empty blocks without end.
+   */
+  public void setCanLead(boolean can) {
+    canLead = can;
+  }
+
   /** A block without transactions is known. On the replica thread. */
   public void onEmptyBlock(View view) {
     pool.onEmptyBlock(view);
@@ -138,7 +147,7 @@ public final class Forwarder {
 
   /** The count is rounded, because the replica only asks whether it is enough, or even large. */
   private int enough() {
-    int count = pool.proposable();
+    int count = canLead ? pool.proposable() : 0;
     if (isSpaced && count >= minTransactions && isLarge(count)) {
       return Integer.MAX_VALUE;
     }

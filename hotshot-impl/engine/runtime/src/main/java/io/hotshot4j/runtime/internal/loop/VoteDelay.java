@@ -74,13 +74,18 @@ public final class VoteDelay {
     proposal = null;
   }
 
+  /** Returns whether the application has spent so long on one block that no vote waits for it. */
+  public boolean isStuck() {
+    return stored > applied && nanoTime.getAsLong() - busySinceNanos >= patienceNanos;
+  }
+
   /** Passes a verdict to the replica, now or later. */
   public void onVerdict(Input input) {
     long due = busySinceNanos + patienceNanos;
     if (proposal == null
         || !input.equals(new Input.Validated(proposal.commitment(), true))
         || stored - applied <= MAX_LAG
-        || due - nanoTime.getAsLong() <= 0) {
+        || isStuck()) {
       loop.step(input);
       return;
     }
