@@ -174,7 +174,8 @@ final class Engine implements ReplicaLoop.Handler {
   @Override
   public void afterTurn() {
     base.forwarder.onDecided(loop.status().decided().height());
-    base.forwarder.setCanLead(!(applying.application.awaitsApply() && applying.votes.isStuck()));
+    base.forwarder.setCanLead(
+        !(applying.application.awaitsApply() && applying.votes.staysBehind()));
     base.forwarder.flush(loop::step, loop.timers());
     applying.readiness.onReplica(loop.status(), loop.knowsCertifiedBlock());
     if (!loop.status().signs()) {

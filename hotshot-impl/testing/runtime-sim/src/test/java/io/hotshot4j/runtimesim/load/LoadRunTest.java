@@ -14,12 +14,13 @@ import org.junit.jupiter.api.Test;
 class LoadRunTest {
   /**
    * In the first, a leader beside a dead member lost every other turn to new bad transactions. In
-   * the second, a member whose application hangs demanded blocks for them without end.
+   * the others, a member whose application hangs or lags demanded blocks for them without end.
    */
   @Test
   void seedsThatOnceFailedDoNotFailAgain() {
     assertEquals(Optional.empty(), LoadRun.violation(95_000_036));
     assertEquals(Optional.empty(), LoadRun.violation(95_100_089));
+    assertEquals(Optional.empty(), LoadRun.violation(95_200_034));
   }
 
   @Test

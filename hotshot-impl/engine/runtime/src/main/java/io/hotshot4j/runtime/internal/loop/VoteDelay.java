@@ -26,6 +26,8 @@ public final class VoteDelay {
   private volatile long stored;
   private volatile long applied;
 
+  private volatile long behindSinceNanos;
+
   /** When the application began the block that it is applying. */
   private volatile long busySinceNanos;
 
@@ -48,7 +50,8 @@ public final class VoteDelay {
   /** The blocks up to this height can be applied. On the application lane. */
   public void onStored(BlockHeight height) {
     if (stored <= applied) {
-      busySinceNanos = nanoTime.getAsLong();
+      behindSinceNanos = nanoTime.getAsLong();
+      busySinceNanos = behindSinceNanos;
     }
     stored = height.value();
   }
@@ -74,9 +77,9 @@ public final class VoteDelay {
     proposal = null;
   }
 
-  /** Returns whether the application has spent so long on one block that no vote waits for it. */
-  public boolean isStuck() {
-    return stored > applied && nanoTime.getAsLong() - busySinceNanos >= patienceNanos;
+  /** Returns whether the application has not caught up for a quarter of the view timeout. */
+  public boolean staysBehind() {
+    return stored > applied && nanoTime.getAsLong() - behindSinceNanos >= patienceNanos;
   }
 
   /** Passes a verdict to the replica, now or later. */
@@ -85,7 +88,7 @@ public final class VoteDelay {
     if (proposal == null
         || !input.equals(new Input.Validated(proposal.commitment(), true))
         || stored - applied <= MAX_LAG
-        || isStuck()) {
+        || due - nanoTime.getAsLong() <= 0) {
       loop.step(input);
       return;
     }
