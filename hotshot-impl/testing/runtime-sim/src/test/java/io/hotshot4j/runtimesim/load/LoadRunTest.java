@@ -21,6 +21,7 @@ class LoadRunTest {
     assertEquals(Optional.empty(), LoadRun.violation(95_000_036));
     assertEquals(Optional.empty(), LoadRun.violation(95_100_089));
     assertEquals(Optional.empty(), LoadRun.violation(95_200_034));
+    assertEquals(Optional.empty(), LoadRun.violation(95_230_010));
   }
 
   @Test

@@ -126,8 +126,8 @@ public final class Forwarder {
   }
 
   /**
-   * A member that cannot lead only forwards its transactions, and demands no blocks for them. It
-   * would never learn that leaders skip one, and so cause empty blocks without end.
+   * A member that cannot lead only forwards its transactions, and demands no blocks. It would never
+   * learn that leaders skip one, and so cause empty blocks without end.
    */
   public void setCanLead(boolean can) {
     canLead = can;
@@ -147,7 +147,10 @@ public final class Forwarder {
 
   /** The count is rounded, because the replica only asks whether it is enough, or even large. */
   private int enough() {
-    int count = canLead ? pool.proposable() : 0;
+    if (!canLead) {
+      return 0;
+    }
+    int count = pool.proposable();
     if (isSpaced && count >= minTransactions && isLarge(count)) {
       return Integer.MAX_VALUE;
     }
