@@ -88,11 +88,11 @@ final class Counter implements Application, StateMachine<Long> {
               stamp.withoutUndecided(pool).stream()
                   .filter(each -> !each.utf8().startsWith("waiting"))
                   .toList());
-      wantsBlock = !taken.isEmpty();
     }
     if (workload.kind != Kind.CARELESS_BUILD && !run(taken)) {
       return fail();
     }
+    wantsBlock = !taken.isEmpty(); // As in the book's recipe, a build that throws leaves it.
     Hash state = after(context.parentState(), taken);
     return completedStage(new BlockDraft(Payload.of(taken), state, Bytes.EMPTY));
   }
