@@ -10,7 +10,8 @@ import java.util.Optional;
  * its application may hang. The run checks that:
  *
  * <ul>
- *   <li>each good transaction is decided in a time that is bounded by the work ahead of it;
+ *   <li>each good transaction is decided in a time that is bounded by the work ahead of it, or in the
+ *       same draft;
  *   <li>a quorum's applications stay within {@link #MAX_LAG} blocks of the chain;
  *   <li>no member stops, and in the end the network is idle and its healthy members are ready.
  * </ul>
@@ -37,6 +38,12 @@ public final class LoadRun {
   private final Dice dice;
   private final double badShare;
   private long badCostMillis;
+
+  /**
+   * The work of the burst. Nobody has measured it when the first leader drafts it, so that draft
+   * also delays the transactions at its front.
+   */
+  private long burstMillis;
 
   private LoadRun(LoadNetwork network) {
     this.network = network;
@@ -75,6 +82,7 @@ public final class LoadRun {
         long costMillis = dice.pick(List.of(0L, 10L, 50L));
         for (int left = dice.pick(List.of(0, 100, 500)); left > 0; left--) {
           submit(entry, costMillis);
+          burstMillis += costMillis;
         }
       }
       submit(dice.below(healthy), dice.pick(List.of(0L, 1L, 10L)));
@@ -114,9 +122,9 @@ public final class LoadRun {
         "lag",
         () -> "a quorum is " + network.mostLag + " blocks behind");
     for (LoadNetwork.Submitted each : network.open.values()) {
-      long work = each.aheadMillis() + badCostMillis;
+      long work = Math.max(WORK_FACTOR * (each.aheadMillis() + badCostMillis), burstMillis);
       long blocks = BLOCKS + each.aheadMillis() / BLOCK_WORK_MILLIS;
-      long allowed = SLACK_MILLIS + WORK_FACTOR * work + blocks * blockMillis();
+      long allowed = SLACK_MILLIS + work + blocks * blockMillis();
       Violation.unless(
           network.millis() - each.millis() <= allowed,
           "delivery",
