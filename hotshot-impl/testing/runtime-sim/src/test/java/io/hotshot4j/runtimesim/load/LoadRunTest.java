@@ -24,6 +24,12 @@ class LoadRunTest {
     assertEquals(Optional.empty(), LoadRun.violation(95_230_010));
   }
 
+  /** Each leader's draft failed too late for a second one, so that no block showed the cost. */
+  @Test
+  void slowDraftsThatFailStillShowTheirCost() {
+    assertEquals(Optional.empty(), LoadRun.violation(95_500_095));
+  }
+
   @Test
   void freshSeeds() {
     long first = Long.getLong("load.first", FreshSeeds.first("application load"));

@@ -274,7 +274,8 @@ final class Drafts {
         return (int) Math.min(half, Math.max(1, failing.size() * draftNanos / (lastNanos + 1)));
       } else if (failure.isSpecific()) {
         // A bad transaction moves to the front as other leaders decide those around it.
-        return isFirst && limit == ALL && lastNanos < draftNanos / 3 ? Math.min(1, half) : half;
+        boolean isQuick = limit == ALL && lastNanos < draftNanos / 3;
+        return isFirst && (isQuick || lastNanos >= draftNanos) ? Math.min(1, half) : half;
       }
       // The first guess for a draft that is too large is that the rest of it stays as it is.
       int count = failure.payload().transactions().size();
@@ -302,7 +303,9 @@ final class Drafts {
 
     /** Asks for another draft if one is wanted and there is time, and otherwise proposes. */
     private void next(boolean isWanted) {
-      if (!isWanted || !isWithin(draftNanos * 3 / 2 - lastNanos / 2)) {
+      // A block with one transaction shows all leaders a cost that the failed draft has hidden.
+      boolean showsCost = drafts == 1 && limit == 1 && lastFailure != null && lastFailure.isSpecific();
+      if (!isWanted || !showsCost && !isWithin(draftNanos * 3 / 2 - lastNanos / 2)) {
         propose();
       } else if (best == null && leftOut == 2) {
         later(() -> tryEmpty(() -> next(true))); // Or an outage would leave out all transactions.
