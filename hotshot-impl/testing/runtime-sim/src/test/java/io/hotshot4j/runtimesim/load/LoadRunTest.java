@@ -24,10 +24,11 @@ class LoadRunTest {
     assertEquals(Optional.empty(), LoadRun.violation(95_230_010));
   }
 
-  /** Each leader's draft failed too late for a second one, so that no block showed the cost. */
+  /** Each leader's draft failed after a long time, so that no block showed the backlog's cost. */
   @Test
   void slowDraftsThatFailStillShowTheirCost() {
     assertEquals(Optional.empty(), LoadRun.violation(95_500_095));
+    assertEquals(Optional.empty(), LoadRun.violation(95_500_814));
   }
 
   @Test

@@ -224,7 +224,7 @@ public final class ApplicationLane {
           Hash before = parent.reference().commitment();
           var refusal = Draft.Failed.of(block.header().stateCommitment(), before, verdict, failure);
           if (refusal.isEmpty()) {
-            builder.drafts.onProposalAccepted();
+            builder.drafts.onProposalAccepted(block, parent.block());
           } else if (verdict != null || !vote.isOver()) {
             builder.drafts.onProposalFailed(block.view(), payload, refusal.get());
           }

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.apply;
 
+import io.hotshot4j.api.types.Block;
 import static java.util.function.Predicate.not;
 
 import io.hotshot4j.api.types.Hash;
@@ -129,7 +130,8 @@ final class Drafts {
     unaccepted++;
   }
 
-  void onProposalAccepted() {
+  void onProposalAccepted(Block block, Block parent) {
+    size.onAccepted(block, parent);
     unaccepted = Math.max(0, unaccepted - 1);
   }
 

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.apply;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
@@ -30,6 +31,9 @@ final class OfferSize {
   private int used;
 
   private int unused;
+
+  /** Whether a view has failed since the last accepted block with transactions. */
+  private boolean hasFailedView;
 
   /** The cost of one callback, estimated from its latest calls. */
   static final class Cost {
@@ -85,6 +89,13 @@ final class OfferSize {
     }
   }
 
+  /** Records an accepted proposal of any leader. */
+  void onAccepted(Block block, Block parent) {
+    hasFailedView =
+        block.header().transactionCount() == 0
+            && (hasFailedView || !block.view().follows(parent.view()));
+  }
+
   void onProposed(List<Transaction> offered, Payload draft) {
     used = countUsed(offered, draft);
     unused = offered.size() - used;
@@ -106,8 +117,8 @@ final class OfferSize {
   int limit(Effect.Build build) {
     long target = Math.min(targetNanos, build.budgetNanos() / 2);
     long limit = Math.min(builds.limit(target), validations.limit(target));
-    if (!build.view().follows(build.parent().view())) {
-      // The previous leader may still be building the same backlog, which nobody has measured.
+    if (hasFailedView || !build.view().follows(build.parent().view())) {
+      // An earlier leader may still be building the same backlog, which nobody has measured.
       limit = Math.min(limit, Math.max(AFTER_FAILED_VIEW, 2L * validations.count));
     }
     // Transactions that the builder leaves out must not keep the others from it.
