@@ -45,7 +45,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "views led by {{ $labels.leader }} are timing out"
-          description: "That member is slow or hung, or its clock is wrong. Each of its views delays the network."
+          description: "That member is slow or hung, or its clock is wrong. GET /readyz on it says if it gives up its turns."
+      - alert: HotShotMemberStandsBack
+        expr: increase(hotshot_turns_given_up_total[3m]) > 0
+        for: 4m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} gives up its turns as leader, because its {{ $labels.step }} step is slow"
+          description: "GET /readyz on that node reports the delay. Check its disk (sync), signer (sign) or application (validate)."
       - alert: HotShotContradiction
         expr: hotshot_contradictions_total > 0
         labels: {severity: critical}

@@ -44,4 +44,10 @@ public interface StepListener {
    * io.hotshot4j.api.app.Application application fails on it}. Its retries are not reported.
    */
   default void onSkipped(Hash transaction) {}
+
+  /**
+   * This member has given up a turn as leader, because a step takes it far longer than a quorum
+   * needs to vote: {@link Step#SYNC}, {@link Step#SIGN} or {@link Step#VALIDATE}.
+   */
+  default void onStoodBack(Step cause) {}
 }

@@ -155,6 +155,11 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
           public void onSkipped(Hash transaction) {
             steps.onSkipped(transaction);
           }
+
+          @Override
+          public void onStoodBack(Step cause) {
+            steps.onStoodBack(cause);
+          }
         });
   }
 

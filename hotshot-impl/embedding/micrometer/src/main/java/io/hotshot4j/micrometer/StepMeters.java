@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,7 @@ final class StepMeters implements StepListener {
   private final Map<Step, Timer> timers = new EnumMap<>(Step.class);
   private final EpochMeters members;
   private final Counter skipped;
+  private final Map<Step, Counter> stoodBack = new EnumMap<>(Step.class);
 
   StepMeters(MeterRegistry registry, EpochMeters members) {
     this.members = members;
@@ -33,6 +35,14 @@ final class StepMeters implements StepListener {
             .description(
                 "Transactions that this member skips because its application fails on them.")
             .register(registry);
+    for (Step cause : List.of(Step.SYNC, Step.SIGN, Step.VALIDATE)) {
+      stoodBack.put(
+          cause,
+          Counter.builder("hotshot.turns.given.up")
+              .description("Turns as leader that this member gave up because a step is slow.")
+              .tag("step", cause.name().toLowerCase(Locale.ROOT))
+              .register(registry));
+    }
     Duration[] bounds =
         IntStream.range(0, BUCKETS)
             .mapToObj(i -> Duration.ofNanos(125_000L << i))
@@ -61,5 +71,10 @@ final class StepMeters implements StepListener {
   @Override
   public void onSkipped(Hash transaction) {
     skipped.increment();
+  }
+
+  @Override
+  public void onStoodBack(Step cause) {
+    Objects.requireNonNull(stoodBack.get(cause)).increment();
   }
 }

@@ -142,6 +142,8 @@ class HotShotMetersTest {
     meters.bindTo(registry);
     listeners.get(0).onStep(StepListener.Step.SIGN, 50_000_000);
     listeners.get(0).onVote(LEADER);
+    listeners.get(0).onStoodBack(StepListener.Step.SYNC);
+    assertEquals(1, registry.get("hotshot.turns.given.up").tag("step", "sync").counter().count());
     listeners.get(0).onSkipped(Hash.ZERO);
     assertEquals(1, registry.get("hotshot.transactions.skipped").counter().count());
 

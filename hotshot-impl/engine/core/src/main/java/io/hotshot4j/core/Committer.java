@@ -264,6 +264,8 @@ final class Committer {
     state.forkDetector.onDecided(proof);
     state.forkDetector.check();
     state.pacemaker.decided();
+    boolean byCommitVotes = proof.commitCertificate().isPresent();
+    state.commitNanos = byCommitVotes ? state.now - state.pacemaker.enteredNanos() : Long.MAX_VALUE;
   }
 
   /**

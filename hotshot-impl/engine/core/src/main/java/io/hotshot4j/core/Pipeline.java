@@ -86,6 +86,7 @@ final class Pipeline {
     if (pending == 0
         || view.equals(next)
         || !state.leads(next)
+        || state.standsBack
         || !state.record.lastVotedView().equals(state.view())
         || state.hasGivenUp()) {
       return;

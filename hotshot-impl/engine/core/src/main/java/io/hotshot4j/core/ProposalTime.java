@@ -87,7 +87,7 @@ final class ProposalTime {
     if (mayLookSilent || rule.hasFailed(state.leader())) {
       return entered; // The others may not wait long.
     }
-    long due = timing.dueNanos(entered, pending, hasUndecidedTransactions());
+    long due = hasUndecidedTransactions() ? childNanos() : timing.dueNanos(entered, pending, false);
     if (hasEnough() && !state.view().follows(state.record.highQc().view())) {
       due = entered; // The view before has failed: transactions have waited long enough.
     } else if (!hasEnough() && needsTrailingBlock()) {
@@ -129,7 +129,7 @@ final class ProposalTime {
     if (rule.hasFailed(state.leader()) || state.ending.isClosing()) {
       due = entered;
     } else if (hasUndecidedTransactions()) {
-      due = spaced(timing.dueNanos(entered, pending, true));
+      due = spaced(childNanos());
     } else if (hasEnough()) {
       due = spaced(Math.max(timing.dueNanos(entered, pending, false), pendingSinceNanos));
     } else if (needsTrailingBlock()) {
@@ -140,6 +140,19 @@ final class ProposalTime {
       return OptionalLong.empty();
     }
     return OptionalLong.of(Math.max(due, timing.delayedUntilNanos(entered, due)));
+  }
+
+  /**
+   * Returns when a block is due that extends undecided transactions. While commit votes decide
+   * promptly, one that would only serve to decide them waits until those votes are overdue.
+   */
+  private long childNanos() {
+    long due = timing.dueNanos(state.pacemaker.enteredNanos(), pending, true);
+    boolean awaitsCommitVotes =
+        !hasEnough()
+            && state.commitNanos < rule.overdueNanos()
+            && state.view().follows(state.record.highQc().view());
+    return awaitsCommitVotes ? due + rule.overdueNanos() : due;
   }
 
   private boolean hasEnough() {

@@ -24,6 +24,7 @@ final class Reminders {
   private int remindersSent;
   private OptionalLong nextHeartbeatNanos = OptionalLong.empty();
   private boolean missedTurn;
+  private boolean canBuild = true;
 
   Reminders(
       ReplicaState state,
@@ -52,6 +53,11 @@ final class Reminders {
     nextHeartbeatNanos = OptionalLong.empty();
   }
 
+  /** Commit votes can decide a block that the application has yet to validate or apply. */
+  void setCanBuild(boolean can) {
+    canBuild = can;
+  }
+
   /** Whether this member has missed its turn and still could not propose. */
   boolean hasMissedTurn() {
     return missedTurn;
@@ -59,10 +65,10 @@ final class Reminders {
 
   /** Sends the heartbeats and reminders that are due. Called at the end of each step. */
   void consider(boolean building) {
-    if (state.self.isEmpty()) {
-      return;
+    if (state.self.isEmpty() || state.standsBack) {
+      return; // Either message would tell others that this member can lead.
     }
-    if (missedTurn && synchronizer.judged(state.record.highQc()).isPresent()) {
+    if (missedTurn && canBuild && synchronizer.judged(state.record.highQc()).isPresent()) {
       missedTurn = false;
       sendHeartbeat();
     }
@@ -81,7 +87,7 @@ final class Reminders {
 
   private void beat() {
     if (nextHeartbeatNanos.isEmpty() || state.now >= nextHeartbeatNanos.getAsLong()) {
-      if (nextHeartbeatNanos.isPresent()) {
+      if (nextHeartbeatNanos.isPresent() && canBuild) {
         sendHeartbeat();
       }
       nextHeartbeatNanos = OptionalLong.of(state.now + ViewClock.HEARTBEAT_NANOS);

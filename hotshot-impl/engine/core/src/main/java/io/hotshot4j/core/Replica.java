@@ -67,6 +67,7 @@ public final class Replica implements Input.Visitor {
   private final ProposalTime proposalTime;
   private final VoteRouting routing;
   private final Reminders reminders;
+  private final OwnTurns turns;
   private final Retransmitter retransmitter;
   private final Proposals proposals;
   private final DataAvailability availability;
@@ -117,6 +118,7 @@ public final class Replica implements Input.Visitor {
     committer = new Committer(state, synchronizer, catchUp, commitVotes, certifier);
     observerBlocks = new ObserverBlocks(state, suppliers, certifier);
     reminders = new Reminders(state, schedule, proposalTime, synchronizer);
+    turns = new OwnTurns(state, rule);
     leader = new Leader(state, synchronizer, proposalTime);
     proposals = new Proposals(state, misbehaviour);
     availability = new DataAvailability(state, synchronizer, misbehaviour);
@@ -142,6 +144,21 @@ public final class Replica implements Input.Visitor {
       throw new IllegalArgumentException("the validation spread must be from 0 to 1 h: " + limit);
     }
     schedule.limitSpread(limit.toNanos());
+  }
+
+  /**
+   * Sets how long this member's disk, signer or application delays each statement, whatever the
+   * block contains. A member that is far slower than a quorum gives up its turns as leader.
+   *
+   * @param canBuild false while the application has to apply decided blocks before it can build
+   * @param needsTurn whether transactions wait that only this member can propose
+   */
+  public void setOwnDelay(long delayNanos, boolean canBuild, boolean needsTurn) {
+    reminders.setCanBuild(canBuild);
+    turns.setDelay(delayNanos);
+    if (needsTurn) {
+      turns.requestTurn();
+    }
   }
 
   /** Sets which dispersed proposals are validated only once their whole payload is held (W2). */
@@ -314,6 +331,10 @@ public final class Replica implements Input.Visitor {
     retransmitter.onViewEntered();
     state.emit(new InternalEffect.EnterView(view, reason == EntryReason.QC));
     state.trace(new TraceEvent.ViewEntered(view, state.leader(), reason));
+    if (turns.onViewEntered()) {
+      state.emit(new InternalEffect.StandBack());
+      timeouts.giveUp();
+    }
     leader.onViewEntered(reason);
     safetyRecovery.giveUpToFloor();
   }

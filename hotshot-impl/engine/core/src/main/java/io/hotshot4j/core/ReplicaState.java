@@ -64,6 +64,12 @@ final class ReplicaState {
   /** The highest view in which this member may have cast a commit vote, in any start (C2). */
   View lastCommitView;
 
+  /** Whether this member gives up its turns as leader; see {@link OwnTurns}. */
+  boolean standsBack;
+
+  /** The time from entering a view until the last decision, if commit votes made that. */
+  long commitNanos = Long.MAX_VALUE;
+
   long now;
   private BlockHeight highest = BlockHeight.GENESIS;
   private final Map<TimerKind, Long> timers = new EnumMap<>(TimerKind.class);
@@ -120,6 +126,11 @@ final class ReplicaState {
   /** Whether this member leads the current view and has not proposed in it. */
   boolean hasYetToPropose() {
     return leads(view()) && view().isAfter(record.lastProposedView());
+  }
+
+  /** Whether a block of the last round is decided, not counting the view that has just ended. */
+  boolean hasDecidedInLastRound() {
+    return view().value() - tree.decided().view().value() <= committee.size() + 1;
   }
 
   /** Whether anything may be signed in this view. */

@@ -21,6 +21,9 @@ final class TimeoutRule {
 
   private static final long SECOND = 1_000_000_000L;
 
+  /** After so many silent views, a leader gets no wait at all. */
+  private static final int SILENT_VIEWS = 2;
+
   /** How long a view with a large payload counts, because its leader may never have another. */
   private static final long PAYLOAD_MEMORY_NANOS = 300 * SECOND;
 
@@ -33,6 +36,12 @@ final class TimeoutRule {
 
     boolean failed;
     boolean silent;
+
+    /** The number of views in a row that have failed without any sign from the leader. */
+    int silentViews;
+
+    /** The time from the proposal to its certificate, or the maximum if the view has none. */
+    long certifiedNanos = Long.MAX_VALUE;
 
     /** Whether the leader was building and the view did not succeed within its timeout. */
     boolean overran;
@@ -188,11 +197,37 @@ final class TimeoutRule {
 
   void setSilent(int leader, boolean silent) {
     turns[leader].silent = silent;
+    turns[leader].silentViews = silent ? turns[leader].silentViews : 0;
+  }
+
+  /** Records that a leader's view has failed without a proposal or a heartbeat. */
+  void stayedSilent(int leader) {
+    turns[leader].silentViews = Math.min(turns[leader].silentViews + 1, SILENT_VIEWS);
+  }
+
+  /** Returns whether this leader has stayed silent for long enough to lose its wait. */
+  boolean staysSilent(int leader) {
+    return turns[leader].silentViews == SILENT_VIEWS;
+  }
+
+  /**
+   * Returns whether other leaders with a quorum of the stake have had their last proposals
+   * certified in less than this time. If so, the chain can do without this member's turns.
+   */
+  boolean othersAreCertifiedWithin(int member, long nanos) {
+    return stakeOf(turn -> turn == turns[member] || turn.certifiedNanos >= nanos)
+        <= (committee.totalStake() - 1) / 3;
+  }
+
+  /** Records the time from a leader's proposal to its certificate, or negative if unknown. */
+  void certifiedAfter(int leader, long nanos) {
+    Turn turn = turns[leader];
+    turn.certifiedNanos = nanos >= 0 ? nanos : Math.min(turn.certifiedNanos, Long.MAX_VALUE - 1);
   }
 
   /** Gives a leader that has reconnected the normal timeout. Its recorded durations stay. */
   void reconnected(int leader) {
-    turns[leader].silent = false;
+    setSilent(leader, false);
     turns[leader].failed = false;
   }
 
@@ -236,6 +271,7 @@ final class TimeoutRule {
         turn.slowNanos = isShortened(leader, failedViews) ? 0 : full;
         turn.durationNanos = full;
         turn.failed = true;
+        turn.certifiedNanos = Long.MAX_VALUE;
         updateSlowDuration();
         isNew = true;
       }

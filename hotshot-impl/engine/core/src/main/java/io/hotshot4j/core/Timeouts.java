@@ -105,6 +105,11 @@ final class Timeouts {
       changeView(formed.get());
     } else {
       schedule.onDemand();
+      if (view.equals(state.view())
+          && timeout.signer() == state.leader()
+          && timeout.vote().isEmpty()) {
+        schedule.onLeaderGivenUp();
+      }
       join(collector.joinable());
     }
   }
@@ -117,7 +122,7 @@ final class Timeouts {
     state.trace(new TraceEvent.TcFormed(formed));
     certifier.learn(formed);
     PeerId next = state.peer(state.leader());
-    if (onlyHere || !state.isSelf(next)) {
+    if (onlyHere || !state.isSelf(next) && !state.standsBack) {
       state.send(onlyHere ? Recipients.EVERYONE : Recipients.only(next), state.certificates());
     }
   }

@@ -96,6 +96,11 @@ final class ViewClock {
     return hasProposal() ? Math.max(0, elapsedNanos(now) - waited) : -1;
   }
 
+  /** Returns the time since the proposal including validation, or -1 without a proposal. */
+  long sinceProposalNanos(long now) {
+    return hasProposal() ? now - proposedNanos.getAsLong() : -1;
+  }
+
   /** Returns when to time out, or {@code otherwise} while the clock is not running. */
   long deadlineNanos(long otherwise) {
     if (dueNanos.isEmpty() || isValidating()) {

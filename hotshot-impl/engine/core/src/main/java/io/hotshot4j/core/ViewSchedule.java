@@ -37,6 +37,9 @@ final class ViewSchedule {
   /** Whether the leader of this view has sent a heartbeat, or a block that was not rejected. */
   private boolean leaderIsActive;
 
+  /** Whether the leader has timed out in this view without having voted. */
+  private boolean leaderHasGivenUp;
+
   private long heartbeats;
 
   /** The length of the proposed payload, and the least timeout for it. */
@@ -80,6 +83,7 @@ final class ViewSchedule {
     long validated = clock.reset(state.now);
     parentValidationNanos = state.view().follows(state.record.highQc().view()) ? validated : 0;
     leaderIsActive = false;
+    leaderHasGivenUp = false;
     heartbeats = 0;
     payloadBytes = 0;
     payloadTimeoutNanos = 0;
@@ -167,6 +171,12 @@ final class ViewSchedule {
     changed |= clock.setValidating(validating, state.now);
   }
 
+  /** The leader has timed out in the current view without a vote, so it will not propose. */
+  void onLeaderGivenUp() {
+    leaderHasGivenUp = true;
+    changed = true;
+  }
+
   /** This replica stops waiting for the current view. */
   void onGivenUp() {
     presence.waitedInVain(state.leader(), state.view());
@@ -183,6 +193,9 @@ final class ViewSchedule {
   void onCertified(View view) {
     proposal.onCertified(view);
     onEnded(view, false);
+    rule.certifiedAfter(
+        state.leaders.leader(view),
+        view.equals(state.view()) ? clock.sinceProposalNanos(state.now) : -1);
     if (view.equals(state.view())) {
       // A faulty leader can make another member validate the parent in this view.
       long nanos = Math.max(0, clock.elapsedNanos(state.now) - parentValidationNanos);
@@ -197,6 +210,9 @@ final class ViewSchedule {
   /** A timeout certificate has ended a view, the current one or a later one. */
   void onTimedOut(View view) {
     onEnded(view, true);
+    if (view.equals(state.view()) && !leaderIsActive && !clock.hasProposal()) {
+      rule.stayedSilent(state.leader());
+    }
     if (!view.equals(state.view()) || !leaderIsActive) {
       rule.setSilent(state.leaders.leader(view), true);
     } else if (grantedNanos.isPresent()) {
@@ -264,7 +280,7 @@ final class ViewSchedule {
     changed = false;
     neededTrailing = proposal.needsTrailingBlock();
     hadUndecided = proposal.hasUndecidedTransactions();
-    OptionalLong gone = presence.giveUpNanos(state.leader());
+    OptionalLong gone = giveUpNanos();
     if (gone.isPresent()) {
       state.setTimer(TimerKind.LEADER_GONE, gone.getAsLong());
     } else {
@@ -277,6 +293,10 @@ final class ViewSchedule {
     long limit = state.pacemaker.enteredNanos() + longestViewNanos();
     boolean awaitsBuild = isBuilding() && rejected.isEmpty();
     long extension = awaitsBuild ? rule.extensionNanos(state.leader(), state.buildNanos()) : 0;
+    if (clock.hasProposal()) {
+      // The rest of the build time would only keep a view alive that some members have left.
+      extension = Math.min(extension, 2 * heartbeats * ViewClock.HEARTBEAT_NANOS);
+    }
     long at = Math.min(limit, clock.deadlineNanos(limit) + extension);
     state.setTimer(TimerKind.VIEW, Math.max(at, passedOverUntilNanos.orElse(at)));
   }
@@ -304,9 +324,22 @@ final class ViewSchedule {
     clock.set(state.now, proposal.dueNanos(), Math.max(timeoutNanos(), forHeartbeats) + forParent);
   }
 
-  /** Whether the current view must time out because its leader is unreachable. */
+  /**
+   * Returns when to stop waiting for a leader that is unreachable, stays silent or has given up.
+   * The last two lose their wait only while the other leaders decide blocks without them.
+   */
+  private OptionalLong giveUpNanos() {
+    int leader = state.leader();
+    return (rule.staysSilent(leader) || leaderHasGivenUp && !clock.hasProposal())
+            && state.hasDecidedInLastRound()
+            && rule.othersAreCertifiedWithin(leader, Long.MAX_VALUE)
+        ? OptionalLong.of(state.pacemaker.enteredNanos())
+        : presence.giveUpNanos(leader);
+  }
+
+  /** Whether the current view must time out because no proposal can be expected. */
   boolean isLeaderGone() {
-    OptionalLong gone = presence.giveUpNanos(state.leader());
+    OptionalLong gone = giveUpNanos();
     return gone.isPresent() && gone.getAsLong() <= state.now;
   }
 

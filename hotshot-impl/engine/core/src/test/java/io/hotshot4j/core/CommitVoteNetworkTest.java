@@ -27,6 +27,33 @@ class CommitVoteNetworkTest {
   }
 
   @Test
+  void aTransactionNeedsOneBlockWhileCommitVotesArePrompt() {
+    Cluster cluster = started(Availability.ALL, 2);
+    millisToDecide(cluster);
+    cluster.run(1_000);
+    long height = cluster.node(0).height();
+
+    for (int i = 0; i < 8; i++) {
+      assertEquals(3, millisToDecide(cluster));
+      cluster.run(1_000);
+    }
+
+    assertEquals(height + 8, cluster.node(0).height());
+  }
+
+  @Test
+  void onlyOneTransactionWaitsForCommitVotesThatStayAway() {
+    Cluster cluster = started(Availability.ALL, 2);
+    millisToDecide(cluster);
+    cluster.run(1_000);
+    cluster.messageLost = (to, message) -> message instanceof CommitVote;
+
+    assertEquals(104, millisToDecide(cluster));
+    cluster.run(1_000);
+    assertEquals(4, millisToDecide(cluster));
+  }
+
+  @Test
   void dispersedPayloadsAreDecidedOneDelaySoonerToo() {
     Availability dispersed = Availability.committee(3);
     assertEquals(millisToDecide(started(dispersed, 1)) - 1, millisToDecide(started(dispersed, 2)));

@@ -14,6 +14,7 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.BlockResponse;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Vote;
@@ -204,6 +205,8 @@ class HostileLeaderTest {
   void b09_anOlderCertificateWithoutTimeoutsIsNotVotedFor() {
     startHostile(cluster, EVIL);
     assertGoesOn(cluster, 4);
+    QuorumCertificate first = cluster.genesis.quorumCertificate();
+    forgeToAll(cluster, EVIL, new Certificates(first, Optional.empty())); // Earns it a wait.
     View view = nextTurn(cluster, EVIL);
     Block top = block(cluster, cluster.node(0).replica.status().record().highQc());
     BlockResponse below =

@@ -45,6 +45,7 @@ class ScrapeIntervalTest {
       hotshot_change_missing          | 1x40      | 1x40
       hotshot_peers                   | 3x40      | 1x40
       hotshot_views_given_up_total    | 1x40      | 0+1x40
+      hotshot_turns_given_up_total    | 1x40      | 0+1x40
       hotshot_leader_failures_total   | 1x40      | 0+1x40
       hotshot_contradictions_total    | 0x40      | 1x40
       hotshot_frames_rejected_total   | 0x40      | 0x40

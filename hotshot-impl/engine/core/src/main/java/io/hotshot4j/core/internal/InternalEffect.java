@@ -18,6 +18,8 @@ public sealed interface InternalEffect {
 
     void onEnterView(EnterView effect);
 
+    void onStandBack(StandBack effect);
+
     void onHalt(Halt effect);
 
     void onEndEpoch(EndEpoch effect);
@@ -39,6 +41,14 @@ public sealed interface InternalEffect {
     @Override
     public void accept(Visitor visitor) {
       visitor.onEnterView(this);
+    }
+  }
+
+  /** This member gives up the view that it leads, because it is far slower than a quorum. */
+  record StandBack() implements InternalEffect {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.onStandBack(this);
     }
   }
 

@@ -24,6 +24,7 @@ import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
 import io.hotshot4j.runtime.internal.event.StepTimer;
+import io.hotshot4j.runtime.internal.health.SlowMember;
 import io.hotshot4j.runtime.internal.loop.Forwarder;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.loop.Timers;
@@ -56,6 +57,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   private final VoteDelay votes;
   private final Decisions decisions;
   private final Forwarder forwarder;
+  private final SlowMember slowMember;
   private final BiConsumer<View, Payload> disseminator;
   private final Attestations attestations;
   private final SnapshotSync snapshotSync;
@@ -85,6 +87,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
       VoteDelay votes,
       Decisions decisions,
       Forwarder forwarder,
+      SlowMember slowMember,
       BiConsumer<View, Payload> disseminator,
       Attestations attestations,
       SnapshotSync snapshotSync) {
@@ -95,6 +98,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
     this.votes = votes;
     this.decisions = decisions;
     this.forwarder = forwarder;
+    this.slowMember = slowMember;
     this.disseminator = disseminator;
     this.attestations = attestations;
     this.snapshotSync = snapshotSync;
@@ -180,6 +184,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   @Override
   public void onStoreBlock(Effect.StoreBlock effect) {
     node.parents().add(effect.block().leaf());
+    node.steps().delays().onStored(effect.block().header().payloadLength());
     decisions.store(effect);
     if (effect.block().header().transactionCount() == 0) {
       forwarder.onEmptyBlock(effect.block().view());
@@ -193,6 +198,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   @Override
   public void onBuild(Effect.Build effect) {
     abandonBuild();
+    slowMember.clear();
     long now = node.nanoTime();
     PendingBuild work =
         application.build(
@@ -400,6 +406,11 @@ final class EffectRunner implements ReplicaLoop.Effects {
       dropHeldPayload();
     }
     forwarder.window().onViewEntered(currentView, effect.byQc());
+  }
+
+  @Override
+  public void onStandBack(InternalEffect.StandBack effect) {
+    slowMember.onStoodBack();
   }
 
   @Override

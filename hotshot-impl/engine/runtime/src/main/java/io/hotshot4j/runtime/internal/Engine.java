@@ -119,6 +119,7 @@ final class Engine implements ReplicaLoop.Handler {
     base.memory.begin(next.custody());
     applying.application.begin(membership, next.custody().self());
     base.forwarder.onEpoch(next);
+    base.slowMember.clear();
     base.attestations.begin(membership);
     consensus.effects.begin(membership.root().view());
     base.startup.subscribe();
@@ -174,6 +175,11 @@ final class Engine implements ReplicaLoop.Handler {
   @Override
   public void afterTurn() {
     base.forwarder.onDecided(loop.status().decided().height());
+    loop.setOwnDelay(
+        node.steps().delays().longest().nanos(),
+        !(applying.application.awaitsApply()
+            && loop.status().decided().height().isAfter(applying.applied.get())),
+        base.forwarder.isRequesting() || base.slowMember.needsTurn());
     base.forwarder.setCanLead(
         !(applying.application.awaitsApply() && applying.votes.staysBehind()));
     base.forwarder.flush(loop::step, loop.timers());

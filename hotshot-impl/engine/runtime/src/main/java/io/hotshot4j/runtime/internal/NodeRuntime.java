@@ -290,7 +290,8 @@ public final class NodeRuntime implements HotShotNode {
       return NodeReadiness.of(
           NodeReadiness.Reason.NOT_CONNECTED, "this node cannot become a member: " + barred.get());
     }
-    return base.handover.explain(watchdog.readiness(applying.readiness.readiness(status())));
+    return base.slowMember.explain(
+        base.handover.explain(watchdog.readiness(applying.readiness.readiness(status()))));
   }
 
   private static Rejoining rejoining(Homecoming progress, Committee committee) {

@@ -38,6 +38,7 @@ import io.hotshot4j.runtime.internal.custody.RetrievalSink;
 import io.hotshot4j.runtime.internal.epoch.EndingBlocks;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.epoch.NamedCommittee;
+import io.hotshot4j.runtime.internal.health.SlowMember;
 import io.hotshot4j.runtime.internal.health.StallDetector;
 import io.hotshot4j.runtime.internal.history.HistoryFill;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
@@ -101,6 +102,7 @@ final class Parts {
     final RecentDecisionLoader recentDecisions;
     final TransactionHandover handover;
     final Forwarder forwarder;
+    final SlowMember slowMember;
 
     /** Recovers. The pool calls the application of {@code forPool}. */
     Base(NodeContext node, NodeComponents forPool, Receipts receipts) {
@@ -136,6 +138,7 @@ final class Parts {
       node.net().members().follow(pool::setMembers);
       recentDecisions = new RecentDecisionLoader(pool, ApplicationLane.effective(application));
       recentDecisions.read(log, node.reports());
+      slowMember = new SlowMember(node, pool);
       handover = new TransactionHandover(node, loop, pool, receipts);
       forwarder =
           new Forwarder(
@@ -224,7 +227,8 @@ final class Parts {
               node.reports()::trouble,
               base::onPoolChanged,
               node.steps()::onSkipped,
-              Collections.max(List.of(delay, own.pacing().spacing())));
+              Collections.max(List.of(delay, own.pacing().spacing())),
+              node.steps().delays()::takeProbe);
       votes = new VoteDelay(base.loop, node::nanoTime, timing.viewTimeout(), height);
       Membership epoch = node.epochs().current().membership();
       application =
@@ -333,6 +337,7 @@ final class Parts {
               applying.votes,
               decisions,
               base.forwarder,
+              base.slowMember,
               mode.disseminator(),
               base.attestations,
               snapshotSync);

@@ -67,7 +67,7 @@ class EffectRunnerTest {
             () -> 0,
             null);
     var votes = new VoteDelay(null, () -> 0, Duration.ZERO, BlockHeight.GENESIS);
-    return new EffectRunner(node, null, null, null, votes, null, forwarder, null, null, null);
+    return new EffectRunner(node, null, null, null, votes, null, forwarder, null, null, null, null);
   }
 
   @AfterEach

@@ -181,6 +181,17 @@ class AlertsTest {
 
   @Test
   @Order(3)
+  void aDiskIsSlow() {
+    Assumptions.assumeTrue(SlowDisk.obstacle().isEmpty(), () -> "" + SlowDisk.obstacle());
+    Path log = directory.resolve("strace.log");
+    try (var unused = new SlowDisk(network.sequencer(4), Duration.ofMillis(400), log)) {
+      await("HotShotMemberStandsBack", isAbout("instance", "127.0.0.1:" + network.api(4).port()));
+      assertTrue(network.sequencer(4).log().contains("stands back as leader because its disk"));
+    }
+  }
+
+  @Test
+  @Order(4)
   void aMemberIsKilled() {
     network.sequencer(4).kill();
     await("HotShotProcessDown", isAbout("instance", "127.0.0.1:" + network.api(4).port()));
@@ -189,7 +200,7 @@ class AlertsTest {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void theQuorumIsLost() {
     network.sequencer(3).kill();
     await("HotShotNothingDecided", alert -> true);
@@ -199,7 +210,7 @@ class AlertsTest {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void itsKeySignsWhatContradictsItself() throws Exception {
     try (Impostor impostor = new Impostor(network.state(4).resolve("key.pem"), network.cdnPort())) {
       await("HotShotLeaderFails", isAbout("leader", impostor.member()));
@@ -216,14 +227,14 @@ class AlertsTest {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void aDiskFills() {
     await("HotShotDiskFills", isAbout("instance", "127.0.0.1:" + observerPort));
   }
 
   /** It has the whole chain to get, at about 20 blocks per second. */
   @Test
-  @Order(7)
+  @Order(8)
   void aNodeCannotKeepUp() throws Exception {
     observer.kill();
     // It would catch up with a shorter chain before the rule's duration has passed.
@@ -236,14 +247,14 @@ class AlertsTest {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   void aChangeWaitsForAMember() {
     line.conditions(Conditions.NONE);
     await("HotShotChangePending", alert -> true);
   }
 
   @Test
-  @Order(9)
+  @Order(10)
   void aProviderIsBrokenAndAMessageWaits() {
     await("HotShotL1FollowerFails", isAbout("instance", "127.0.0.1:" + network.api(1).port()));
     await("HotShotL1AnswersDropped", isAbout("instance", "127.0.0.1:" + network.api(1).port()));
@@ -253,7 +264,7 @@ class AlertsTest {
 
   /** The observer runs without the version that exists only in tests. */
   @Test
-  @Order(10)
+  @Order(11)
   void theNetworkMovesToAVersionThatANodeLacks() {
     network.sequencer(1).kill();
     network.sequencer(2).kill();
@@ -267,7 +278,7 @@ class AlertsTest {
   }
 
   @Test
-  @Order(11)
+  @Order(12)
   void eachRuleHasHadItsFault() {
     assertEquals(prometheus.names().get("hotshot"), fired);
     // The other group needs contracts and a payer. SettlementAlertsTest of evm-node has its faults.

@@ -49,6 +49,10 @@ final class LoadNetwork implements AutoCloseable {
   long mostLag;
 
   long height;
+
+  /** The number of decided blocks that the last member has proposed. */
+  long blocksOfLast;
+
   private final FakeCrypto crypto = new FakeCrypto();
   private final Signer client;
   private long submitted;
@@ -114,7 +118,10 @@ final class LoadNetwork implements AutoCloseable {
   }
 
   void onDecided(DecidedBlock block) {
-    height = Math.max(height, block.height().value());
+    if (block.height().value() > height) {
+      height = block.height().value();
+      blocksOfLast += (block.view().value() + 1) % workload.members == 0 ? 1 : 0;
+    }
     for (Transaction each : block.transactions()) {
       Submitted known = open.remove(each);
       if (known != null) {

@@ -5,6 +5,14 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.crypto.Signer;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.Durability;
+import io.hotshot4j.api.storage.ForwardingStorage;
+import io.hotshot4j.api.storage.WriteBatch;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.NodeClock;
@@ -35,6 +43,12 @@ final class LoadNode implements InvocationHandler {
   /** The callbacks whose stages never complete. */
   final Set<String> hanging = new HashSet<>();
 
+  /** How much longer than elsewhere each sync, signature and call of the application takes. */
+  long syncMillis;
+
+  long signMillis;
+  long callMillis;
+
   long validations;
   private final LoadNetwork network;
   private final Workload workload;
@@ -57,17 +71,49 @@ final class LoadNode implements InvocationHandler {
             ? new StateApplication<>(
                 counter, Backend.memory(), network.genesis, crypto, 1 << 20, time::nanoTime)
             : counter;
+    process.setStorageWrapper(this::slowed);
+    CryptoSuite suite =
+        new CryptoSuite(slowed(crypto.signer()), crypto.verifier(), crypto.quorums());
     Class<?>[] kinds = {Application.class};
     var timed = (Application) Proxy.newProxyInstance(kinds[0].getClassLoader(), kinds, this);
     process.scheduling.onHostThread(
         "start-" + index,
         () -> {
           NodeOptions options = NodeOptions.defaults();
-          engine = process.start(network.genesis, crypto, timed, options, workload.version);
+          engine = process.start(network.genesis, suite, timed, options, workload.version);
           engine
               .termination()
               .thenAccept(end -> network.universe.found("fatal", index + " has " + end, null));
         });
+  }
+
+  private ConsensusStorage slowed(ConsensusStorage storage) {
+    return new ForwardingStorage(storage) {
+      @Override
+      public CompletionStage<Void> append(WriteBatch batch, Durability durability) {
+        long millis = durability == Durability.SYNCED ? syncMillis : 0;
+        return time.after(millis * LoadNetwork.MILLI, super.append(batch, durability));
+      }
+    };
+  }
+
+  private Signer slowed(Signer signer) {
+    return new Signer() {
+      @Override
+      public PublicKey publicKey() {
+        return signer.publicKey();
+      }
+
+      @Override
+      public CompletionStage<Signature> sign(Statement statement) {
+        return time.after(signMillis * LoadNetwork.MILLI, signer.sign(statement));
+      }
+    };
+  }
+
+  /** Returns whether the member says that it has given up its last turn. */
+  boolean standsBack() {
+    return engine().readiness().detail().contains("stands back");
   }
 
   HotShotNode engine() {
@@ -104,9 +150,9 @@ final class LoadNode implements InvocationHandler {
       if (engine != null && counter.wantsBlock && !counter.pool.isEmpty()) {
         engine.requestBlock();
       }
-      return time.after(workload.commitMillis * LoadNetwork.MILLI, applied);
+      return time.after((workload.commitMillis + callMillis) * LoadNetwork.MILLI, applied);
     }
-    time.spend(workload.callMillis * LoadNetwork.MILLI);
+    time.spend((workload.callMillis + callMillis) * LoadNetwork.MILLI);
     return time.call(() -> stage(method, arguments));
   }
 

@@ -7,11 +7,11 @@ import java.util.Optional;
 
 /**
  * One seed: a steady load and a burst, with bad transactions among them. One member may be dead, or
- * its application may hang. The run checks that:
+ * its application may hang, or its application, disk or signer may be slow. The run checks that:
  *
  * <ul>
- *   <li>each good transaction is decided in a time that is bounded by the work ahead of it, or in the
- *       same draft;
+ *   <li>each good transaction is decided in a time that is bounded by the work ahead of it, or in
+ *       the same draft;
  *   <li>a quorum's applications stay within {@link #MAX_LAG} blocks of the chain;
  *   <li>no member stops, and in the end the network is idle and its healthy members are ready.
  * </ul>
@@ -68,12 +68,18 @@ public final class LoadRun {
 
   private void play() {
     int fault = dice.below(6);
+    LoadNode last = network.nodes.get(network.nodes.size() - 1);
     if (fault == 0) {
       network.killOne();
     } else if (fault == 1) {
-      network.nodes.get(network.nodes.size() - 1).hanging.add("onDecide");
+      last.hanging.add("onDecide");
+    } else if (fault == 2) {
+      last.callMillis = dice.pick(List.of(40L, 300L));
+    } else if (fault == 3) {
+      last.syncMillis = dice.pick(List.of(0L, 100L, 300L));
+      last.signMillis = last.syncMillis == 0 ? 100 : 0;
     }
-    int healthy = network.nodes.size() - (fault == 1 ? 1 : 0);
+    int healthy = network.nodes.size() - (fault == 1 || fault == 2 ? 1 : 0);
     long pauseMillis = dice.pick(List.of(100L, 250L));
     int burstAt = dice.below(2) * 20;
     for (int i = 0; i < 60; i++) {

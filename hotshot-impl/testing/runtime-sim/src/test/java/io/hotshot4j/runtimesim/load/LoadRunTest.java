@@ -31,6 +31,12 @@ class LoadRunTest {
     assertEquals(Optional.empty(), LoadRun.violation(95_500_814));
   }
 
+  /** One member left a view before its build was known, and the others waited for 30 s. */
+  @Test
+  void aViewDoesNotOutlastItsBuildByTheWholeBuildTime() {
+    assertEquals(Optional.empty(), LoadRun.violation(95_601_024));
+  }
+
   @Test
   void freshSeeds() {
     long first = Long.getLong("load.first", FreshSeeds.first("application load"));

@@ -43,7 +43,7 @@ public enum FaultKind {
   FAILED_SYNC,
   /** The disk is full: the node stops, and restarts when there is free space (C-08). */
   DISK_FULL,
-  /** A disk is slow. */
+  /** A disk is slow, and its member may stand back. Some members always claim to be slow. */
   SLOW_DISK,
   /** A process is suspended for a while and then resumes (N-17). */
   PAUSE,

@@ -311,6 +311,10 @@ public final class Cluster {
     return dice.between(1_000, world.scenario.diskLatencyNanos) + diskDelay[node];
   }
 
+  long diskDelay(int node) {
+    return diskDelay[node];
+  }
+
   public void slowDisk(int node, long nanos) {
     diskDelay[node] = nanos;
   }

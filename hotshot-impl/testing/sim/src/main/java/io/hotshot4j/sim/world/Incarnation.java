@@ -23,6 +23,7 @@ import io.hotshot4j.sim.disk.SimDisk;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.mutant.Mutant;
+import io.hotshot4j.sim.plan.FaultKind;
 import io.hotshot4j.sim.trace.Fingerprint;
 import io.hotshot4j.sim.trace.Words;
 import java.util.ArrayDeque;
@@ -37,6 +38,7 @@ import java.util.function.BiFunction;
 public final class Incarnation implements Effect.Visitor {
   private static final int STEPS_PER_LOOK = 16;
   private static final double REPETITION = 0.02;
+  private static final long CLAIMED_NANOS = 3_600_000_000_000L;
 
   private final World world;
   private final SimNode node;
@@ -45,6 +47,10 @@ public final class Incarnation implements Effect.Visitor {
   private final Dice dice;
   private final Persistence persistence;
   private final boolean byzantine;
+
+  /** Whether it stands back whenever the rules allow it, even after the faults have ended. */
+  private final boolean claimsDelay;
+
   private final NodeClock clock;
   private final Suspension process;
   private final Handover handover;
@@ -72,6 +78,9 @@ public final class Incarnation implements Effect.Visitor {
     this.dice = dice;
     this.persistence = new Persistence(world, node, cluster, dice.split());
     this.byzantine = world.byzantine.get(node.index);
+    this.claimsDelay =
+        world.plan.has(FaultKind.SLOW_DISK)
+            && Dice.of(world.config.seed() + node.index).chance(0.3);
     this.clock = new NodeClock(world.time, world.plan, dice);
     this.process = new Suspension(world.time, byzantine ? this::contain : Runnable::run);
     Recovered stored = stored();
@@ -199,6 +208,7 @@ public final class Incarnation implements Effect.Visitor {
       world.trace.add(world.time.nowNanos());
       world.trace.add(Fingerprint.of(node.index, input));
       world.log(() -> node.index + " <- " + Words.of(input));
+      replica.setOwnDelay(claimsDelay ? CLAIMED_NANOS : cluster.diskDelay(node.index), true, false);
       lastEffects = replica.step(clock.nowNanos(), input);
       carryOut(lastEffects);
     }

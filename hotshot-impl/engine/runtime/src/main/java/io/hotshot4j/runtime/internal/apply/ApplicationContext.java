@@ -6,6 +6,7 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -19,6 +20,7 @@ import java.util.function.Consumer;
  * @param poolChanged called when transactions have left the pool or are proposable again
  * @param onSkipped receives each transaction that is skipped because it fails alone
  * @param blockInterval how long leaders are configured to wait between blocks
+ * @param takeProbe returns whether the validation of an empty block should be timed now
  */
 public record ApplicationContext(
     Application application,
@@ -28,4 +30,5 @@ public record ApplicationContext(
     Consumer<String> trouble,
     Runnable poolChanged,
     Consumer<Hash> onSkipped,
-    Duration blockInterval) {}
+    Duration blockInterval,
+    BooleanSupplier takeProbe) {}

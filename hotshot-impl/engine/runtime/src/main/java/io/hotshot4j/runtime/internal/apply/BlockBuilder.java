@@ -310,6 +310,9 @@ final class BlockBuilder {
       public void finish(@Nullable Built draft) {
         if (draft != null) {
           draft.propose().run();
+          if (isCurrent() && context.takeProbe().getAsBoolean()) {
+            validate(empty, Payload.EMPTY, parent, right -> {}, failure -> {}, () -> {});
+          }
         } else if (!isLate) {
           replaceDraft(Job.this::answerEmpty);
         }

@@ -1,8 +1,8 @@
 package io.hotshot4j.runtime.internal.apply;
 
-import io.hotshot4j.api.types.Block;
 import static java.util.function.Predicate.not;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
@@ -306,7 +306,8 @@ final class Drafts {
     /** Asks for another draft if one is wanted and there is time, and otherwise proposes. */
     private void next(boolean isWanted) {
       // A block with one transaction shows all leaders a cost that the failed draft has hidden.
-      boolean showsCost = drafts == 1 && limit == 1 && lastFailure != null && lastFailure.isSpecific();
+      boolean showsCost =
+          drafts == 1 && limit == 1 && lastFailure != null && lastFailure.isSpecific();
       if (!isWanted || !showsCost && !isWithin(draftNanos * 3 / 2 - lastNanos / 2)) {
         propose();
       } else if (best == null && leftOut == 2) {

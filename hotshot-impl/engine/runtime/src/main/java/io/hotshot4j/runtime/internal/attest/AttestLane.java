@@ -18,6 +18,8 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.core.safety.Unsigned;
+import io.hotshot4j.core.safety.Unsigned.UnsignedProposal;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
 import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
 import io.hotshot4j.runtime.internal.context.LostViews;
@@ -62,6 +64,9 @@ public final class AttestLane {
     }
   }
 
+  /** A vote or timeout is not signed if one for a view this much later is durable. */
+  private static final int STALE_VIEWS = 2;
+
   private final Committee committee;
   private final SigningDomain domain;
   private final SafetyGuard guard;
@@ -75,6 +80,9 @@ public final class AttestLane {
 
   /** The highest view for which a timeout has been queued. */
   private View timedOut = View.GENESIS;
+
+  /** The highest view of a durable vote or timeout. */
+  private View durableView = View.GENESIS;
 
   /**
    * Resumes in an epoch.
@@ -255,10 +263,31 @@ public final class AttestLane {
       return;
     }
     durable.durable = true;
+    durableView = isDroppable(durable) ? View.max(durableView, view(durable)) : durableView;
     signNext();
   }
 
+  private static View view(Pending each) {
+    return each.effect.statement().view();
+  }
+
+  /** A late proposal still shows that its leader is not silent, and a report is awaited. */
+  private static boolean isDroppable(Pending each) {
+    Unsigned statement = each.effect.statement();
+    return !(statement instanceof UnsignedProposal || statement instanceof UnsignedReport);
+  }
+
+  /**
+   * Signs the oldest statement, unless its view is long over. A signer that is slower than the
+   * chain would otherwise never get to the current view.
+   */
   private void signNext() {
+    pending.removeIf(
+        each ->
+            each.durable
+                && !each.signing
+                && isDroppable(each)
+                && durableView.value() - view(each).value() > STALE_VIEWS);
     Pending head = pending.peek();
     if (failed || head == null || !head.durable || head.signing) {
       return;

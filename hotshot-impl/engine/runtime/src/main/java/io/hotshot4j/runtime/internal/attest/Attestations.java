@@ -51,7 +51,7 @@ public final class Attestations implements AttestLane.Outcome {
         new ForwardingStorage(own.storage()) {
           @Override
           public CompletionStage<Void> append(WriteBatch batch, Durability durability) {
-            return node.steps().begin(Step.SYNC).until(super.append(batch, durability));
+            return node.steps().beginDelay(Step.SYNC, false).until(super.append(batch, durability));
           }
         };
     return new AttestLane(
@@ -66,7 +66,7 @@ public final class Attestations implements AttestLane.Outcome {
 
     @Override
     public CompletionStage<Signature> sign(Statement statement) {
-      return steps.begin(Step.SIGN).until(Stages.called(() -> signer.sign(statement)));
+      return steps.beginDelay(Step.SIGN, false).until(Stages.called(() -> signer.sign(statement)));
     }
   }
 

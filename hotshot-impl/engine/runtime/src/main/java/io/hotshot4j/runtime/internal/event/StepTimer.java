@@ -27,6 +27,7 @@ public final class StepTimer {
   private final String node;
   private final LongSupplier nanoTime;
   private final List<StepListener> listeners = new CopyOnWriteArrayList<>();
+  private final OwnDelays delays;
   private volatile long sampledMillis = -1;
 
   /** A step in progress. */
@@ -45,6 +46,21 @@ public final class StepTimer {
   public StepTimer(String node, LongSupplier nanoTime) {
     this.node = node;
     this.nanoTime = nanoTime;
+    this.delays = new OwnDelays(nanoTime);
+  }
+
+  public OwnDelays delays() {
+    return delays;
+  }
+
+  /** Begins a sync, a signature or a validation, which also counts for the {@link #delays}. */
+  public Span beginDelay(Step step, boolean hasTransactions) {
+    Span delay = delays.begin(step, hasTransactions);
+    Span span = begin(step);
+    return () -> {
+      delay.end();
+      span.end();
+    };
   }
 
   public void add(StepListener listener) {
@@ -81,6 +97,10 @@ public final class StepTimer {
 
   public void onSkipped(Hash transaction) {
     tell(listener -> listener.onSkipped(transaction));
+  }
+
+  public void onStoodBack(Step cause) {
+    tell(listener -> listener.onStoodBack(cause));
   }
 
   private void tell(Consumer<StepListener> call) {

@@ -203,6 +203,11 @@ public final class ReplicaLoop implements Executor {
     return replica.knowsCertifiedBlock();
   }
 
+  /** See {@link Replica#setOwnDelay}. On the replica thread. */
+  public void setOwnDelay(long delayNanos, boolean canBuild, boolean needsTurn) {
+    replica.setOwnDelay(delayNanos, canBuild, needsTurn);
+  }
+
   public ReplicaProgress progress() {
     return progress;
   }

@@ -74,6 +74,9 @@ final class Pending {
   /** Whether an empty block was made although it was offered, and it has been in none since. */
   boolean inVain;
 
+  /** Whether {@link TransactionPool#stillHasOwnWaiting} has seen it. */
+  boolean hasWaited;
+
   /** The time since its submission to this node. */
   StepTimer.Span span = StepTimer.Span.NONE;
 

@@ -639,6 +639,21 @@ public final class TransactionPool {
     return pending.size() - offeredInVain;
   }
 
+  /**
+   * Returns whether a transaction of the application's own pool is proposable, or one of this
+   * node's clients that was proposable at an earlier call too.
+   */
+  public synchronized boolean stillHasOwnWaiting() {
+    boolean found = isOwnPoolWaiting;
+    for (Pending each : pending.values()) {
+      if (each.quota == own && each.inBlocks == 0 && !each.inVain) {
+        found |= each.hasWaited;
+        each.hasWaited = true;
+      }
+    }
+    return found;
+  }
+
   /** Returns a pending transaction, unless it is in an undecided block. */
   public synchronized Optional<Transaction> find(Hash hash) {
     return Optional.ofNullable(pending.get(hash))

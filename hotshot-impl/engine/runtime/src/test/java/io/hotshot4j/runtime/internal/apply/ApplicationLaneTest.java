@@ -131,7 +131,8 @@ class ApplicationLaneTest {
               troubles::add,
               () -> {},
               any -> {},
-              Duration.ZERO),
+              Duration.ZERO,
+              () -> false),
           new DivergenceCheck(
               new WholeBlocks(
                   application,

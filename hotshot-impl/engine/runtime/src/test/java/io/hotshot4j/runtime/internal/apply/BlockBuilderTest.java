@@ -117,7 +117,8 @@ class BlockBuilderTest {
               troubles::add,
               () -> {},
               skipped::add,
-              Duration.ZERO),
+              Duration.ZERO,
+              () -> false),
           (block, payload, parent) ->
               application.validate(new ProposedBlock(block, payload, parent)),
           GENESIS,

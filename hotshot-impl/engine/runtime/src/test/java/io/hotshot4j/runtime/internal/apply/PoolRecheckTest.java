@@ -77,7 +77,8 @@ class PoolRecheckTest {
               troubles::add,
               () -> changes++,
               any -> {},
-              Duration.ZERO));
+              Duration.ZERO,
+              () -> false));
 
   /** In the pool, and a leader has had them. */
   private static List<Transaction> numbered(int from, int to) {

@@ -144,7 +144,15 @@ class ScreeningTest {
   void aCopyIsDroppedOnceItHasBeenSkippedOften() {
     var context =
         new ApplicationContext(
-            application, lane, pool, new Receipts(), done::add, () -> {}, any -> {}, Duration.ZERO);
+            application,
+            lane,
+            pool,
+            new Receipts(),
+            done::add,
+            () -> {},
+            any -> {},
+            Duration.ZERO,
+            () -> false);
     PoolRecheck recheck = new PoolRecheck(context);
     pool.submit(Transaction.ofUtf8("own"));
     pool.addForwarded(ONE, payload("copy").transactions());

@@ -94,6 +94,18 @@ class AttestLaneTest implements ConsensusStorage, Signer, AttestLane.Outcome {
   }
 
   @Test
+  void votesOfViewsThatAreLongOverAreNotSigned() {
+    SafetyRecord record = initial;
+    for (int view = 1; view <= 6; view++) {
+      record = vote(record, view);
+    }
+    for (int i = 5; i >= 0; i--) {
+      appends.get(i).complete(null);
+    }
+    assertEquals(List.of(new View(4), new View(5), new View(6)), signed);
+  }
+
+  @Test
   void aFailedAppendIsFatalAndNothingIsSignedAnyMore() {
     // C-07, A-01.
     SafetyRecord after = vote(initial, 1);

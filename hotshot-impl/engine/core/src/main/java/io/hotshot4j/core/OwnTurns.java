@@ -1,0 +1,63 @@
+package io.hotshot4j.core;
+
+/**
+ * Decides whether this member <em>stands back</em>, which means that it gives up its turns as
+ * leader because it is far slower than a quorum. It goes on voting. Only a member's own delay can
+ * make it stand back, so distance and faulty members cannot.
+ */
+final class OwnTurns {
+  /** A shorter delay costs the network too little to be worth a failed view in each round. */
+  private static final long LEAST_DELAY_NANOS = 25_000_000L;
+
+  private final ReplicaState state;
+  private final TimeoutRule rule;
+  private long delayNanos;
+  private boolean isSlow;
+
+  /** The number of attempts that are left for a requested turn. */
+  private int attempts;
+
+  /** When this member last requested a turn, or was not slow. */
+  private long ledNanos;
+
+  OwnTurns(ReplicaState state, TimeoutRule rule) {
+    this.state = state;
+    this.rule = rule;
+  }
+
+  void setDelay(long nanos) {
+    delayNanos = nanos;
+  }
+
+  /** Leads once although this member is slow. The first attempt may come before its heartbeat. */
+  void requestTurn() {
+    attempts = 2;
+    ledNanos = state.now;
+    state.standsBack = false;
+  }
+
+  /** Decides for the view that begins, and returns whether this member gives it up as leader. */
+  boolean onViewEntered() {
+    int self = state.self.orElse(-1);
+    // A lower factor keeps a member slow, so that it does not change back and forth.
+    int factor = isSlow ? TimeoutRule.FACTOR / 2 : TimeoutRule.FACTOR;
+    isSlow =
+        delayNanos >= LEAST_DELAY_NANOS
+            && self >= 0
+            && state.hasDecidedInLastRound()
+            && rule.othersAreCertifiedWithin(self, delayNanos / factor);
+    if (attempts == 1 && self >= 0 && !rule.hasFailed(self)) {
+      attempts = 0;
+    }
+    if (!isSlow) {
+      ledNanos = state.now;
+    } else if (state.now - ledNanos >= state.config.timing().viewTimeout().toNanos()) {
+      requestTurn(); // The application may have transactions that the engine does not know of.
+    }
+    state.standsBack = isSlow && attempts == 0;
+    if (state.leads(state.view()) && attempts > 0) {
+      attempts--;
+    }
+    return state.standsBack && state.leads(state.view());
+  }
+}

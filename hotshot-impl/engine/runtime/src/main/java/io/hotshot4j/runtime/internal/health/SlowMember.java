@@ -1,0 +1,74 @@
+package io.hotshot4j.runtime.internal.health;
+
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.event.OwnDelays;
+import io.hotshot4j.runtime.internal.pool.TransactionPool;
+import java.util.Optional;
+
+/**
+ * Reports why this member stands back as leader, and finds out when its clients' transactions need
+ * its turn nevertheless. On the replica thread, unless a method says otherwise.
+ */
+public final class SlowMember {
+  private static final long LOG_NANOS = 60_000_000_000L;
+
+  /** A transaction that other leaders have not proposed for this long needs this member's turn. */
+  private static final long PATIENCE_NANOS = 1_000_000_000L;
+
+  private final NodeContext node;
+  private final TransactionPool pool;
+  private long nextLogNanos = Long.MIN_VALUE;
+  private long nextCheckNanos = Long.MIN_VALUE;
+
+  /** Why this member has given up its last turn, if it has. */
+  private volatile Optional<String> reason = Optional.empty();
+
+  public SlowMember(NodeContext node, TransactionPool pool) {
+    this.node = node;
+    this.pool = pool;
+  }
+
+  /** This member has given up a turn. */
+  public void onStoodBack() {
+    OwnDelays.Delay delay = node.steps().delays().longest();
+    String cause =
+        switch (delay.step()) {
+          case SYNC -> "its disk needs %d ms for a sync";
+          case SIGN -> "its signer needs %d ms for a signature";
+          default -> "its application needs %d ms to validate even an empty block";
+        };
+    String why =
+        "stands back as leader because "
+            + cause.formatted(delay.nanos() / 1_000_000)
+            + ", far longer than a quorum needs to vote";
+    reason = Optional.of(why);
+    node.steps().onStoodBack(delay.step());
+    if (node.nanoTime() >= nextLogNanos) {
+      nextLogNanos = node.nanoTime() + LOG_NANOS;
+      node.reports()
+          .warn(why + ". It still votes, and leads again once you have removed the delay");
+    }
+  }
+
+  /** This member takes its turn, or may have none in the epoch that begins. */
+  public void clear() {
+    reason = Optional.empty();
+  }
+
+  /** Returns whether this member stands back while transactions wait that only it may propose. */
+  public boolean needsTurn() {
+    if (reason.isEmpty() || node.nanoTime() < nextCheckNanos) {
+      return false;
+    }
+    nextCheckNanos = node.nanoTime() + PATIENCE_NANOS;
+    return pool.stillHasOwnWaiting();
+  }
+
+  /** Adds the reason for standing back to a readiness, which it does not change. Any thread. */
+  public NodeReadiness explain(NodeReadiness readiness) {
+    return reason
+        .map(why -> NodeReadiness.of(readiness.reason(), readiness.detail() + "; " + why))
+        .orElse(readiness);
+  }
+}

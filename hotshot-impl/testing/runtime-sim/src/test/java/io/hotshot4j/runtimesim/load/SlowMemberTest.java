@@ -1,0 +1,171 @@
+package io.hotshot4j.runtimesim.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.StepListener;
+import io.hotshot4j.api.StepListener.Step;
+import io.hotshot4j.api.types.Transaction;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** One member's disk, signer or application is far slower than those of the others. */
+@Tag("slow")
+class SlowMemberTest extends LoadScenario {
+  /** A part of a member that is slow. */
+  enum Part {
+    DISK("its disk needs"),
+    SIGNER("its signer needs"),
+    APPLICATION("its application needs");
+
+    final String reason;
+
+    Part(String reason) {
+      this.reason = reason;
+    }
+
+    void set(LoadNode node, boolean isSlow) {
+      node.syncMillis = isSlow && this == DISK ? 100 : 0;
+      node.signMillis = isSlow && this == SIGNER ? 100 : 0;
+      node.callMillis = isSlow && this == APPLICATION ? 300 : 0;
+    }
+  }
+
+  private LoadNode last() {
+    return network().nodes.get(workload.members - 1);
+  }
+
+  private double meanMillis(int count, long pauseMillis) {
+    network().waits.clear();
+    steadyLoad(count, pauseMillis);
+    requireDecidedWithin(5_000);
+    return network().waits.stream().mapToLong(each -> each).average().orElseThrow();
+  }
+
+  /** Returns the transactions decided in a second, with 16 in flight. */
+  private int decidedWith16InFlight() {
+    network().waits.clear();
+    for (int millis = 0; millis < 1_000; millis++) {
+      while (network().open.size() < 16) {
+        network().submit(network().open.size() % 3, "good", 0);
+      }
+      network().pass(1);
+    }
+    return network().waits.size();
+  }
+
+  private long blocksOfLastIn(int transactions) {
+    long before = network().blocksOfLast;
+    steadyLoad(transactions, 50);
+    return network().blocksOfLast - before;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DISK,1", "DISK,2", "SIGNER,1", "APPLICATION,1", "APPLICATION,2"})
+  void theOthersKeepTheirLatencyAndRate(Part part, int version) {
+    workload.version = version;
+    start();
+    double healthyMillis = meanMillis(50, 50);
+    int healthyRate = decidedWith16InFlight();
+
+    part.set(last(), true);
+    steadyLoad(100, 50);
+    double millis = meanMillis(100, 50);
+    int rate = decidedWith16InFlight();
+
+    String figures =
+        "%s, version %d: %.1f ms against %.1f, %d transactions against %d"
+            .formatted(part, version, millis, healthyMillis, rate, healthyRate);
+    System.out.println(figures);
+    assertTrue(millis <= 3 * healthyMillis && 2 * rate >= healthyRate, figures);
+  }
+
+  @ParameterizedTest
+  @EnumSource(Part.class)
+  void itSaysWhyItStandsBackAndLeadsAgainOnceHealed(Part part) {
+    start();
+    List<Step> causes = new ArrayList<>();
+    last()
+        .engine()
+        .addStepListener(
+            new StepListener() {
+              @Override
+              public void onStep(Step step, long nanos) {}
+
+              @Override
+              public void onStoodBack(Step cause) {
+                causes.add(cause);
+              }
+            });
+    part.set(last(), true);
+    steadyLoad(12, 2_000);
+
+    NodeReadiness readiness = last().engine().readiness();
+    assertTrue(readiness.isReady() && readiness.detail().contains(part.reason), readiness::detail);
+    Step cause = List.of(Step.SYNC, Step.SIGN, Step.VALIDATE).get(part.ordinal());
+    assertEquals(Set.of(cause), Set.copyOf(causes));
+
+    part.set(last(), false);
+    assertTrue(blocksOfLastIn(20) >= 5);
+    assertFalse(last().standsBack());
+  }
+
+  @ParameterizedTest
+  @EnumSource(Part.class)
+  void ifAllAreSlowAllKeepLeading(Part part) {
+    workload.members = 7;
+    start();
+    steadyLoad(20, 50);
+    long timedOut = last().engine().status().viewsTimedOut();
+
+    network().nodes.forEach(each -> part.set(each, true));
+    steadyLoad(20, 2_000);
+
+    assertEquals(timedOut, last().engine().status().viewsTimedOut());
+  }
+
+  @Test
+  void itLeadsForTheTransactionsOfItsOwnPool() {
+    workload.kind = Workload.Kind.OWN_POOL;
+    start();
+    last().syncMillis = 100;
+    for (int i = 0; i < 40; i++) {
+      network().nodes.get(0).engine().requestBlock();
+      network().pass(50);
+    }
+    assertTrue(last().standsBack());
+
+    last().addToOwnPool(Transaction.ofUtf8("good 0 private"));
+    network().pass(1_500);
+
+    assertEquals(Set.of(), last().counter.pool);
+  }
+
+  @Test
+  void itLeadsForItsClientsIfItsForwardsAreLost() {
+    start();
+    last().syncMillis = 100;
+    steadyLoad(40, 50);
+    assertEquals(0, blocksOfLastIn(40));
+    network().net.tap =
+        (from, to, frame) -> {
+          String text = StandardCharsets.ISO_8859_1.decode(frame.duplicate()).toString();
+          boolean isForward = from == 3 && text.contains("good 0 ") && last().standsBack();
+          return Optional.of(frame).filter(any -> !isForward);
+        };
+
+    network().submit(3, "good", 0);
+
+    requireDecidedWithin(5_000);
+  }
+}
