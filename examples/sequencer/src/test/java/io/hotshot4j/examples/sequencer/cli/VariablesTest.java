@@ -22,6 +22,7 @@ class VariablesTest {
         --config=ESPRESSO_SEQUENCER_CONFIG
         --deny-keys=ESPRESSO_SEQUENCER_DENY_KEYS
         --existing-network=ESPRESSO_SEQUENCER_EXISTING_NETWORK
+        --fast-finality=ESPRESSO_SEQUENCER_FAST_FINALITY
         --first-start=ESPRESSO_SEQUENCER_FIRST_START
         --force-rejoin=ESPRESSO_SEQUENCER_FORCE_REJOIN
         --genesis=ESPRESSO_SEQUENCER_GENESIS

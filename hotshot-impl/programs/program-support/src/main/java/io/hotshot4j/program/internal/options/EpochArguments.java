@@ -1,15 +1,29 @@
 package io.hotshot4j.program.internal.options;
 
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.program.internal.cli.Converters;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options for changes of members and protocol version. */
-public final class EpochArguments {
+public final class EpochArguments extends Arguments {
+  @Option(
+      names = "--fast-finality",
+      arity = "0..1",
+      fallbackValue = "true",
+      paramLabel = "BOOLEAN",
+      converter = Converters.YesNo.class,
+      description =
+          "Decide blocks sooner: cast commit votes, and allow at least protocol version 2."
+              + " Recommended for all members of a new network. Raising the version is permanent,"
+              + " and changes the JSON of proofs, so upgrade verifying clients first.")
+  private boolean fastFinality;
+
   @Option(
       names = "--protocol-version",
       defaultValue = "1",
@@ -18,7 +32,7 @@ public final class EpochArguments {
       description =
           "Highest protocol version to which this member lets the network move. The version rises"
               + " once all members allow it, or a quorum does and --change-patience has passed. It"
-              + " never falls. [default: the version in force]")
+              + " never falls. [default: the version in force; at least 2 with --fast-finality]")
   private int protocolVersion;
 
   @Option(
@@ -30,7 +44,7 @@ public final class EpochArguments {
       description =
           "Whether this member casts commit votes in protocol version 2: true or false. Once a"
               + " quorum does, blocks are final one message delay sooner. Each vote costs a"
-              + " signature and a disk sync. [default: false]")
+              + " signature and a disk sync. [default: true with --fast-finality, otherwise false]")
   private @Nullable Boolean commitVotes;
 
   @Option(
@@ -65,14 +79,27 @@ public final class EpochArguments {
 
   /** Returns the settings, including those of a joint recovery. */
   public EpochOptions get(StartArguments start) {
+    int least = fastFinality ? SigningDomain.COMMIT_VOTES_VERSION : SigningDomain.PROTOCOL_VERSION;
+    refuseIf(protocolVersion < least, "--protocol-version", "2 or higher");
+    refuseIf(fastFinality && Boolean.FALSE.equals(commitVotes), "--commit-votes", "true");
     return new EpochOptions(
-        protocolVersion,
-        Optional.ofNullable(commitVotes),
+        Math.max(protocolVersion, least),
+        fastFinality ? Optional.of(true) : Optional.ofNullable(commitVotes),
         changePatience,
         Optional.ofNullable(checkpoint),
         Optional.ofNullable(uncertifiedEnd),
         start.recoverFrom(),
         start.absent(),
         start.isFromBackups());
+  }
+
+  /** Only a value that the user has set can contradict {@code --fast-finality}. */
+  private void refuseIf(boolean contradicts, String option, String allowed) {
+    Optional<String> given = firstSet(List.of(option));
+    if (contradicts && given.isPresent()) {
+      throw wrong(
+          "with %s, %s must be %s; change it, or remove one of the two options"
+              .formatted(firstSet(List.of("--fast-finality")).orElseThrow(), given.get(), allowed));
+    }
   }
 }
