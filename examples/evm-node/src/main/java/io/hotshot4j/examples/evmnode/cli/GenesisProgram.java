@@ -46,11 +46,13 @@ final class GenesisProgram extends Program {
 
   @Option(
       names = "--protocol-version",
-      defaultValue = "1",
       paramLabel = "N",
       converter = GenesisVersion.class,
       description = "Protocol version in which the chain starts, 1 to 3. [default: 1]")
-  private int protocolVersion;
+  private @Nullable Integer protocolVersion;
+
+  @Option(names = "--fast-finality", description = "Start in protocol version 2 or higher.")
+  private boolean fastFinality;
 
   @Option(
       names = "--anchor",
@@ -90,8 +92,12 @@ final class GenesisProgram extends Program {
 
   @Override
   public Integer call() {
-    Genesis members =
-        members().withProtocolVersion(protocolVersion).withMaxBlockBytes(maxBlockBytes);
+    int least = fastFinality ? 2 : 1;
+    int version = protocolVersion == null ? least : protocolVersion;
+    if (version < least) {
+      throw new ParameterException(program(), "--fast-finality needs --protocol-version 2 or 3");
+    }
+    Genesis members = members().withProtocolVersion(version).withMaxBlockBytes(maxBlockBytes);
     if (allowsFeeAddresses) {
       members = FeeRecipients.allowFeeAddresses(members);
     }

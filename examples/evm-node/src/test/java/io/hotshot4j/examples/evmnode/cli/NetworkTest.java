@@ -40,9 +40,9 @@ class NetworkTest {
 
   @Test
   void fourMembersRestartAndAdmitAFifthWithAnEmptyClient() throws Exception {
-    try (LocalChain chain = new LocalChain(directory, 4, "--protocol-version=2")) {
+    try (LocalChain chain = new LocalChain(directory, 4, "--fast-finality")) {
       assertEquals(2, chain.genesis().protocolVersion());
-      var started = chain.nodes().stream().map(node -> node.start(COMMIT_VOTES)).toList();
+      var started = chain.nodes().stream().map(node -> node.start("--fast-finality")).toList();
       transfer(chain, chain.node(1), chain.nodes());
       chain.await(
           "commit votes decide",

@@ -51,6 +51,27 @@ class SetupTest {
   }
 
   @Test
+  void fastFinalityStartsTheChainInVersion2OrHigher() {
+    assertEquals(1, version(genesis(first.entry())));
+    assertEquals(2, version(genesisWith("--fast-finality")));
+    assertEquals(3, version(genesisWith("--fast-finality", "--protocol-version=3")));
+    assertEquals(1, version(genesisWith("--fast-finality=false")));
+    String refusal = genesisWith("--fast-finality", "--protocol-version=1").err();
+    assertTrue(refusal.contains("--fast-finality needs --protocol-version 2 or 3"), refusal);
+  }
+
+  private Command genesisWith(String... options) {
+    List<String> arguments = new ArrayList<>(List.of("genesis", first.entry().toString()));
+    arguments.addAll(first.clientOptions());
+    arguments.addAll(List.of(options));
+    return Command.run(Map.of(), arguments);
+  }
+
+  private static int version(Command genesis) {
+    return GenesisFile.parse(genesis.output()).protocolVersion();
+  }
+
+  @Test
   void theGenesisHasTheMembersInOrderAndTheClientsFirstBlock() throws IOException {
     String windows = "\ufeff" + Files.readString(second.entry()).replace("\n", "\r\n");
     Files.writeString(second.entry(), windows, StandardCharsets.UTF_16LE);

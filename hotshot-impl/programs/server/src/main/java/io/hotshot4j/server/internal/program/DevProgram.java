@@ -93,6 +93,9 @@ final class DevProgram extends Subcommand {
               + " and the network switches to this program's machine version and migrates.")
   private boolean rehearses;
 
+  @Option(names = "--fast-finality", description = "Pass this option to 'genesis' and 'run'.")
+  private boolean fastFinality;
+
   @Option(
       names = "--log-level",
       paramLabel = "LEVEL",
@@ -185,7 +188,8 @@ final class DevProgram extends Subcommand {
         IntStream.rangeClosed(1, MEMBERS)
             .mapToObj(n -> Seat.of(NodeHome.of(state.home(n)).key()))
             .toList();
-    Genesis genesis = Rollup.genesis(seats, rollup.machine());
+    Genesis genesis =
+        Rollup.genesis(seats, rollup.machine()).withProtocolVersion(fastFinality ? 2 : 1);
     Files.writeString(state.genesis(), GenesisFile.format(genesis));
     tell("deploying the contracts");
     String payer = DevL1.secret(PAYER).toHex();
@@ -241,6 +245,7 @@ final class DevProgram extends Subcommand {
           "--home=" + state.home(n),
           "--genesis=" + state.genesis(),
           "--retain=all",
+          "--fast-finality=" + fastFinality,
           "--bridge=" + bridge,
           "--l1-provider=" + l1.url(),
           "--l1-public-url=" + l1.url(),

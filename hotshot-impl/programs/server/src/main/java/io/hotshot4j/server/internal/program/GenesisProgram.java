@@ -42,6 +42,11 @@ final class GenesisProgram extends StateProgram {
       description = "File to create. [default: genesis.json]")
   private Path file = Path.of("genesis.json");
 
+  @Option(
+      names = "--fast-finality",
+      description = "Start in protocol version 2, for fast finality.")
+  private boolean fastFinality;
+
   GenesisProgram(StateMachine<?> machine) {
     this.machine = machine;
   }
@@ -54,7 +59,7 @@ final class GenesisProgram extends StateProgram {
           "every member needs an Ethereum address: use the entries that %s prints"
               .formatted(names().command("keys --member")));
     }
-    Genesis genesis = Rollup.genesis(seats, machine);
+    Genesis genesis = Rollup.genesis(seats, machine).withProtocolVersion(fastFinality ? 2 : 1);
     try {
       Files.writeString(
           file,

@@ -186,6 +186,19 @@ class CommandsTest {
   }
 
   @Test
+  void fastFinalityIsAnOptionOfTheGenesisAndOfTheNodes() throws IOException {
+    setUp("a");
+    succeed("genesis --fast-finality --out ~/fast.json ~/a.json");
+    assertEquals(1, GenesisFile.read(directory.resolve("genesis.json")).protocolVersion());
+    assertEquals(2, GenesisFile.read(directory.resolve("fast.json")).protocolVersion());
+    environment.put("ROLLUP_FAST_FINALITY", "true");
+    refused(
+        2,
+        "ROLLUP_FAST_FINALITY), --commit-votes must be true",
+        "run --home ~/a --genesis ~/fast.json --commit-votes=false");
+  }
+
+  @Test
   void everyReplacedDescriptionHasAnOption() {
     CommandLine run = RunProgram.commandLine(BANK, Map.of());
     for (String option : RunProgram.DESCRIPTIONS.keySet()) {
