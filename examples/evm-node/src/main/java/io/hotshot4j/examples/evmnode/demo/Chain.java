@@ -62,7 +62,7 @@ public final class Chain {
   /** Starts the founders' clients, and writes the genesis. */
   void prepare() {
     say("starting %s members, each with its own execution client ...".formatted(founders));
-    List<String> genesis = new ArrayList<>(List.of("genesis"));
+    List<String> genesis = new ArrayList<>(List.of("genesis", space.demo().finalityOption(true)));
     genesis.addAll(engineOptions(1));
     for (int i = 0; i < founders; i++) {
       genesis.add(entry(add().number()).toString());
@@ -196,6 +196,7 @@ public final class Chain {
             "--genesis=" + space.file("genesis.json"),
             "--key=" + key(number),
             "--storage=" + space.file("member-" + number),
+            space.demo().finalityOption(true),
             "--host=127.0.0.1",
             "--port=" + space.port(number, Workspace.Port.API),
             "--peer-host=127.0.0.1",

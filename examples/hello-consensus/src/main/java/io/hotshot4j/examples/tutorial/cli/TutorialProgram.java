@@ -29,11 +29,12 @@ import java.util.stream.Stream;
 public final class TutorialProgram {
   private static final String HELP =
       """
-      Usage: demo --exchange [--port PORT]
+      Usage: demo --exchange [--port PORT] [--fast-finality=false]
       Follows doc/rollups/tutorial.md in .state/demo-exchange. It starts anvil as L1 and four nodes of
       an exchange. Two wallets deposit, trade, withdraw and claim, and their balances are
       printed and checked. Then it stops. Requires Bash, curl, and Node.js 20 or later.
         --port PORT   First of 9 consecutive ports. [default: 20000, or 20100 ... if one is in use]
+        --fast-finality=false   Run the nodes without fast finality.
         -h, --help    Show this help.""";
   static final int PORTS = 9;
   private static final int STEP_SECONDS = 600;
@@ -58,7 +59,10 @@ public final class TutorialProgram {
 
   /** Runs the program. */
   public static void main(String[] arguments) throws InterruptedException {
-    List<String> words = new ArrayList<>(List.of(String.join(" ", arguments).split("[ =]")));
+    String line = String.join(" ", arguments).replace('=', ' ');
+    boolean isFast = !line.contains("--fast-finality false");
+    line = line.replaceFirst("--fast-finality( true| false)?( |$)", "");
+    List<String> words = new ArrayList<>(List.of(line.split(" ")));
     words.remove("--exchange");
     if (words.contains("--help") || words.contains("-h")) {
       System.out.println(HELP);
@@ -71,14 +75,14 @@ public final class TutorialProgram {
     try {
       int port = words.size() == 2 ? Integer.parseInt(words.get(1)) : firstFreePort();
       Path root = Path.of(System.getProperty("hotshot4j.bin", "examples/bin"), "../..");
-      follow(root, Path.of(System.getProperty("hotshot4j.state", ".state")), port);
+      follow(root, Path.of(System.getProperty("hotshot4j.state", ".state")), port, isFast);
     } catch (IOException | IllegalStateException e) {
       System.err.println("demo: " + e.getMessage());
       System.exit(1);
     }
   }
 
-  private static void follow(Path root, Path state, int port)
+  private static void follow(Path root, Path state, int port, boolean isFast)
       throws IOException, InterruptedException {
     if (!areFree(port)) {
       throw new IOException(
@@ -90,6 +94,7 @@ public final class TutorialProgram {
         Pattern.compile(":(854[56])")
             .matcher(text)
             .replaceAll(it -> ":" + (port + Integer.parseInt(it.group(1)) - 8545));
+    text = isFast ? text : text.replace(" --fast-finality", "");
     Page page = Page.parse(text.replace("../hotshot4j", "\"$root\""));
     System.out.println("installing anvil (first run only) ...");
     Path anvil = Tools.anvil(state.resolve("tools"));

@@ -124,6 +124,7 @@ final class StakedNetwork {
             "--genesis=" + directory.resolve("genesis.json"),
             "--storage=" + directory.resolve(name(member)),
             "--first-start=" + (member < FOUNDERS),
+            demo.finalityOption(true),
             "--retain=" + RETAINED,
             "--min-propose-time=0s",
             "--max-propose-time=2s",

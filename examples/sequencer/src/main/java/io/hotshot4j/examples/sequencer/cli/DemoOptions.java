@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The option and the subcommands that every demo has. */
+/** The options and the subcommands that every demo has. */
 @Command(subcommands = {DemoOptions.Status.class, DemoOptions.Down.class})
 public final class DemoOptions {
   @Option(
@@ -21,6 +21,18 @@ public final class DemoOptions {
           "First of up to 20 consecutive ports; the CDN server, if any, uses it. [default: 20000,"
               + " or 20100, 20200 ... if a port is in use]")
   private @Nullable Integer port;
+
+  @Option(
+      names = {"--fast-finality", "--commit-votes"},
+      arity = "0..1",
+      fallbackValue = "true",
+      paramLabel = "BOOLEAN",
+      converter = Converters.YesNo.class,
+      description =
+          "Whether the members use fast finality. True moves a resumed network to protocol"
+              + " version 2 permanently. The name --commit-votes is deprecated. [default: true,"
+              + " but a resumed network keeps its version]")
+  @Nullable Boolean fastFinality;
 
   /** Returns the first port, if the user has chosen one. */
   public Optional<Integer> port() {

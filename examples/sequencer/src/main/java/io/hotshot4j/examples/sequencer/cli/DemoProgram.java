@@ -26,12 +26,6 @@ public final class DemoProgram extends Program {
 
   @Mixin private DemoOptions options = new DemoOptions();
 
-  @Option(
-      names = "--commit-votes",
-      description =
-          "Move the demo's network to protocol version 2 for good, and cast commit votes.")
-  private boolean commitVotes;
-
   private DemoProgram() {}
 
   /** Runs the program. */
@@ -42,14 +36,6 @@ public final class DemoProgram extends Program {
 
   @Override
   public Integer call() {
-    return DemoSteps.start(
-        program(),
-        background,
-        (demo, bin, state) -> {
-          if (commitVotes) {
-            demo.useCommitVotes();
-          }
-          demo.up(options.port());
-        });
+    return DemoSteps.start(program(), background, (demo, bin, state) -> demo.up(options.port()));
   }
 }

@@ -37,7 +37,7 @@ public final class Demo {
   private final PrintWriter out;
   private final Set<String> logged = ConcurrentHashMap.newKeySet();
   private volatile boolean stopping;
-  private boolean commitVotes;
+  private Optional<Boolean> fastFinality = Optional.of(false);
 
   /** Until this is set, the listed processes are those of another run of the demo. */
   private volatile boolean ownsProcesses;
@@ -55,9 +55,16 @@ public final class Demo {
     this.out = out;
   }
 
-  /** Makes the sequencers move the network to protocol version 2 and cast commit votes. */
-  public void useCommitVotes() {
-    commitVotes = true;
+  /** Turns fast finality on or off. Empty turns it on, but raises no resumed network's version. */
+  public void useFastFinality(Optional<Boolean> choice) {
+    fastFinality = choice;
+  }
+
+  /** Returns the members' option for fast finality. Commit votes have no effect in version 1. */
+  public String finalityOption(boolean isNewNetwork) {
+    return isNewNetwork || fastFinality.isPresent()
+        ? "--fast-finality=" + fastFinality.orElse(true)
+        : "--commit-votes=true";
   }
 
   /**
@@ -117,8 +124,10 @@ public final class Demo {
         bin.resolve("cdn-server"),
         List.of("--port", "" + base, "--num-nodes", "" + NODES, "--start-delay", "1s"),
         Map.of());
+    boolean isNew =
+        IntStream.rangeClosed(1, NODES).allMatch(n -> Files.notExists(files.sequencer(name, n)));
     for (int number = 1; number <= NODES; number++) {
-      startSequencer(number, base, files.sequencer(name, number));
+      startSequencer(number, base, files.sequencer(name, number), finalityOption(isNew));
     }
     List<NodeClient> nodes = sequencers();
     awaitReady(nodes);
@@ -225,21 +234,18 @@ public final class Demo {
     return running.size();
   }
 
-  private void startSequencer(int number, int base, Path storage) {
+  private void startSequencer(int number, int base, Path storage, String finality) {
     List<String> arguments =
-        new ArrayList<>(
-            List.of(
-                "--port",
-                "" + (base + number),
-                "--host",
-                "localhost",
-                "--cdn-url",
-                "tcp://localhost:" + base,
-                "--storage",
-                storage.toString()));
-    if (commitVotes) {
-      arguments.addAll(List.of("--protocol-version=2", "--commit-votes=true"));
-    }
+        List.of(
+            "--port",
+            "" + (base + number),
+            "--host",
+            "localhost",
+            "--cdn-url",
+            "tcp://localhost:" + base,
+            "--storage",
+            storage.toString(),
+            finality);
     start("sequencer-" + number, base + number, bin.resolve("sequencer"), arguments, Map.of());
   }
 

@@ -3,6 +3,7 @@ package io.hotshot4j.examples.sequencer.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.examples.sequencer.demo.NodeClient;
 import io.hotshot4j.harness.DemoLauncher;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.ProcessNetwork;
@@ -27,7 +28,7 @@ class ForegroundDemoTest {
   private static final int PORTS = 7;
 
   static List<String> options() {
-    return Matrix.sample("demo", 1, List.of("", " --commit-votes"));
+    return Matrix.sample("demo", 1, List.of("", " --commit-votes", " --fast-finality=false"));
   }
 
   @ParameterizedTest
@@ -35,9 +36,15 @@ class ForegroundDemoTest {
   void decidesUntilASignalStopsAllItsProcesses(String options, @TempDir Path directory)
       throws IOException {
     try (var launcher = new DemoLauncher(directory)) {
-      Program demo =
-          launcher.startUntil(
-              "--port " + ProcessNetwork.firstOfFreePorts(PORTS) + options, "press Ctrl-C");
+      int port = ProcessNetwork.firstOfFreePorts(PORTS);
+      Program demo = launcher.startUntil("--port " + port + options, "press Ctrl-C");
+      int version = options.endsWith("false") ? 1 : 2;
+      NodeClient node = new NodeClient(port + 1);
+      Eventually.until(
+          "version " + version + " is in force",
+          () ->
+              node.get("/v0/members/status").orElseThrow().body().path("protocol_version").asInt()
+                  == version);
       assertTrue(demo.log().contains("transaction decided in block"), demo::log);
       List<ProcessHandle> children =
           ProcessHandle.of(demo.pid().orElseThrow()).orElseThrow().children().toList();
