@@ -75,7 +75,7 @@ class ProductionRecipesTest {
       removeAMember();
       forceARejoin();
       addAMember();
-      raiseTheVersion();
+      turnFastFinalityOn();
       changeAStake();
       restrictTheApi();
     }
@@ -275,10 +275,13 @@ class ProductionRecipesTest {
     assertDecides(members);
   }
 
-  private void raiseTheVersion() {
+  /** The guide's network has had the option from its start, so this changes no version. */
+  private void turnFastFinalityOn() {
     for (Machine member : members) {
       stop(member);
-      Program node = startHealthy(member, Recipe.of("network/tuning.md", "protocol-version"));
+      member.write(
+          "sequencer.conf", member.read("sequencer.conf").replace("fast-finality = true", ""));
+      Program node = startHealthy(member, Recipe.of("network/tuning.md", "fast-finality"));
       // Two of these members were observers of the first epoch.
       assertFalse(node.log().contains("observer"), node::log);
     }
