@@ -12,6 +12,10 @@ final class OwnTurns {
   private final ReplicaState state;
   private final TimeoutRule rule;
   private long delayNanos;
+
+  /** The delay at this member's last turn. The other leaders' views have been measured since. */
+  private long lastTurnNanos;
+
   private boolean isSlow;
 
   /** The number of attempts that are left for a requested turn. */
@@ -41,11 +45,12 @@ final class OwnTurns {
     int self = state.self.orElse(-1);
     // A lower factor keeps a member slow, so that it does not change back and forth.
     int factor = isSlow ? TimeoutRule.FACTOR / 2 : TimeoutRule.FACTOR;
+    long lasting = Math.min(delayNanos, lastTurnNanos);
     isSlow =
-        delayNanos >= LEAST_DELAY_NANOS
+        lasting >= LEAST_DELAY_NANOS
             && self >= 0
             && state.hasDecidedInLastRound()
-            && rule.othersAreCertifiedWithin(self, delayNanos / factor);
+            && rule.othersAreCertifiedWithin(self, lasting / factor);
     if (attempts == 1 && self >= 0 && !rule.hasFailed(self)) {
       attempts = 0;
     }
@@ -55,8 +60,9 @@ final class OwnTurns {
       requestTurn(); // The application may have transactions that the engine does not know of.
     }
     state.standsBack = isSlow && attempts == 0;
-    if (state.leads(state.view()) && attempts > 0) {
-      attempts--;
+    if (state.leads(state.view())) {
+      attempts = Math.max(0, attempts - 1);
+      lastTurnNanos = delayNanos;
     }
     return state.standsBack && state.leads(state.view());
   }

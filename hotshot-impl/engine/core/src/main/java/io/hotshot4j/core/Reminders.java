@@ -26,6 +26,9 @@ final class Reminders {
   private boolean missedTurn;
   private boolean canBuild = true;
 
+  /** Whether this member asks to be waited for once more, although it cannot build yet. */
+  private boolean isCatchingUp;
+
   Reminders(
       ReplicaState state,
       ViewSchedule schedule,
@@ -54,8 +57,9 @@ final class Reminders {
   }
 
   /** Commit votes can decide a block that the application has yet to validate or apply. */
-  void setCanBuild(boolean can) {
+  void setCanBuild(boolean can, boolean needsTurn) {
     canBuild = can;
+    isCatchingUp = !can && (isCatchingUp || needsTurn);
   }
 
   /** Whether this member has missed its turn and still could not propose. */
@@ -68,7 +72,9 @@ final class Reminders {
     if (state.self.isEmpty() || state.standsBack) {
       return; // Either message would tell others that this member can lead.
     }
-    if (missedTurn && canBuild && synchronizer.judged(state.record.highQc()).isPresent()) {
+    if (missedTurn
+        && (canBuild ? synchronizer.judged(state.record.highQc()).isPresent() : isCatchingUp)) {
+      isCatchingUp = false;
       missedTurn = false;
       sendHeartbeat();
     }

@@ -154,7 +154,7 @@ public final class Replica implements Input.Visitor {
    * @param needsTurn whether transactions wait that only this member can propose
    */
   public void setOwnDelay(long delayNanos, boolean canBuild, boolean needsTurn) {
-    reminders.setCanBuild(canBuild);
+    reminders.setCanBuild(canBuild, needsTurn);
     turns.setDelay(delayNanos);
     if (needsTurn) {
       turns.requestTurn();

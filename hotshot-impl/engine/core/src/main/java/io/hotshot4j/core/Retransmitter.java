@@ -132,12 +132,12 @@ final class Retransmitter {
 
   /**
    * Sends the highest certificates. If they would look like a heartbeat, the leader stops idling
-   * instead, and its proposal carries them.
+   * instead, and its proposal carries them. A member that stands back leaves members to the others.
    */
   private void sendCertificates(PeerId peer) {
     if (wouldLookLikeHeartbeat(peer)) {
       schedule.onDemand();
-    } else {
+    } else if (!state.standsBack || state.member(peer).isEmpty()) {
       state.send(Recipients.only(peer), state.certificates());
     }
   }

@@ -40,7 +40,9 @@ final class TimeoutRule {
     /** The number of views in a row that have failed without any sign from the leader. */
     int silentViews;
 
-    /** The time from the proposal to its certificate, or the maximum if the view has none. */
+    /**
+     * The time from the start of the clock to the certificate, or the maximum if the view has none.
+     */
     long certifiedNanos = Long.MAX_VALUE;
 
     /** Whether the leader was building and the view did not succeed within its timeout. */
@@ -219,7 +221,13 @@ final class TimeoutRule {
         <= (committee.totalStake() - 1) / 3;
   }
 
-  /** Records the time from a leader's proposal to its certificate, or negative if unknown. */
+  /** A view that got no wait does not count as slow, or faulty leaders could add theirs to it. */
+  void waived(int leader) {
+    turns[leader].slowNanos = 0;
+    updateSlowDuration();
+  }
+
+  /** Records the time that a leader's certified view has taken, or negative if unknown. */
   void certifiedAfter(int leader, long nanos) {
     Turn turn = turns[leader];
     turn.certifiedNanos = nanos >= 0 ? nanos : Math.min(turn.certifiedNanos, Long.MAX_VALUE - 1);

@@ -92,13 +92,17 @@ final class ViewClock {
 
   /** Returns the part of that time since the proposal, or -1 without a proposal. */
   long votingNanos(long now) {
-    long waited = proposedNanos.orElse(now) - dueNanos.orElse(now);
-    return hasProposal() ? Math.max(0, elapsedNanos(now) - waited) : -1;
+    return hasProposal() ? Math.max(0, elapsedNanos(now) - awaitedNanos(now)) : -1;
   }
 
-  /** Returns the time since the proposal including validation, or -1 without a proposal. */
-  long sinceProposalNanos(long now) {
-    return hasProposal() ? now - proposedNanos.getAsLong() : -1;
+  /** Returns how long after it was due the proposal has arrived. */
+  long awaitedNanos(long now) {
+    return proposedNanos.orElse(now) - dueNanos.orElse(now);
+  }
+
+  /** Returns the time since the clock started, including validation, or -1 without a proposal. */
+  long wholeNanos(long now) {
+    return hasProposal() ? now - dueNanos.orElse(now) : -1;
   }
 
   /** Returns when to time out, or {@code otherwise} while the clock is not running. */

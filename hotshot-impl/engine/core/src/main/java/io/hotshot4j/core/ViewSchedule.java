@@ -194,8 +194,7 @@ final class ViewSchedule {
     proposal.onCertified(view);
     onEnded(view, false);
     rule.certifiedAfter(
-        state.leaders.leader(view),
-        view.equals(state.view()) ? clock.sinceProposalNanos(state.now) : -1);
+        state.leaders.leader(view), view.equals(state.view()) ? clock.wholeNanos(state.now) : -1);
     if (view.equals(state.view())) {
       // A faulty leader can make another member validate the parent in this view.
       long nanos = Math.max(0, clock.elapsedNanos(state.now) - parentValidationNanos);
@@ -244,7 +243,11 @@ final class ViewSchedule {
   void onSkipped(View before, View after) {
     // In a committee of one, each failed view doubles the timeout anyway.
     if (!after.follows(before) && state.committee.size() > 1) {
+      boolean isWaived = after.follows(state.view()) && !leaderIsActive && isWaitWaived();
       changed |= rule.failedBetween(before, after, state.pacemaker.failedViews());
+      if (isWaived) {
+        rule.waived(state.leader());
+      }
     }
   }
 
@@ -295,7 +298,7 @@ final class ViewSchedule {
     long extension = awaitsBuild ? rule.extensionNanos(state.leader(), state.buildNanos()) : 0;
     if (clock.hasProposal()) {
       // The rest of the build time would only keep a view alive that some members have left.
-      extension = Math.min(extension, 2 * heartbeats * ViewClock.HEARTBEAT_NANOS);
+      extension = Math.min(extension, 2 * clock.awaitedNanos(state.now));
     }
     long at = Math.min(limit, clock.deadlineNanos(limit) + extension);
     state.setTimer(TimerKind.VIEW, Math.max(at, passedOverUntilNanos.orElse(at)));
@@ -324,17 +327,17 @@ final class ViewSchedule {
     clock.set(state.now, proposal.dueNanos(), Math.max(timeoutNanos(), forHeartbeats) + forParent);
   }
 
-  /**
-   * Returns when to stop waiting for a leader that is unreachable, stays silent or has given up.
-   * The last two lose their wait only while the other leaders decide blocks without them.
-   */
+  /** Whether a leader that stays silent or has given up gets no wait, because it is dispensable. */
+  private boolean isWaitWaived() {
+    return (rule.staysSilent(state.leader()) || leaderHasGivenUp && !clock.hasProposal())
+        && state.hasDecidedInLastRound()
+        && rule.othersAreCertifiedWithin(state.leader(), Long.MAX_VALUE);
+  }
+
   private OptionalLong giveUpNanos() {
-    int leader = state.leader();
-    return (rule.staysSilent(leader) || leaderHasGivenUp && !clock.hasProposal())
-            && state.hasDecidedInLastRound()
-            && rule.othersAreCertifiedWithin(leader, Long.MAX_VALUE)
+    return isWaitWaived()
         ? OptionalLong.of(state.pacemaker.enteredNanos())
-        : presence.giveUpNanos(leader);
+        : presence.giveUpNanos(state.leader());
   }
 
   /** Whether the current view must time out because no proposal can be expected. */

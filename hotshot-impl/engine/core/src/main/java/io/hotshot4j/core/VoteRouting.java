@@ -50,10 +50,10 @@ final class VoteRouting {
 
   /**
    * Returns the recipients of a timeout of the current view. With a silent leader all members time
-   * out at the same time, so only the collector needs it.
+   * out at the same time, so only the collector needs it. The leader's own ends their wait.
    */
   Recipients timeoutsGoTo() {
-    return !state.votesGoToEveryone() && rule.isSilent(state.leader())
+    return !state.votesGoToEveryone() && rule.isSilent(state.leader()) && !state.leads(state.view())
         ? Recipients.only(state.peer(collector(state.view())))
         : Recipients.EVERYONE;
   }

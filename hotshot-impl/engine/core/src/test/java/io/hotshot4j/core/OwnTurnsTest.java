@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.Timing;
+import io.hotshot4j.core.message.Certificates;
+import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -98,6 +101,79 @@ class OwnTurnsTest {
 
     cluster.run(Timing.defaults().viewTimeout().toMillis());
     assertEquals(1, blocksOf(3, 20));
+  }
+
+  /** Leader 1 sends heartbeats and proposes late, in the hope of a longer timeout in each turn. */
+  @Test
+  void aFaultyLeaderCannotAddItsSlowViewsToThoseGivenUp() {
+    setDelay(3, 100 * SLOW_NANOS);
+    decide(20);
+    long[] lateMillis = {900};
+    cluster.messageLost =
+        (to, message) -> {
+          if (!(message instanceof Proposal it) || it.view().value() % 4 != 1) {
+            return false;
+          }
+          Certificates heartbeat = new Certificates(it.justify(), Optional.empty());
+          for (int i = 0; i < 9; i++) {
+            sendLater(30, 1, to, heartbeat);
+          }
+          sendLater(lateMillis[0], 1, to, it);
+          return true;
+        };
+    assertTrue(blocksOf(1, 4) > 0);
+
+    lateMillis[0] = 2_000;
+
+    decide(1);
+    assertEquals(0, blocksOf(1, 4));
+  }
+
+  private void sendLater(long millis, int from, int to, Message message) {
+    cluster.agenda.after(
+        millis * Cluster.MILLI, () -> cluster.node(from).forge(cluster.node(to), message));
+  }
+
+  @Test
+  void aboveSixteenMembersItCostsNoTimeoutEither() {
+    cluster = started(19);
+    decide(20);
+    setDelay(3, SLOW_NANOS);
+    decide(40);
+
+    assertTrue(decide(19) < 150);
+    assertEquals(0, blocksOf(3, 19));
+  }
+
+  /** All need 30 ms to validate, and a proposal reaches member 3 late, as behind a payload. */
+  @Test
+  void lateProposalsDoNotMakeTheOthersLookQuick() {
+    cluster.judgeMillis = node -> 30;
+    IntStream.range(0, 4).forEach(member -> setDelay(member, 30 * Cluster.MILLI));
+    cluster.messageLost =
+        (to, message) -> {
+          boolean isLate = to == 3 && message instanceof Proposal;
+          if (isLate) {
+            sendLater(26, 0, 3, message);
+          }
+          return isLate;
+        };
+    decide(10);
+
+    assertEquals(10, blocksOf(3, 20));
+  }
+
+  @Test
+  void ifAllBecomeSlowAtOnceNoViewFails() {
+    cluster = started(16);
+    decide(16);
+    long failed = cluster.node(0).view().value() - cluster.node(0).height();
+    cluster.judgeMillis = node -> 100;
+    IntStream.range(0, 16).forEach(member -> setDelay(member, SLOW_NANOS));
+
+    decide(24);
+
+    assertEquals(failed, cluster.node(0).view().value() - cluster.node(0).height());
   }
 
   /** Version 1 needs two consecutive views, which members 0 and 2 alone do not have. */

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.ReplicaStatus;
@@ -175,11 +176,13 @@ final class Engine implements ReplicaLoop.Handler {
   @Override
   public void afterTurn() {
     base.forwarder.onDecided(loop.status().decided().height());
+    BlockHeight applied = applying.applied.get();
+    boolean canBuild =
+        !(applying.application.awaitsApply() && loop.status().decided().height().isAfter(applied));
     loop.setOwnDelay(
         node.steps().delays().longest().nanos(),
-        !(applying.application.awaitsApply()
-            && loop.status().decided().height().isAfter(applying.applied.get())),
-        base.forwarder.isRequesting() || base.slowMember.needsTurn());
+        canBuild,
+        base.slowMember.needsTurn(canBuild, applied));
     base.forwarder.setCanLead(
         !(applying.application.awaitsApply() && applying.votes.staysBehind()));
     base.forwarder.flush(loop::step, loop.timers());

@@ -369,6 +369,7 @@ public final class NodeRuntime implements HotShotNode {
     ReplicaStatus replica = base.loop.status();
     if (replica.signs()) {
       applying.stalls.onRequested(replica.decided().height());
+      base.slowMember.onBlockRequested();
     }
     if (lifecycle.isRunning() && requesting.compareAndSet(false, true)) {
       base.loop.execute(this::requestOnceApplied);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One member's disk, signer or application is far slower than those of the others. */
 @Tag("slow")
@@ -139,14 +140,34 @@ class SlowMemberTest extends LoadScenario {
     workload.kind = Workload.Kind.OWN_POOL;
     start();
     last().syncMillis = 100;
-    for (int i = 0; i < 40; i++) {
-      network().nodes.get(0).engine().requestBlock();
-      network().pass(50);
-    }
+    requestBlocksAtFirstMember(30);
     assertTrue(last().standsBack());
 
     last().addToOwnPool(Transaction.ofUtf8("good 0 private"));
     network().pass(1_500);
+
+    assertEquals(Set.of(), last().counter.pool);
+  }
+
+  private void requestBlocksAtFirstMember(int count) {
+    for (int i = 0; i < count; i++) {
+      network().nodes.get(0).engine().requestBlock();
+      network().pass(100);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void theOthersWaitForAnApplicationThatHasFallenBehindIfItsOwnPoolNeedsThat(int version) {
+    workload.kind = Workload.Kind.OWN_POOL;
+    workload.version = version;
+    start();
+    last().callMillis = 130;
+    requestBlocksAtFirstMember(100);
+    assertTrue(last().lag() > 8);
+
+    last().addToOwnPool(Transaction.ofUtf8("good 0 private"));
+    requestBlocksAtFirstMember(250);
 
     assertEquals(Set.of(), last().counter.pool);
   }

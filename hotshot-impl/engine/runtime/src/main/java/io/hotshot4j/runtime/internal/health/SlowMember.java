@@ -1,10 +1,12 @@
 package io.hotshot4j.runtime.internal.health;
 
 import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.event.OwnDelays;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Reports why this member stands back as leader, and finds out when its clients' transactions need
@@ -18,6 +20,12 @@ public final class SlowMember {
 
   private final NodeContext node;
   private final TransactionPool pool;
+  private final AtomicBoolean isRequested = new AtomicBoolean();
+  private BlockHeight lastApplied = BlockHeight.GENESIS;
+
+  /** The delay for which this member last gave up a turn. */
+  private long stoodBackNanos = Long.MAX_VALUE;
+
   private long nextLogNanos = Long.MIN_VALUE;
   private long nextCheckNanos = Long.MIN_VALUE;
 
@@ -43,6 +51,7 @@ public final class SlowMember {
             + cause.formatted(delay.nanos() / 1_000_000)
             + ", far longer than a quorum needs to vote";
     reason = Optional.of(why);
+    stoodBackNanos = delay.nanos();
     node.steps().onStoodBack(delay.step());
     if (node.nanoTime() >= nextLogNanos) {
       nextLogNanos = node.nanoTime() + LOG_NANOS;
@@ -56,13 +65,29 @@ public final class SlowMember {
     reason = Optional.empty();
   }
 
-  /** Returns whether this member stands back while transactions wait that only it may propose. */
-  public boolean needsTurn() {
-    if (reason.isEmpty() || node.nanoTime() < nextCheckNanos) {
-      return false;
+  /** A block is requested, perhaps for transactions that only this member has. Any thread. */
+  public void onBlockRequested() {
+    isRequested.set(true);
+  }
+
+  /**
+   * Returns whether this member needs a turn although it may be slow. If its application has fallen
+   * behind by standing back, the others have to wait until it has caught up. It asks for that only
+   * while the application makes progress and keeps requesting blocks.
+   */
+  public boolean needsTurn(boolean canBuild, BlockHeight applied) {
+    if (!canBuild) {
+      boolean hasAdvanced = applied.isAfter(lastApplied);
+      lastApplied = applied;
+      return hasAdvanced
+          && node.steps().delays().longest().nanos() > stoodBackNanos / 2
+          && isRequested.getAndSet(false);
     }
-    nextCheckNanos = node.nanoTime() + PATIENCE_NANOS;
-    return pool.stillHasOwnWaiting();
+    if (reason.isPresent() && node.nanoTime() >= nextCheckNanos) {
+      nextCheckNanos = node.nanoTime() + PATIENCE_NANOS;
+      isRequested.compareAndSet(false, pool.stillHasOwnWaiting());
+    }
+    return isRequested.get() && isRequested.getAndSet(false);
   }
 
   /** Adds the reason for standing back to a readiness, which it does not change. Any thread. */

@@ -133,11 +133,6 @@ public final class Forwarder {
     canLead = can;
   }
 
-  /** Returns whether blocks are requested, perhaps for transactions that only this member has. */
-  public boolean isRequesting() {
-    return requesting;
-  }
-
   /** A block without transactions is known. On the replica thread. */
   public void onEmptyBlock(View view) {
     pool.onEmptyBlock(view);
