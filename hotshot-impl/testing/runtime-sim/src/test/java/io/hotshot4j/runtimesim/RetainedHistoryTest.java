@@ -160,6 +160,7 @@ class RetainedHistoryTest extends HistoryFixture {
     alter((from, range) -> Optional.of(range));
     network.decide(0);
     network.require("the chain", () -> network.node(NEW).status().appliedHeight().value() > height);
+    awaitFill(NEW); // The retention moves on with the blocks that are decided meanwhile.
     assertHoldsFrom(network.node(0).status().decidedHeight().value() - 150);
   }
 
