@@ -378,7 +378,8 @@ public final class NodeRuntime implements HotShotNode {
 
   /** An application that asks for a block after each one that it applies would never catch up. */
   private void requestOnceApplied() {
-    if (base.log.lastDecided().value() - applying.applied.get().value() > MAX_LAG_BLOCKS) {
+    long lag = base.log.lastDecided().value() - applying.applied.get().value();
+    if (lag > (applying.application.awaitsApply() ? 0 : MAX_LAG_BLOCKS)) {
       base.loop.after(LAG_POLL_NANOS, this::requestOnceApplied);
     } else {
       requesting.set(false);

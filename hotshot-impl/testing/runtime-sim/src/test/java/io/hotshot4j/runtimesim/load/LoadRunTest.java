@@ -29,12 +29,19 @@ class LoadRunTest {
   void slowDraftsThatFailStillShowTheirCost() {
     assertEquals(Optional.empty(), LoadRun.violation(95_500_095));
     assertEquals(Optional.empty(), LoadRun.violation(95_500_814));
+    assertEquals(Optional.empty(), LoadRun.violation(96_200_209));
   }
 
   /** One member left a view before its build was known, and the others waited for 30 s. */
   @Test
   void aViewDoesNotOutlastItsBuildByTheWholeBuildTime() {
     assertEquals(Optional.empty(), LoadRun.violation(95_601_024));
+  }
+
+  /** It requested a block for each one that it applied, and so never got to build. */
+  @Test
+  void aSlowOwnPoolCatchesUpBeforeItDemandsBlocks() {
+    assertEquals(Optional.empty(), LoadRun.violation(96_200_541));
   }
 
   @Test

@@ -22,6 +22,8 @@ final class OfferSize {
   /** The least limit after a failed view. */
   private static final int AFTER_FAILED_VIEW = 64;
 
+  private static final int CAUTIOUS_BLOCKS = 2;
+
   final Cost validations = new Cost();
   private final Cost builds = new Cost();
   private final long targetNanos;
@@ -32,8 +34,8 @@ final class OfferSize {
 
   private int unused;
 
-  /** Whether a view has failed since the last accepted block with transactions. */
-  private boolean hasFailedView;
+  /** For how many more blocks with transactions the offer grows slowly, after a failed view. */
+  private int cautiousBlocks;
 
   /** The cost of one callback, estimated from its latest calls. */
   static final class Cost {
@@ -91,9 +93,11 @@ final class OfferSize {
 
   /** Records an accepted proposal of any leader. */
   void onAccepted(Block block, Block parent) {
-    hasFailedView =
-        block.header().transactionCount() == 0
-            && (hasFailedView || !block.view().follows(parent.view()));
+    if (!block.view().follows(parent.view())) {
+      cautiousBlocks = CAUTIOUS_BLOCKS;
+    } else if (block.header().transactionCount() > 0 && cautiousBlocks > 0) {
+      cautiousBlocks--;
+    }
   }
 
   void onProposed(List<Transaction> offered, Payload draft) {
@@ -117,9 +121,12 @@ final class OfferSize {
   int limit(Effect.Build build) {
     long target = Math.min(targetNanos, build.budgetNanos() / 2);
     long limit = Math.min(builds.limit(target), validations.limit(target));
-    if (hasFailedView || !build.view().follows(build.parent().view())) {
+    boolean isAfterFailure = !build.view().follows(build.parent().view());
+    if (isAfterFailure || cautiousBlocks > 0) {
       // An earlier leader may still be building the same backlog, which nobody has measured.
-      limit = Math.min(limit, Math.max(AFTER_FAILED_VIEW, 2L * validations.count));
+      limit =
+          Math.min(
+              limit, Math.max(AFTER_FAILED_VIEW, (isAfterFailure ? 2L : 16L) * validations.count));
     }
     // Transactions that the builder leaves out must not keep the others from it.
     limit += (2L * used < limit ? 2L : 1L) * unused;
