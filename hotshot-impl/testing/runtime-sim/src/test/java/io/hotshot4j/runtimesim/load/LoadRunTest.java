@@ -38,9 +38,10 @@ class LoadRunTest {
     assertEquals(Optional.empty(), LoadRun.violation(95_601_024));
   }
 
-  /** It requested a block for each one that it applied, and so never got to build. */
+  /** It demanded blocks for its own pool, or for a skipped copy, and so never got to build. */
   @Test
-  void aSlowOwnPoolCatchesUpBeforeItDemandsBlocks() {
+  void aSlowMemberDoesNotDemandBlocksWithoutEnd() {
+    assertEquals(Optional.empty(), LoadRun.violation(96_300_040));
     assertEquals(Optional.empty(), LoadRun.violation(96_200_541));
   }
 

@@ -74,8 +74,7 @@ final class Pending {
   /** Whether an empty block was made although it was offered, and it has been in none since. */
   boolean inVain;
 
-  /** Whether {@link TransactionPool#stillHasOwnWaiting} has seen it. */
-  boolean hasWaited;
+  private boolean hasWaited;
 
   /** The time since its submission to this node. */
   StepTimer.Span span = StepTimer.Span.NONE;
@@ -98,6 +97,13 @@ final class Pending {
   /** Doubles the penalty, so that only repeatedly skipped transactions wait long. */
   void onSkipped() {
     restingTurns = 1 << Math.min(skips++, 16);
+  }
+
+  /** Records that a periodic check has found it waiting, and returns whether one had before. */
+  boolean hasWaitedBefore() {
+    boolean before = hasWaited;
+    hasWaited = true;
+    return before;
   }
 
   int skips() {

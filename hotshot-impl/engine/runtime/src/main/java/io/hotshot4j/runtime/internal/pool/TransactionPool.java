@@ -47,6 +47,9 @@ public final class TransactionPool {
   /** A copy is dropped after this many turns as leader, in case its sender has withdrawn it. */
   private static final int MAX_SKIPS = 8;
 
+  /** A copy stops demanding blocks after one to two times this many empty ones in a row. */
+  private static final int PATIENCE_BLOCKS = 16;
+
   private final int maxLength;
   private final ToLongFunction<Transaction> senders;
   private final Function<Transaction, Optional<String>> objections;
@@ -69,6 +72,7 @@ public final class TransactionPool {
   private boolean seesPayloads;
   private int inBlocks;
   private int offeredInVain;
+  private int emptyBlocks;
   private boolean isOwnPoolWaiting;
   private long bytes;
   private volatile int proposable;
@@ -580,6 +584,12 @@ public final class TransactionPool {
     if (!decided.transactions().isEmpty()) { // An empty payload may stand for a missing one.
       forwards.onProposed(view);
       forwards.onMissed(view);
+      emptyBlocks = 0;
+    } else if (++emptyBlocks % PATIENCE_BLOCKS == 0) {
+      // A member whose turns fail never finds out that leaders skip a copy. Its sender does.
+      pending.values().stream()
+          .filter(each -> each.quota != own && each.hasWaitedBefore())
+          .forEach(this::markInVain);
     }
     publishCount();
   }
@@ -647,8 +657,7 @@ public final class TransactionPool {
     boolean found = isOwnPoolWaiting;
     for (Pending each : pending.values()) {
       if (each.quota == own && each.inBlocks == 0 && !each.inVain) {
-        found |= each.hasWaited;
-        each.hasWaited = true;
+        found |= each.hasWaitedBefore();
       }
     }
     return found;
