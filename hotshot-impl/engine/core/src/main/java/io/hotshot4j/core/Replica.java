@@ -150,7 +150,7 @@ public final class Replica implements Input.Visitor {
    * Sets how long this member's disk, signer or application delays each statement, whatever the
    * block contains. A member that is far slower than a quorum gives up its turns as leader.
    *
-   * @param canBuild false while the application has to apply decided blocks before it can build
+   * @param canBuild false while the application lacks the parent's state, or statements are stuck
    * @param needsTurn whether transactions wait that only this member can propose
    */
   public void setOwnDelay(long delayNanos, boolean canBuild, boolean needsTurn) {

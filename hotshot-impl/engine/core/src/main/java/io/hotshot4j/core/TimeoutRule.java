@@ -21,8 +21,10 @@ final class TimeoutRule {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** After so many silent views, a leader gets no wait at all. */
-  private static final int SILENT_VIEWS = 2;
+  /**
+   * After so many silent views, a leader gets no wait. Its link may only be busy with a payload.
+   */
+  private static final int SILENT_VIEWS = 3;
 
   /** How long a view with a large payload counts, because its leader may never have another. */
   private static final long PAYLOAD_MEMORY_NANOS = 300 * SECOND;

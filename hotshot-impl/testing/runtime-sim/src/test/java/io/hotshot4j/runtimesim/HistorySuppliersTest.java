@@ -141,6 +141,8 @@ class HistorySuppliersTest extends HistoryFixture {
     int unready = 0;
     for (int minute = 0; minute < minutes; minute++) {
       underLoad(() -> readiness().isReady());
+      lowest(NEW); // The first read of a block only starts the retrieval of its payload.
+      network.run(Duration.ofMillis(100));
       floor.set(lowest(NEW) - 1);
       unready += network.runUntil(() -> !readiness().isReady(), Duration.ofMinutes(1)) ? 1 : 0;
     }

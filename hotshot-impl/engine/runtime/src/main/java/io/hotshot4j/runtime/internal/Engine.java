@@ -181,7 +181,7 @@ final class Engine implements ReplicaLoop.Handler {
         !(applying.application.awaitsApply() && loop.status().decided().height().isAfter(applied));
     loop.setOwnDelay(
         node.steps().delays().longest().nanos(),
-        canBuild,
+        !base.attestations.isStuck() && canBuild,
         base.slowMember.needsTurn(canBuild, applied));
     base.forwarder.setCanLead(
         !(applying.application.awaitsApply() && applying.votes.staysBehind()));

@@ -25,11 +25,13 @@ import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.support.internal.text.Problems;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
 /** Owns the {@link AttestLane} of the replica's epoch, and sends what it signs. On its thread. */
 public final class Attestations implements AttestLane.Outcome {
   private static final long SIGN_AGAIN_NANOS = 1_000_000_000L;
+  private static final long STUCK_NANOS = 1_000_000_000L;
   private static final long IDLE_POLL_NANOS = 2_000_000L;
 
   private final NodeContext node;
@@ -37,6 +39,9 @@ public final class Attestations implements AttestLane.Outcome {
   private final SafetyGuard guard;
   private AttestLane lane;
   private boolean hasSigned;
+
+  /** Since when statements have been waiting without one being signed. */
+  private OptionalLong waitingSinceNanos = OptionalLong.empty();
 
   public Attestations(NodeContext node, ReplicaLoop loop, SafetyGuard guard) {
     this.node = node;
@@ -88,6 +93,14 @@ public final class Attestations implements AttestLane.Outcome {
         });
   }
 
+  /** Returns whether the disk or the signer hangs. It must be called after each turn. */
+  public boolean isStuck() {
+    long now = node.nanoTime();
+    long since = waitingSinceNanos.orElse(now);
+    waitingSinceNanos = lane.size() == 0 ? OptionalLong.empty() : OptionalLong.of(since);
+    return lane.size() > 0 && now - since > STUCK_NANOS;
+  }
+
   public AttestLane lane() {
     return lane;
   }
@@ -105,6 +118,7 @@ public final class Attestations implements AttestLane.Outcome {
       // signed.
       node.reports().info("signs in view " + first.view() + " and in views above it");
     }
+    waitingSinceNanos = OptionalLong.empty();
     node.net().outbound().send(to, message);
     if (message instanceof Vote vote) {
       node.steps().onVote(node.components().self(), vote.view());
