@@ -63,7 +63,7 @@ class FailingApplicationTest extends LoadScenario {
     assertTrue(percentile(99) < 2_000, percentile(99) + " ms");
   }
 
-  /** For ten minutes, run it with {@code -Dload.transactions=30000}. */
+  /** For ten minutes, use {@code -Dload.transactions=30000} and 12 GiB for the simulated disks. */
   @ParameterizedTest
   @CsvSource({
     "DEFAULT_BUILD, THROWS",
