@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
@@ -62,6 +64,14 @@ final class BlockFetcher {
       return next;
     }
 
+    /** Asks the remaining peers in this order, because it may now be known who has voted. */
+    void reorder(List<PeerId> better) {
+      Set<PeerId> rest = new LinkedHashSet<>(unasked);
+      unasked.clear();
+      better.stream().filter(rest::remove).forEach(unasked::add);
+      unasked.addAll(rest);
+    }
+
     /** Whether the item is no longer assumed to be in transit. */
     boolean isMissing(long nowNanos) {
       return attempts > 0 || dueNanos <= nowNanos;
@@ -81,6 +91,7 @@ final class BlockFetcher {
   void want(Hash leaf, View view, Message request, List<PeerId> candidates, long dueNanos) {
     Want known = wants.get(leaf);
     if (known != null) {
+      known.reorder(candidates);
       if (known.attempts == 0) {
         known.dueNanos = Math.min(known.dueNanos, dueNanos);
       }

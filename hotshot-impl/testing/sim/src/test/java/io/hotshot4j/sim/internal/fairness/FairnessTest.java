@@ -52,6 +52,13 @@ class FairnessTest {
     runAndCheck(724156969009L);
   }
 
+  /** The leader began to fetch its parent before it knew who had voted for it. */
+  @Test
+  @Tag("slow")
+  void aLeaderAsksTheVotersFirstForItsParent() {
+    runAndCheck(1542242355001L);
+  }
+
   @Test
   @Tag("slow")
   void freshSeedsDecideHonestBlocksAndTransactionsInTime() {
