@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -377,6 +378,32 @@ class SnapshotsTest {
     apply(snapshots, 1, 10, 0);
     storage.prune(history.block(11).view(), new BlockHeight(11));
     assertEquals(SnapshotResponse.NONE, snapshots.answer(SnapshotRequest.OFFER, log()));
+  }
+
+  @Test
+  void aSnapshotIsOfferedAgainAfterAReadErrorAlthoughNoBlockIsDecided() {
+    AtomicBoolean fails = new AtomicBoolean();
+    var flaky =
+        new ForwardingStorage(storage) {
+          @Override
+          public Optional<Bytes> snapshot() throws IOException {
+            if (fails.getAndSet(false)) {
+              throw new IOException("Input/output error");
+            }
+            return super.snapshot();
+          }
+        };
+    NodeOptions options = NodeOptions.defaults().withSnapshotEvery(10);
+    Snapshots snapshots =
+        new WholeSnapshots(
+            flaky, tally, options, CHUNK, new Inline(), new Inline(), () -> now, troubles::add);
+    apply(snapshots, 1, 10, 0);
+    fails.set(true);
+
+    assertEquals(-1, offered(snapshots.answer(SnapshotRequest.OFFER, log())));
+    assertEquals(-1, offered(snapshots.answer(SnapshotRequest.OFFER, log())));
+    now += MINUTE;
+    assertEquals(10, offered(snapshots.answer(SnapshotRequest.OFFER, log())));
   }
 
   private static class Inline implements Lane {

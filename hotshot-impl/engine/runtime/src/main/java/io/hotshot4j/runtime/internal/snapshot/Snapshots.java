@@ -42,6 +42,8 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
 
   static final long NONE = -1;
 
+  private static final long RELOAD_PAUSE_NANOS = 5_000_000_000L;
+
   /** Too short to be a record. */
   private static final Bytes UNREADABLE = Bytes.ofHex("ff");
 
@@ -64,6 +66,9 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
 
   /** The height of a peer's snapshot that has replaced this node's. Guarded by this. */
   private long replacedBy = NONE;
+
+  /** When a stored snapshot that could not be read may be read again. */
+  private volatile long reloadNanos = Long.MAX_VALUE;
 
   /** The height of a stored snapshot that may be false. Guarded by this. */
   private long distrusted = NONE;
@@ -196,6 +201,7 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   public synchronized Optional<SnapshotRecord> load() {
     Optional<SnapshotRecord> loaded = Optional.empty();
     unreadable = false;
+    reloadNanos = Long.MAX_VALUE;
     try {
       Optional<Bytes> stored = storage.snapshot();
       if (stored.isPresent()) {
@@ -209,6 +215,7 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
       onStored(loaded);
     } catch (IOException | DecodeException e) {
       unreadable = true;
+      reloadNanos = e instanceof IOException ? now() + RELOAD_PAUSE_NANOS : Long.MAX_VALUE;
       lost = true;
       trouble.accept(
           "ignoring the unreadable stored snapshot: "
@@ -217,6 +224,17 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
     }
     keptHeight = heightOf(loaded);
     return loaded;
+  }
+
+  /** Reads the stored snapshot again after an error, because a halted chain causes no new one. */
+  final void reloadIfDue() {
+    if (now() >= reloadNanos) {
+      synchronized (this) {
+        if (now() >= reloadNanos) {
+          load();
+        }
+      }
+    }
   }
 
   private void store(SnapshotRecord record) throws IOException {
@@ -235,6 +253,7 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
 
   void keep(SnapshotRecord record, Bytes encoded) throws IOException {
     storage.keepSnapshot(encoded);
+    reloadNanos = Long.MAX_VALUE;
     keptBytes = lengthOf(record);
     lost = false;
   }

@@ -141,6 +141,7 @@ public final class StreamedSnapshots extends Snapshots {
 
   @Override
   public SnapshotResponse answer(SnapshotRequest request, BlockLog log) {
+    reloadIfDue();
     SnapshotRecord record = offers.hold(request.snapshot()).orElse(null);
     if (checks.request()) {
       loop.wake();

@@ -192,6 +192,7 @@ public final class WholeSnapshots extends Snapshots {
 
   @Override
   public synchronized SnapshotResponse answer(SnapshotRequest request, BlockLog log) {
+    reloadIfDue();
     Held current = current();
     if (current == null || !log.keeps(current.offer().block().height())) {
       // A snapshot is useless without the blocks above it.
