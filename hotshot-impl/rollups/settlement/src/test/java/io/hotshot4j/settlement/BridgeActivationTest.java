@@ -91,6 +91,22 @@ class BridgeActivationTest {
   }
 
   @Test
+  void formerEpochsNeedNoConsentWhileTheMembersHaveNotChanged() throws IOException {
+    Epoch fourth = new Epoch(4);
+    BridgeCheck check =
+        new BridgeCheck(
+            BridgeKind.EVM,
+            Hash.ZERO,
+            fourth,
+            Optional.empty(),
+            it -> Optional.of(it.equals(SECOND) ? FORMER : CURRENT));
+
+    assertEquals(Optional.empty(), check.objectionTo(bridge(new Epoch(3), CURRENT), fourth));
+    assertRefused("from epoch 2 on", check.objectionTo(bridge(SECOND, FORMER), fourth));
+    assertRefused("from epoch 1 on", check.objectionTo(bridge(Epoch.FIRST, CURRENT), fourth));
+  }
+
+  @Test
   void anActiveBridgeNeedsOnlyItsCodeWhateverTheEpoch() throws IOException {
     BridgeCheck check =
         new BridgeCheck(

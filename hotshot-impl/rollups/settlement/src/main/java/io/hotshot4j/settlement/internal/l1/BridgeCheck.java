@@ -8,10 +8,13 @@ import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
+import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.support.internal.text.Setting;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 
 /**
  * Decides whether a member may activate a bridge, or sign its deposits.
@@ -75,7 +78,7 @@ public record BridgeCheck(
                       + " no known Ethereum address; deploy a new bridge")
                   .formatted(address, lacking));
         }
-        return e >= trusted.value()
+        return isTrusted(e, trusted)
             ? Optional.empty()
             : Optional.of(
                 ("the light client of the bridge %s trusts the members from epoch %d on, but the"
@@ -85,6 +88,13 @@ public record BridgeCheck(
       }
     }
     return forged(bridge);
+  }
+
+  /** Returns whether no epoch from this one up to the trusted one had other members. */
+  private boolean isTrusted(long epoch, Epoch trusted) {
+    Optional<List<Seat>> members = rosters.apply(trusted).map(Roster::seats);
+    return LongStream.range(epoch, trusted.value())
+        .allMatch(each -> rosters.apply(new Epoch(each)).map(Roster::seats).equals(members));
   }
 
   private Optional<String> forged(L1Bridge bridge) {
