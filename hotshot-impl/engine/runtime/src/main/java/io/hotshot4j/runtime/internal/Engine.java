@@ -1,7 +1,6 @@
 package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.ReplicaStatus;
@@ -176,15 +175,13 @@ final class Engine implements ReplicaLoop.Handler {
   @Override
   public void afterTurn() {
     base.forwarder.onDecided(loop.status().decided().height());
-    BlockHeight applied = applying.applied.get();
-    boolean canBuild =
-        !(applying.application.awaitsApply() && loop.status().decided().height().isAfter(applied));
+    boolean lacksState = applying.lacksStateAt(loop.status().decided().height());
+    boolean isStuck = base.attestations.isStuck();
     loop.setOwnDelay(
         node.steps().delays().longest().nanos(),
-        !base.attestations.isStuck() && canBuild,
-        base.slowMember.needsTurn(canBuild, applied));
-    base.forwarder.setCanLead(
-        !(applying.application.awaitsApply() && applying.votes.staysBehind()));
+        !isStuck && !lacksState,
+        !isStuck && base.slowMember.needsTurn(!lacksState, applying.applied.get()));
+    base.forwarder.setAbility(!lacksState, !(lacksState && applying.votes.staysBehind()));
     base.forwarder.flush(loop::step, loop.timers());
     applying.readiness.onReplica(loop.status(), loop.knowsCertifiedBlock());
     if (!loop.status().signs()) {

@@ -378,8 +378,9 @@ public final class NodeRuntime implements HotShotNode {
 
   /** An application that asks for a block after each one that it applies would never catch up. */
   private void requestOnceApplied() {
-    long lag = base.log.lastDecided().value() - applying.applied.get().value();
-    if (lag > (applying.application.awaitsApply() ? 0 : MAX_LAG_BLOCKS)) {
+    BlockHeight decided = base.log.lastDecided();
+    long lag = decided.value() - applying.applied.get().value();
+    if (lag > MAX_LAG_BLOCKS || applying.lacksStateAt(decided)) {
       base.loop.after(LAG_POLL_NANOS, this::requestOnceApplied);
     } else {
       requesting.set(false);

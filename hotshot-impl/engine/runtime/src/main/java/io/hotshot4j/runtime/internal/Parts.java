@@ -277,6 +277,11 @@ final class Parts {
       readiness.onLatestEpoch(node.epochs().history().latest());
       node.epochs().onEnd(end -> readiness.onLatestEpoch(node.epochs().history().latest()));
     }
+
+    /** Returns whether no block can be built until the application has applied this decided one. */
+    boolean lacksStateAt(BlockHeight decided) {
+      return application.awaitsApply() && decided.isAfter(applied.get());
+    }
   }
 
   /** The parts that execute the replica's effects, and that feed it messages. */

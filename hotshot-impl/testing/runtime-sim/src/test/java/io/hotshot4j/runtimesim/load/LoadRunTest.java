@@ -43,6 +43,7 @@ class LoadRunTest {
   void aSlowMemberDoesNotDemandBlocksWithoutEnd() {
     assertEquals(Optional.empty(), LoadRun.violation(96_300_040));
     assertEquals(Optional.empty(), LoadRun.violation(96_200_541));
+    assertEquals(Optional.empty(), LoadRun.violation(716_670_034_015L));
   }
 
   @Test

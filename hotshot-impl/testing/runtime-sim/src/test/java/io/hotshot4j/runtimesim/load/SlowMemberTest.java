@@ -149,6 +149,23 @@ class SlowMemberTest extends LoadScenario {
     assertEquals(Set.of(), last().counter.pool);
   }
 
+  @Test
+  void aMemberWithAHungDiskIsNotWaitedForAlthoughItRequestsBlocks() {
+    start();
+    steadyLoad(20, 50);
+    last().syncMillis = 3_600_000;
+    steadyLoad(100, 50);
+    network().waits.clear();
+
+    for (int i = 0; i < 100; i++) {
+      last().engine().requestBlock();
+      steadyLoad(1, 50);
+    }
+    requireDecidedWithin(5_000);
+
+    assertEquals(List.of(), network().waits.stream().filter(each -> each > 300).toList());
+  }
+
   private void requestBlocksAtFirstMember(int count) {
     for (int i = 0; i < count; i++) {
       network().nodes.get(0).engine().requestBlock();

@@ -50,6 +50,7 @@ public final class Forwarder {
   private long requestedHeight;
 
   private volatile boolean requesting;
+  private volatile boolean canBuild = true;
   private volatile boolean canLead = true;
 
   /**
@@ -126,11 +127,16 @@ public final class Forwarder {
   }
 
   /**
-   * A member that cannot lead only forwards its transactions, and demands no blocks. It would never
-   * learn that leaders skip one, and so cause empty blocks without end.
+   * Stops this member from demanding blocks that could go on without end.
+   *
+   * @param canBuildNow if false, it demands none for its own pool, so that its application catches
+   *     up
+   * @param canLeadSoon if false, it demands none at all, because it would never learn that leaders
+   *     skip one of its transactions
    */
-  public void setCanLead(boolean can) {
-    canLead = can;
+  public void setAbility(boolean canBuildNow, boolean canLeadSoon) {
+    canBuild = canBuildNow;
+    canLead = canLeadSoon;
   }
 
   /** A block without transactions is known. On the replica thread. */
@@ -150,7 +156,7 @@ public final class Forwarder {
     if (!canLead) {
       return 0;
     }
-    int count = pool.proposable();
+    int count = pool.proposable() + (canBuild && pool.isOwnPoolWaiting() ? 1 : 0);
     if (isSpaced && count >= minTransactions && isLarge(count)) {
       return Integer.MAX_VALUE;
     }

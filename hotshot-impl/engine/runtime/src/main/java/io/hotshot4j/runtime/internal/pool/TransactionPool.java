@@ -73,7 +73,7 @@ public final class TransactionPool {
   private int inBlocks;
   private int offeredInVain;
   private int emptyBlocks;
-  private boolean isOwnPoolWaiting;
+  private volatile boolean isOwnPoolWaiting;
   private long bytes;
   private volatile int proposable;
 
@@ -130,11 +130,14 @@ public final class TransactionPool {
 
   /**
    * Sets whether the engine has kept a transaction of the application's own pool out of the latest
-   * draft. It then counts as proposable, so that blocks keep coming until this member leads again.
+   * draft. Blocks then keep coming until this member leads again.
    */
-  public synchronized void setOwnPoolWaiting(boolean isWaiting) {
+  public void setOwnPoolWaiting(boolean isWaiting) {
     isOwnPoolWaiting = isWaiting;
-    publishCount();
+  }
+
+  public boolean isOwnPoolWaiting() {
+    return isOwnPoolWaiting;
   }
 
   /** Replaces the peers whose forwards have a quota of their own. */
@@ -636,7 +639,7 @@ public final class TransactionPool {
   }
 
   private void publishCount() {
-    proposable = pending.size() - inBlocks - offeredInVain + (isOwnPoolWaiting ? 1 : 0);
+    proposable = pending.size() - inBlocks - offeredInVain;
   }
 
   /** Counts the transactions that are in no undecided block and have not led to an empty one. */
