@@ -115,6 +115,16 @@ final class CatchUp {
     }
   }
 
+  /**
+   * Ends the catch-up of a member that has the current block's ancestors. In a large committee, a
+   * third of the members cannot be asked between two blocks, so it would go on for ever.
+   */
+  void onVoted() {
+    if (underway && !state.votesGoToEveryone() && !isProvenBehind()) {
+      end();
+    }
+  }
+
   private void beginRound() {
     progressed = false;
     passed.clear();

@@ -1,6 +1,8 @@
 package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.message.Certificates;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -22,6 +24,7 @@ final class Reminders {
   private final int self;
   private View view = View.GENESIS;
   private int remindersSent;
+  private int heartbeatsSent;
   private OptionalLong nextHeartbeatNanos = OptionalLong.empty();
   private boolean missedTurn;
   private boolean canBuild = true;
@@ -53,6 +56,7 @@ final class Reminders {
     }
     view = state.view();
     remindersSent = 0;
+    heartbeatsSent = 0;
     nextHeartbeatNanos = OptionalLong.empty();
   }
 
@@ -76,7 +80,7 @@ final class Reminders {
         && (canBuild ? synchronizer.judged(state.record.highQc()).isPresent() : isCatchingUp)) {
       isCatchingUp = false;
       missedTurn = false;
-      sendHeartbeat();
+      sendHeartbeat(false);
     }
     if (state.hasGivenUp()) {
       return;
@@ -94,24 +98,37 @@ final class Reminders {
   private void beat() {
     if (nextHeartbeatNanos.isEmpty() || state.now >= nextHeartbeatNanos.getAsLong()) {
       if (nextHeartbeatNanos.isPresent() && canBuild) {
-        sendHeartbeat();
+        sendHeartbeat(heartbeatsSent++ == 0);
+      } else if (canBuild && !state.votesGoToEveryone() && state.pacemaker.failedViews() > 0) {
+        sendHeartbeat(false); // A backlog may take longer to arrive than the halved timeout.
       }
       nextHeartbeatNanos = OptionalLong.of(state.now + ViewClock.HEARTBEAT_NANOS);
       state.setTimer(TimerKind.PROPOSE, nextHeartbeatNanos.getAsLong());
     }
   }
 
+  /** A large committee omits the highest certificates if the recipients probably have them. */
+  private Certificates certificates(boolean areNeeded) {
+    return areNeeded || state.votesGoToEveryone()
+        ? state.certificates()
+        : state.rootCertificateAnd(Optional.empty());
+  }
+
   /** The sender applies its heartbeat too, so that it does not time out before the others. */
-  private void sendHeartbeat() {
-    state.send(Recipients.EVERYONE, state.certificates());
+  private void sendHeartbeat(boolean opensView) {
+    state.send(Recipients.EVERYONE, certificates(opensView));
     schedule.onCertificates(self);
     schedule.arm();
   }
 
-  /** Reminds the leader 1, 2, 4 ... intervals after its proposal became due. */
+  /**
+   * Reminds the leader 1, 2, 4 ... intervals after its proposal became due. Most members of a large
+   * committee include their certificates only in the second, because a few are enough for that.
+   */
   private void remind(long dueNanos) {
     if (state.now >= nextReminderNanos(dueNanos)) {
-      state.send(Recipients.only(state.peer(state.leader())), state.certificates());
+      boolean areNeeded = remindersSent == 1 || state.isResponder(view.value(), 0);
+      state.send(Recipients.only(state.peer(state.leader())), certificates(areNeeded));
       while (state.now >= nextReminderNanos(dueNanos)) {
         remindersSent++;
       }
@@ -121,6 +138,8 @@ final class Reminders {
 
   private long nextReminderNanos(long dueNanos) {
     long halfTimeout = Math.max(schedule.timeoutNanos(), TimeoutRule.SHORTEST_NANOS) / 2;
-    return dueNanos + (Math.min(ViewClock.HEARTBEAT_NANOS, halfTimeout) << remindersSent);
+    long interval = state.votesGoToEveryone() ? ViewClock.HEARTBEAT_NANOS : schedule.overdueNanos();
+    long most = state.isResponder(view.value(), 0) ? halfTimeout : interval;
+    return dueNanos + (Math.min(interval, most) << remindersSent);
   }
 }

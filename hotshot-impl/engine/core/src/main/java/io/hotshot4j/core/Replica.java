@@ -52,6 +52,8 @@ public final class Replica implements Input.Visitor {
 
   private record Released() {}
 
+  private record RoundTrip(long nanos) {}
+
   private final ReplicaState state;
   private final CatchUp catchUp;
   private final Synchronizer synchronizer;
@@ -68,6 +70,8 @@ public final class Replica implements Input.Visitor {
   private final VoteRouting routing;
   private final Reminders reminders;
   private final OwnTurns turns;
+  private final TimeoutRouting timeoutRouting;
+  private final Laggards laggards;
   private final Retransmitter retransmitter;
   private final Proposals proposals;
   private final DataAvailability availability;
@@ -123,10 +127,22 @@ public final class Replica implements Input.Visitor {
     proposals = new Proposals(state, misbehaviour);
     availability = new DataAvailability(state, synchronizer, misbehaviour);
     voter = new Voter(state, synchronizer, schedule, availability, misbehaviour);
-    retransmitter = new Retransmitter(state, availability, schedule, routing, recovered.record());
+    timeoutRouting = new TimeoutRouting(state, presence, rule);
+    laggards = new Laggards(state, schedule, routing);
+    retransmitter =
+        new Retransmitter(
+            state, availability, schedule, timeoutRouting, laggards, recovered.record());
     timeouts =
-        new Timeouts(state, schedule, routing, certifier, retransmitter, misbehaviour, this::enter);
-    safetyRecovery = new SafetyRecovery(state, recovered.wayBack());
+        new Timeouts(
+            state,
+            schedule,
+            timeoutRouting,
+            laggards,
+            certifier,
+            retransmitter,
+            misbehaviour,
+            this::enter);
+    safetyRecovery = new SafetyRecovery(state, timeoutRouting, recovered.wayBack());
     for (Recovered.Undecided stored : recovered.undecided()) {
       state.restore(stored);
     }
@@ -159,6 +175,14 @@ public final class Replica implements Input.Visitor {
     if (needsTurn) {
       turns.requestTurn();
     }
+  }
+
+  /**
+   * Processes the time that a message to an honest member and its answer have recently taken, like
+   * {@link #step}. The waits of a view allow for it, so faulty members must be unable to raise it.
+   */
+  public List<Effect> onRoundTrip(long nowNanos, long nanos) {
+    return step(nowNanos, new RoundTrip(nanos));
   }
 
   /** Sets which dispersed proposals are validated only once their whole payload is held (W2). */
@@ -249,6 +273,8 @@ public final class Replica implements Input.Visitor {
         onReturned(new Input.Returned());
         timeouts.afterHold();
       }
+    } else if (input instanceof RoundTrip measured) {
+      schedule.onRoundTrip(measured.nanos());
     } else if (input instanceof SafetyRecord adopted) {
       safetyRecovery.adopt(adopted);
     } else if (input instanceof View skippedTo) {
@@ -260,8 +286,8 @@ public final class Replica implements Input.Visitor {
     committer.decideWhatCanBe();
     proposals.of(state.view()).ifPresent(availability::vouch);
     observerBlocks.consider();
-    if (!observerBlocks.delaysVote()) {
-      voter.consider();
+    if (!observerBlocks.delaysVote() && voter.consider()) {
+      catchUp.onVoted();
     }
     leader.consider();
     // After a missed turn, the others have a second collector and would take this for a heartbeat.
@@ -301,7 +327,7 @@ public final class Replica implements Input.Visitor {
         availability.votes(),
         availability.certificates(),
         synchronizer.fetches(),
-        retransmitter.laggards(),
+        laggards.size(),
         catchUp.earlyBytes());
   }
 
@@ -328,6 +354,8 @@ public final class Replica implements Input.Visitor {
     forgetBefore(view);
     schedule.onViewEntered();
     reminders.onViewEntered();
+    timeoutRouting.onViewEntered();
+    laggards.onViewEntered();
     retransmitter.onViewEntered();
     state.emit(new InternalEffect.EnterView(view, reason == EntryReason.QC));
     state.trace(new TraceEvent.ViewEntered(view, state.leader(), reason));
@@ -383,10 +411,10 @@ public final class Replica implements Input.Visitor {
   private void hear(PeerId from, Message message) {
     if (message instanceof Proposal proposal) {
       onProposal(proposal);
-      retransmitter.answerIfOld(from, proposal.view());
+      laggards.answerIfOld(from, proposal.view());
     } else if (message instanceof Vote vote) {
       certifier.onVote(vote);
-      retransmitter.onVote(from, vote.view());
+      laggards.onVote(from, vote.view());
     } else if (message instanceof CommitVote vote) {
       commitVotes.add(vote);
     } else if (message instanceof Timeout timeout) {
@@ -423,7 +451,7 @@ public final class Replica implements Input.Visitor {
     if (input.view().equals(View.GENESIS)) {
       state.member(input.from()).ifPresent(schedule::onCertificates);
     } else {
-      retransmitter.answerIfOld(input.from(), input.view());
+      laggards.answerIfOld(input.from(), input.view());
     }
   }
 
@@ -432,6 +460,7 @@ public final class Replica implements Input.Visitor {
     retransmitter.remember(input.message());
     if (input.message() instanceof Vote vote) {
       routing.onVoted(vote);
+      laggards.onVoted(vote);
     }
     hear(state.config.self().toPeerId(), input.message());
   }

@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.internal.EffectList;
 import io.hotshot4j.core.internal.InternalEffect;
+import io.hotshot4j.core.internal.Responders;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.pacemaker.Pacemaker;
@@ -235,6 +236,11 @@ final class ReplicaState {
     return committee.size() <= Limits.VOTE_TO_EVERYONE_MEMBERS;
   }
 
+  /** Whether this node is one of the {@link Responders} for a task. */
+  boolean isResponder(long task, int attempt) {
+    return Responders.include(committee.size(), memberIndex.orElse(-1), task, attempt);
+  }
+
   /** Checks a verified certificate for a fork, and for an unrecorded signature of this member. */
   void witness(QuorumCertificate qc) {
     forkDetector.onCertificate(qc);
@@ -324,6 +330,11 @@ final class ReplicaState {
   Certificates certificates() {
     QuorumCertificate highQc = record.highQc();
     return new Certificates(highQc, record.highTc().filter(tc -> tc.view().isAfter(highQc.view())));
+  }
+
+  /** Returns a message that is short, because the root's certificate has no signatures. */
+  Certificates rootCertificateAnd(Optional<TimeoutCertificate> tc) {
+    return new Certificates(membership.rootCertificate(), tc);
   }
 
   /** Records the payload of this member's block as held, and sends it. */

@@ -1,6 +1,6 @@
 package io.hotshot4j.core;
 
-import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.DaVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
@@ -15,18 +15,10 @@ import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
 import io.hotshot4j.core.safety.Unsigned.UnsignedVote;
 import io.hotshot4j.core.tree.Entry;
 import io.hotshot4j.transport.PeerId;
-import java.util.BitSet;
 import java.util.Optional;
-import java.util.TreeMap;
 
-/**
- * Retransmits this replica's messages for the current view, so that a lost message does not cost a
- * timeout, and sends the highest certificates to peers that are behind.
- */
+/** Retransmits this replica's messages for the current view, so that a loss costs no timeout. */
 final class Retransmitter {
-  /** How old the current view must be for a trailing message to mean that its sender is behind. */
-  private static final long ANSWER_PATIENCE_NANOS = 500_000_000L;
-
   private static final long SHORTEST_REPEAT_NANOS = 50_000_000L;
 
   private static final long LONGEST_REPEAT_NANOS = 8_000_000_000L;
@@ -35,18 +27,14 @@ final class Retransmitter {
   private final SafetyRecord stored;
   private final DataAvailability availability;
   private final ViewSchedule schedule;
-  private final VoteRouting routing;
-  private final TreeMap<PeerId, Long> answered = new TreeMap<>();
+  private final TimeoutRouting routing;
+  private final Laggards laggards;
   private Optional<Proposal> proposal = Optional.empty();
   private Optional<Vote> vote = Optional.empty();
   private Optional<DaVote> daVote = Optional.empty();
   private Optional<Timeout> timeout = Optional.empty();
   private long repeatNanos = LONGEST_REPEAT_NANOS;
-
-  /** The members that have retransmitted their votes of this view before this replica has. */
-  private final BitSet waitingForVote = new BitSet();
-
-  private boolean hasRepeatedVote;
+  private long sentNanos;
 
   /**
    * Creates the retransmitter of a replica.
@@ -58,25 +46,19 @@ final class Retransmitter {
       ReplicaState state,
       DataAvailability availability,
       ViewSchedule schedule,
-      VoteRouting routing,
+      TimeoutRouting routing,
+      Laggards laggards,
       SafetyRecord stored) {
     this.schedule = schedule;
     this.routing = routing;
+    this.laggards = laggards;
     this.state = state;
     this.availability = availability;
     this.stored = stored;
   }
 
-  /**
-   * Forgets the statements of the previous view. Members that still wait for this replica's vote
-   * will not get it, and cannot form the certificate without it, so they get the certificate.
-   */
+  /** Forgets the statements of the previous view. */
   void onViewEntered() {
-    if (state.view().follows(state.record.highQc().view())) {
-      waitingForVote.stream().forEach(member -> answer(state.peer(member), 0));
-    }
-    waitingForVote.clear();
-    hasRepeatedVote = false;
     proposal = Optional.empty();
     vote = Optional.empty();
     daVote = Optional.empty();
@@ -84,10 +66,23 @@ final class Retransmitter {
     repeatAfter(schedule.retransmitNanos());
   }
 
-  /** Sets the wait before the first retransmission. Each further wait is twice as long. */
+  /** Starts the wait for a retransmission. */
   private void repeatAfter(long nanos) {
     repeatNanos = Math.min(Math.max(nanos, SHORTEST_REPEAT_NANOS), LONGEST_REPEAT_NANOS);
-    state.setTimer(TimerKind.RESEND, state.now + repeatNanos);
+    sentNanos = state.now;
+    state.setTimer(TimerKind.RESEND, dueNanos());
+  }
+
+  /** In a large committee, the wait grows if the network proves slow in the meantime. */
+  private long dueNanos() {
+    if (state.votesGoToEveryone()) {
+      return sentNanos + repeatNanos;
+    } else if (timeout.isPresent()) {
+      return sentNanos + routing.waitNanos();
+    }
+    // A leader waits for one more message delay than a voter, and its proposal is long.
+    long least = (state.leads(state.view()) ? 2 : 1) * schedule.retransmitNanos();
+    return sentNanos + Math.max(repeatNanos, Math.min(least, LONGEST_REPEAT_NANOS));
   }
 
   /** Returns this member's vote in the current view, once it is durable. */
@@ -97,9 +92,6 @@ final class Retransmitter {
 
   /** Records a durable, sent statement of this member, and starts the wait to retransmit it. */
   void remember(Message own) {
-    if (own instanceof ViewMessage mine && mine.view().equals(state.view())) {
-      repeatAfter(own instanceof Timeout ? schedule.timeoutNanos() : schedule.retransmitNanos());
-    }
     if (own instanceof Proposal mine && mine.view().equals(state.view())) {
       proposal = Optional.of(mine);
     } else if (own instanceof Vote mine && mine.view().equals(state.view())) {
@@ -109,41 +101,41 @@ final class Retransmitter {
     } else if (own instanceof Timeout mine && mine.view().equals(state.view())) {
       timeout = Optional.of(mine);
     }
+    if (own instanceof ViewMessage mine && mine.view().equals(state.view())) {
+      repeatAfter(own instanceof Timeout ? schedule.timeoutNanos() : schedule.retransmitNanos());
+    }
   }
 
-  /** Retransmits the statements of this view to everyone. */
+  private boolean hasTimeoutForCollectors() {
+    return timeout.isPresent() && !state.votesGoToEveryone();
+  }
+
+  /** Retransmits the statements of this view. Each wait is twice as long as the one before. */
   void repeat() {
-    sayAgain(Recipients.EVERYONE);
-    if (vote.isPresent()) {
-      hasRepeatedVote = true;
-      waitingForVote.clear();
+    if (state.now < dueNanos()) {
+      state.setTimer(TimerKind.RESEND, dueNanos());
+      return;
     }
-    repeatNanos = Math.min(2 * repeatNanos, LONGEST_REPEAT_NANOS);
-    state.setTimer(TimerKind.RESEND, state.now + repeatNanos);
+    if (hasTimeoutForCollectors()) {
+      routing.repeat().forEach(member -> sendTimeout(Recipients.only(state.peer(member))));
+    } else {
+      sayAgain(Recipients.EVERYONE);
+      vote.ifPresent(any -> laggards.onVoteRepeated());
+    }
+    if (!state.votesGoToEveryone() && (vote.isPresent() || timeout.isPresent())) {
+      state.emit(new InternalEffect.Overdue());
+    }
+    repeatAfter(2 * repeatNanos);
   }
 
   /** Sends a peer that has connected what it may have missed. */
   void greet(PeerId peer) {
-    sayAgain(Recipients.only(peer));
-    if (state.record.highQc().view().isAfter(View.GENESIS) || state.record.highTc().isPresent()) {
-      sendCertificates(peer);
+    if (!hasTimeoutForCollectors()) {
+      sayAgain(Recipients.only(peer));
+    } else if (routing.collects(state.indexOf(peer)) || routing.collects(state.self.getAsInt())) {
+      sendTimeout(Recipients.only(peer));
     }
-  }
-
-  /**
-   * Sends the highest certificates. If they would look like a heartbeat, the leader stops idling
-   * instead, and its proposal carries them. A member that stands back leaves members to the others.
-   */
-  private void sendCertificates(PeerId peer) {
-    if (wouldLookLikeHeartbeat(peer)) {
-      schedule.onDemand();
-    } else if (!state.standsBack || state.member(peer).isEmpty()) {
-      state.send(Recipients.only(peer), state.certificates());
-    }
-  }
-
-  private boolean wouldLookLikeHeartbeat(PeerId peer) {
-    return state.hasYetToPropose() && !state.hasGivenUp() && state.member(peer).isPresent();
+    laggards.greet(peer);
   }
 
   private void sayAgain(Recipients to) {
@@ -151,20 +143,25 @@ final class Retransmitter {
     availability.toRepeat().ifPresent(known -> state.send(to, known));
     daVote.ifPresent(mine -> sayAgain(mine, to));
     if (timeout.isPresent()) {
-      Timeout mine = timeout.get();
-      state.send(
-          to,
-          new Timeout(
-              mine.view(),
-              mine.epoch(),
-              mine.signer(),
-              mine.highQc(),
-              mine.timeoutCertificate(),
-              vote,
-              mine.signature()));
-    } else {
+      sendTimeout(to);
+    } else if (state.votesGoToEveryone() || to.equals(Recipients.EVERYONE)) {
       vote.ifPresent(mine -> state.send(to, mine));
     }
+  }
+
+  private void sendTimeout(Recipients to) {
+    Timeout mine = timeout.orElseThrow();
+    state.send(
+        to,
+        new Timeout(
+            mine.view(),
+            mine.epoch(),
+            mine.signer(),
+            mine.highQc(),
+            mine.timeoutCertificate()
+                .or(() -> state.openingTc().filter(any -> !state.votesGoToEveryone())),
+            vote,
+            mine.signature()));
   }
 
   private void sayAgain(DaVote mine, Recipients to) {
@@ -174,59 +171,6 @@ final class Retransmitter {
     } else if (collectors.equals(Recipients.EVERYONE) || collectors.equals(to)) {
       state.send(to, mine);
     }
-  }
-
-  /**
-   * Answers a message for an earlier view if it shows that its sender is behind. Votes trail behind
-   * their certificate all the time, so only a late message does. But a member that does not collect
-   * votes receives one only if it is retransmitted: the collector has withheld the certificate.
-   */
-  void answerIfOld(PeerId from, View view) {
-    if (!state.view().isAfter(view)) {
-      return;
-    }
-    if (view.equals(state.record.highQc().view()) && getsOnlyRetransmittedVotes(view)) {
-      answer(from, state.member(from).isPresent() ? SHORTEST_REPEAT_NANOS : ANSWER_PATIENCE_NANOS);
-    } else if (state.now - state.pacemaker.enteredNanos() >= ANSWER_PATIENCE_NANOS) {
-      answerLaggard(from);
-    }
-  }
-
-  /** Answers a vote now if its view has ended, or else when that view is certified. */
-  void onVote(PeerId from, View view) {
-    if (view.equals(state.view()) && !hasRepeatedVote && getsOnlyRetransmittedVotes(view)) {
-      state.member(from).ifPresent(waitingForVote::set);
-    }
-    answerIfOld(from, view);
-  }
-
-  private boolean getsOnlyRetransmittedVotes(View view) {
-    return !state.votesGoTo(view).equals(Recipients.EVERYONE) && !routing.collects(view);
-  }
-
-  /** Sends the highest certificates to a lagging peer, at most twice a second. */
-  void answerLaggard(PeerId peer) {
-    answer(peer, ANSWER_PATIENCE_NANOS);
-  }
-
-  private void answer(PeerId peer, long pauseNanos) {
-    Long last = answered.get(peer);
-    if (state.isSelf(peer) || last != null && state.now - last < pauseNanos) {
-      return;
-    }
-    if (wouldLookLikeHeartbeat(peer) && schedule.hasJustBegun()) {
-      return; // Messages always trail the certificate. A member that is behind will retransmit.
-    }
-    if (answered.size() >= Limits.LAGGARDS) {
-      answered.clear();
-    }
-    answered.put(peer, state.now);
-    sendCertificates(peer);
-  }
-
-  /** Returns the number of peers whose last answer is remembered. */
-  int laggards() {
-    return answered.size();
   }
 
   /** After a restart, signs and sends the current view's stored statements again, unchanged. */
@@ -317,6 +261,7 @@ final class Retransmitter {
   }
 
   private void attestAgain(Unsigned statement) {
-    state.emit(new Effect.Attest(stored, statement, Recipients.EVERYONE));
+    Recipients to = statement instanceof UnsignedTimeout ? routing.first() : Recipients.EVERYONE;
+    state.emit(new Effect.Attest(stored, statement, to));
   }
 }

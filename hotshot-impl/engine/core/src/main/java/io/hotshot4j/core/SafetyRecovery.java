@@ -32,6 +32,7 @@ final class SafetyRecovery {
   private static final long FOUNDING_PATIENCE_NANOS = 3_000_000_000L;
 
   private final ReplicaState state;
+  private final TimeoutRouting routing;
   private final Reporter reporter;
   private final Optional<Hash> nonce;
   private final int self;
@@ -50,8 +51,9 @@ final class SafetyRecovery {
   private long askedFirst;
   private long repeatNanos = FIRST_REPEAT_NANOS;
 
-  SafetyRecovery(ReplicaState state, Optional<Hash> nonce) {
+  SafetyRecovery(ReplicaState state, TimeoutRouting routing, Optional<Hash> nonce) {
     this.state = state;
+    this.routing = routing;
     this.reporter = new Reporter(state, nonce.isPresent());
     this.self = state.memberIndex.orElse(-1);
     this.mayFound = state.epoch().equals(Epoch.FIRST) && state.record.floor().equals(View.GENESIS);
@@ -210,7 +212,7 @@ final class SafetyRecovery {
               state.record.highQc(),
               state.openingTc(),
               Optional.empty()),
-          Recipients.EVERYONE);
+          routing.first());
     }
   }
 }

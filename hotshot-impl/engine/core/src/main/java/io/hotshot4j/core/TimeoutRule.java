@@ -71,6 +71,9 @@ final class TimeoutRule {
   private long slowNanos;
   private int grants;
 
+  /** The latency that a measured round trip shows. */
+  private long probedNanos;
+
   /** Creates a rule without measurements. No timeout exceeds {@code maximumNanos}. */
   TimeoutRule(Committee committee, LeaderSchedule leaders, long maximumNanos) {
     this.committee = committee;
@@ -93,12 +96,18 @@ final class TimeoutRule {
       return fullNanos(minimumNanos(turns[leader], failedViews));
     }
     // Before the first measurement, a message may take any time.
-    return Math.min(latency.guessedNanos() >= 0 ? overdueNanos() : minimumNanos, maximumNanos);
+    long least = latency.guessedNanos() >= 0 ? 0 : minimumNanos;
+    return Math.min(Math.max(least, overdueNanos()), maximumNanos);
   }
 
-  /** The minimum is halved after each failed view, but leaves time for a first heartbeat. */
+  /**
+   * The minimum is halved after each failed view, but leaves time for a first heartbeat, and for
+   * the two further certificates in the proposal.
+   */
   private long minimumNanos(Turn turn, int failedViews) {
-    long needed = Math.max(FACTOR * turn.durationNanos, ViewClock.HEARTBEAT_NANOS * 5 / 4);
+    long least =
+        ViewClock.HEARTBEAT_NANOS * 5 / 4 + 2 * Transit.certificateBroadcastNanos(turns.length);
+    long needed = Math.max(FACTOR * turn.durationNanos, least);
     return Math.max(halvedNanos(failedViews), Math.min(minimumNanos, needed));
   }
 
@@ -108,7 +117,16 @@ final class TimeoutRule {
 
   /** Covers a view in which everything that faulty members can withhold must be recovered. */
   private long baseNanos(long minimum) {
-    return minimum + 2 * FACTOR * Math.max(0, latency.provenNanos());
+    return minimum + 2 * FACTOR * latencyNanos();
+  }
+
+  private long latencyNanos() {
+    return Math.max(probedNanos, latency.provenNanos());
+  }
+
+  /** Gives a view the time for {@link #FACTOR} such round trips. */
+  void setRoundTrip(long nanos) {
+    probedNanos = Math.max(0, Math.min(nanos, maximumNanos) - SHORTEST_NANOS) / 2;
   }
 
   private long fullNanos(long minimum) {
@@ -143,7 +161,7 @@ final class TimeoutRule {
 
   /** Returns how long a message that a view needs may be in transit. */
   long overdueNanos() {
-    return SHORTEST_NANOS + 2 * Math.max(0, latency.provenNanos());
+    return SHORTEST_NANOS + 2 * latencyNanos();
   }
 
   /** Returns how long to wait before a statement is first retransmitted. */
@@ -154,7 +172,7 @@ final class TimeoutRule {
     long guessed = latency.guessedNanos();
     return Math.max(
         guessed < 0 ? most : Math.min(most, halved / 4 + votingNanos(guessed)),
-        halved / 4 + votingNanos(Math.max(0, latency.provenNanos())));
+        halved / 4 + votingNanos(latencyNanos()));
   }
 
   /** Once there is any latency, the views of distant leaders take several times as long. */
@@ -299,6 +317,7 @@ final class TimeoutRule {
       }
     }
     latency.inherit(previous.latency, seats);
+    probedNanos = previous.probedNanos;
     updateSlowDuration();
   }
 

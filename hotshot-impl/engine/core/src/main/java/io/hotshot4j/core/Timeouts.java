@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.MisbehaviourReporter.Kind;
 import io.hotshot4j.core.TraceEvent.EntryReason;
+import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
 import io.hotshot4j.core.votes.TimeoutCollector;
@@ -15,17 +16,27 @@ import java.util.function.BiConsumer;
 final class Timeouts {
   private final ReplicaState state;
   private final ViewSchedule schedule;
-  private final VoteRouting routing;
+  private final TimeoutRouting routing;
+  private final Laggards laggards;
   private final Certifier certifier;
   private final Retransmitter retransmitter;
   private final MisbehaviourReporter misbehaviour;
   private final BiConsumer<View, EntryReason> enter;
   private final TimeoutCollector collector;
 
+  /** The last view in which this member has broadcast a timeout as a collector. */
+  private View announced = View.GENESIS;
+
+  /** The last view in which another member's timeout has arrived, and when the first one did. */
+  private View heard = View.GENESIS;
+
+  private long heardNanos;
+
   Timeouts(
       ReplicaState state,
       ViewSchedule schedule,
-      VoteRouting routing,
+      TimeoutRouting routing,
+      Laggards laggards,
       Certifier certifier,
       Retransmitter retransmitter,
       MisbehaviourReporter misbehaviour,
@@ -34,6 +45,7 @@ final class Timeouts {
     this.state = state;
     this.schedule = schedule;
     this.routing = routing;
+    this.laggards = laggards;
     this.certifier = certifier;
     this.retransmitter = retransmitter;
     this.misbehaviour = misbehaviour;
@@ -49,6 +61,10 @@ final class Timeouts {
       return;
     }
     state.trace(new TraceEvent.ViewTimedOut(state.view()));
+    Recipients to = routing.first();
+    if (!to.equals(Recipients.EVERYONE) && !schedule.isLeaderGone()) {
+      state.emit(new InternalEffect.Overdue());
+    }
     state.attest(
         state.record.withTimeout(state.view()),
         new UnsignedTimeout(
@@ -56,9 +72,9 @@ final class Timeouts {
             state.epoch(),
             state.self.getAsInt(),
             state.record.highQc(),
-            state.openingTc(),
+            state.openingTc().filter(any -> to.equals(Recipients.EVERYONE)),
             retransmitter.vote()),
-        routing.timeoutsGoTo());
+        to);
   }
 
   /**
@@ -83,10 +99,14 @@ final class Timeouts {
   void onTimeout(PeerId from, Timeout timeout) {
     state.own.check(timeout);
     certifier.learn(timeout.highQc(), timeout.timeoutCertificate());
-    timeout.vote().ifPresent(certifier::onVote);
     View view = timeout.view();
+    boolean collects = view.equals(state.view()) && routing.collects(state.memberIndex.orElse(-1));
+    timeout.vote().ifPresent(certifier::onVote);
     if (state.view().isAfter(view)) {
-      retransmitter.answerLaggard(from);
+      if (collects) {
+        state.send(Recipients.EVERYONE, state.certificates()); // The vote has completed them.
+      }
+      laggards.onOldTimeout(from, view);
       return;
     }
     if (view.isAfter(state.view()) && state.committee.isInEveryQuorum(timeout.signer())) {
@@ -102,8 +122,12 @@ final class Timeouts {
                 misbehaviour.equivocation(Kind.TIMEOUT, timeout.signer(), view, first, timeout));
     Optional<TimeoutCertificate> formed = collector.certificate(view);
     if (formed.isPresent()) {
-      changeView(formed.get());
+      changeView(
+          formed.get(), collects || view.isAfter(state.view()) && !state.votesGoToEveryone());
     } else {
+      if (view.equals(state.view())) {
+        announce(timeout, collects && from.equals(state.peer(timeout.signer())));
+      }
       schedule.onDemand();
       if (view.equals(state.view())
           && timeout.signer() == state.leader()
@@ -115,15 +139,43 @@ final class Timeouts {
   }
 
   /**
+   * Broadcasts the first timeout that a collector is sent, so that idle members start to wait. If
+   * it has had one before, everyone probably has, so it does so only if the view still goes on.
+   */
+  private void announce(Timeout timeout, boolean isCollected) {
+    boolean isOwn = state.isSelf(state.peer(timeout.signer()));
+    if (isOwn && !routing.isFirst(timeout.signer())) {
+      return;
+    }
+    boolean isNews = state.view().isAfter(heard);
+    if (isNews) {
+      heard = state.view();
+      heardNanos = state.now;
+    }
+    boolean isBroadcast =
+        timeout.signer() == state.leader() || !isOwn && routing.isFirst(timeout.signer());
+    boolean isNeeded =
+        isNews
+            ? !isBroadcast && !schedule.isLeaderGone()
+            : state.now - heardNanos > 2 * schedule.timeoutNanos();
+    if (isCollected && isNeeded && state.view().isAfter(announced)) {
+      announced = state.view();
+      state.send(Recipients.EVERYONE, timeout);
+    }
+  }
+
+  /**
    * Enters the next view, and sends the certificate to nodes that cannot form it or must use it.
    */
-  private void changeView(TimeoutCertificate formed) {
-    boolean onlyHere = !routing.timeoutsGoTo().equals(Recipients.EVERYONE);
+  private void changeView(TimeoutCertificate formed, boolean onlyHere) {
     state.trace(new TraceEvent.TcFormed(formed));
     certifier.learn(formed);
     PeerId next = state.peer(state.leader());
-    if (onlyHere || !state.isSelf(next) && !state.standsBack) {
-      state.send(onlyHere ? Recipients.EVERYONE : Recipients.only(next), state.certificates());
+    if (onlyHere) {
+      // The timeout certificate has the quorum certificate that the next leader needs.
+      state.send(Recipients.EVERYONE, state.rootCertificateAnd(Optional.of(formed)));
+    } else if (!state.isSelf(next) && !state.standsBack) {
+      state.send(Recipients.only(next), state.certificates());
     }
   }
 

@@ -79,6 +79,11 @@ final class ViewSchedule {
 
   // ---------------------------------------------------------------- events
 
+  void onRoundTrip(long nanos) {
+    rule.setRoundTrip(nanos);
+    changed = true;
+  }
+
   void onViewEntered() {
     long validated = clock.reset(state.now);
     parentValidationNanos = state.view().follows(state.record.highQc().view()) ? validated : 0;
@@ -354,13 +359,16 @@ final class ViewSchedule {
   /** The timeout of the current view, without extensions. */
   long timeoutNanos() {
     long nanos = rule.timeoutNanos(state.leader(), state.pacemaker.failedViews());
+    if (leaderIsActive && !state.votesGoToEveryone()) {
+      nanos = Math.max(nanos, rule.timeoutNanos(state.leader(), 0));
+    }
     return Math.min(Math.max(nanos, payloadTimeoutNanos), state.pacemaker.timeoutNanos());
   }
 
   /** How long to wait before a statement is first retransmitted. */
   long retransmitNanos() {
-    return Math.min(
-        rule.retransmitNanos(state.pacemaker.failedViews()), state.pacemaker.timeoutNanos() / 2);
+    int halvings = state.votesGoToEveryone() ? state.pacemaker.failedViews() : 0;
+    return Math.min(rule.retransmitNanos(halvings), state.pacemaker.timeoutNanos() / 2);
   }
 
   /** How long something that a view needs may be in transit. */

@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.pacemaker.Presence;
 
-/** Chooses the member that collects a view's votes and timeouts, if they are not broadcast. */
+/** Chooses the member that collects a view's votes, if they are not broadcast. */
 final class VoteRouting {
   private final ReplicaState state;
   private final Presence presence;
@@ -46,15 +46,5 @@ final class VoteRouting {
         && collector != state.leaders.leader(vote.view().next())) {
       state.send(Recipients.only(state.peer(collector)), vote);
     }
-  }
-
-  /**
-   * Returns the recipients of a timeout of the current view. With a silent leader all members time
-   * out at the same time, so only the collector needs it. The leader's own ends their wait.
-   */
-  Recipients timeoutsGoTo() {
-    return !state.votesGoToEveryone() && rule.isSilent(state.leader()) && !state.leads(state.view())
-        ? Recipients.only(state.peer(collector(state.view())))
-        : Recipients.EVERYONE;
   }
 }

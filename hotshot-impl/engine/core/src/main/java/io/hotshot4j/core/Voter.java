@@ -52,17 +52,17 @@ final class Voter {
     return candidate.isPresent() && synchronizer.isValidating(candidate.get().block().commitment());
   }
 
-  /** Votes if it can; called after every change that may allow it. */
-  void consider() {
+  /** Votes if it can, and returns whether it has. Called after every change that may allow it. */
+  boolean consider() {
     if (candidate.isEmpty() || state.self.isEmpty()) {
-      return;
+      return false;
     }
     Proposal proposal = candidate.get();
     Optional<Block> parent = state.tree.block(proposal.justify().leaf());
     Optional<Entry> entry = state.tree.find(proposal.block().commitment());
     if (parent.isEmpty() || entry.isEmpty()) {
       synchronizer.judged(proposal.justify()); // Asks for the parent if that is missing.
-      return;
+      return false;
     }
     Optional<String> objection =
         state
@@ -86,11 +86,13 @@ final class Voter {
           new UnsignedVote(
               proposal.view(), state.epoch(), entry.get().commitment(), state.self.getAsInt()),
           state.votesGoTo(proposal.view()));
+      return true;
     } else if (entry.get().verdict() == Entry.Verdict.REJECTED) {
       candidate = Optional.empty();
       schedule.onRejected(entry.get().commitment());
       misbehaviour.notVoted(proposal, "V5: the application rejects the block");
     }
+    return false;
   }
 
   /** V4 relies on the timeouts to name the locks, which that of a forced rejoin may not do. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +116,27 @@ class CensorshipTest {
                       it -> it instanceof TraceEvent.ViewTimedOut out && !isFaulty(out.view())),
           "member " + node.index + " timed out in an honest leader's view");
     }
+  }
+
+  /** That member has no vote to answer the others with, and most of them are not its to answer. */
+  @Test
+  void aCertificateThatOnlyANonVoterIsShownCostsNoHonestView() {
+    members = 31;
+    cluster = new Cluster(members, 0, timing);
+    cluster.start();
+    cluster.node(0).submit("before");
+    cluster.run(1_000);
+    View first = cluster.node(0).view();
+    long collector = first.value() + 1;
+    Set<Integer> late = Set.of(0, 22, 23, 24, 25, 26, 27, 28, 29, 30);
+    cluster.lost = (from, to) -> from != 0 && late.contains(from) || from == collector && to != 0;
+    cluster.messageLost =
+        (to, message) -> to == 0 && message instanceof Proposal it && it.view().equals(first);
+    cluster.node(0).submit("first");
+    cluster.runUntil(
+        "the certificate",
+        () -> IntStream.range(0, 22).allMatch(it -> cluster.node(it).view().isAfter(first)),
+        400);
   }
 
   /** The last voter forms the certificate from the others' retransmissions, before its own. */

@@ -20,6 +20,8 @@ public sealed interface InternalEffect {
 
     void onStandBack(StandBack effect);
 
+    void onOverdue(Overdue effect);
+
     void onHalt(Halt effect);
 
     void onEndEpoch(EndEpoch effect);
@@ -49,6 +51,14 @@ public sealed interface InternalEffect {
     @Override
     public void accept(Visitor visitor) {
       visitor.onStandBack(this);
+    }
+  }
+
+  /** A view of a large committee takes longer than expected, so the network may be congested. */
+  record Overdue() implements InternalEffect {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.onOverdue(this);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.hotshot4j.core.internal;
 
+import io.hotshot4j.core.Limits;
+
 /**
  * Estimates how long data may be in transit on a slow link. Transports do not report what they have
  * delivered, so a node waits this long before it takes data for lost, and requests or sends it
@@ -16,6 +18,7 @@ public final class Transit {
   public static final long NANOS_PER_BYTE = 8_000;
 
   private static final int MAX_DOUBLINGS = 3;
+  private static final int SIGNATURE_BYTES = 64;
 
   private Transit() {}
 
@@ -25,6 +28,13 @@ public final class Transit {
    */
   public static long nanos(long bytes, int repetitions) {
     return nanos(bytes) << Math.min(repetitions, MAX_DOUBLINGS);
+  }
+
+  /** Returns the time that a link of 1 Gbit/s needs to send one certificate to every member. */
+  public static long certificateBroadcastNanos(int members) {
+    return members <= Limits.VOTE_TO_EVERYONE_MEMBERS
+        ? 0
+        : 8L * members * (SIGNATURE_BYTES * members * 2 / 3);
   }
 
   /** Returns the time for this many outstanding bytes. */

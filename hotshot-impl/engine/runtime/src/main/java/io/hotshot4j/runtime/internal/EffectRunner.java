@@ -414,6 +414,11 @@ final class EffectRunner implements ReplicaLoop.Effects {
   }
 
   @Override
+  public void onOverdue(InternalEffect.Overdue effect) {
+    node.net().roundTrips().onOverdue();
+  }
+
+  @Override
   public void onHalt(InternalEffect.Halt effect) {
     node.fail(Rollback.found(effect.statement(), effect.view(), effect.recorded()));
   }

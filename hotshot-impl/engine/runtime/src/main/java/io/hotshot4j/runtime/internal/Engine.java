@@ -181,6 +181,10 @@ final class Engine implements ReplicaLoop.Handler {
         node.steps().delays().longest().nanos(),
         !isStuck && !lacksState,
         !isStuck && base.slowMember.needsTurn(!lacksState, applying.applied.get()));
+    node.net()
+        .roundTrips()
+        .flush(
+            loop.timers(), nanos -> loop.call((replica, now) -> replica.onRoundTrip(now, nanos)));
     base.forwarder.setAbility(!lacksState, !(lacksState && applying.votes.staysBehind()));
     base.forwarder.flush(loop::step, loop.timers());
     applying.readiness.onReplica(loop.status(), loop.knowsCertifiedBlock());

@@ -18,6 +18,7 @@ import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
+import io.hotshot4j.core.internal.Responders;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.runtime.internal.apply.PayloadNeed;
@@ -137,7 +138,7 @@ public final class EpochSwitch implements EpochSink {
     }
     founder.onEpoch(current.membership());
     // First, so that no peer gets a message of this epoch before it can know of the epoch.
-    repeatEnd(current.membership(), new Backoff(FIRST_REPEAT_NANOS, MAX_REPEAT_NANOS));
+    repeatEnd(current.membership(), new Backoff(FIRST_REPEAT_NANOS, MAX_REPEAT_NANOS), 0);
     loop.step(new Input.Started());
     handover.ifPresent(PayloadHandover::onEpochBegun);
     freshness.onEpochBegun();
@@ -203,7 +204,7 @@ public final class EpochSwitch implements EpochSink {
   }
 
   /** Tells both committees about the previous end until a block of this epoch is certified. */
-  private void repeatEnd(Membership membership, Backoff pauses) {
+  private void repeatEnd(Membership membership, Backoff pauses, int attempt) {
     Epoch ended = membership.root().leaf().epoch();
     if (ended.equals(membership.epoch())
         || !epochs.latest().equals(membership.epoch())
@@ -212,9 +213,21 @@ public final class EpochSwitch implements EpochSink {
     }
     PublicKey self = node.components().self();
     if (node.isMember() || epochs.parts(ended).membership().committee().indexOf(self).isPresent()) {
-      node.net().ends().broadcast(ended);
-      loop.after(pauses.next(), () -> repeatEnd(membership, pauses));
+      if (isResponder(membership, ended.value(), attempt)) {
+        node.net().ends().broadcast(ended);
+      }
+      loop.after(pauses.next(), () -> repeatEnd(membership, pauses, attempt + 1));
     }
+  }
+
+  /** A member that has just left responds with its former seat: it may alone know the end. */
+  private boolean isResponder(Membership membership, long task, int attempt) {
+    PublicKey self = node.components().self();
+    Committee members =
+        membership.committee().indexOf(self).isPresent()
+            ? membership.committee()
+            : epochs.parts(membership.root().leaf().epoch()).membership().committee();
+    return Responders.include(members.size(), members.indexOf(self).orElse(-1), task, attempt);
   }
 
   /** Returns whether the committee of the replica's epoch has certified a block. Any thread. */
@@ -250,7 +263,12 @@ public final class EpochSwitch implements EpochSink {
 
   @Override
   public void onEpochSeen(PeerId from, Epoch epoch) {
-    node.net().ends().onEpochSeen(from, epoch);
+    // Every member may get the same old message. Each second, a few others answer the peer.
+    long task = from.hashCode() + node.nanoTime() / 1_000_000_000L;
+    if (epoch.compareTo(epochs.latest()) > 0
+        || isResponder(epochs.current().membership(), task, 0)) {
+      node.net().ends().onEpochSeen(from, epoch);
+    }
   }
 
   @Override
@@ -261,13 +279,16 @@ public final class EpochSwitch implements EpochSink {
     if (message instanceof EpochMessage.Ends ends) {
       founder.compareFirstEnds(from, ends);
       freshness.onEnds(from, ends);
+      if (ends.pieces().isEmpty()) {
+        node.net().roundTrips().onPeer(from);
+      }
       node.net().ends().onEnds(from, ends);
     } else if (message instanceof EpochMessage.EndsRequest request) {
       node.net().ends().answer(from, request).ifPresent(answer -> send(from, request, answer));
     } else if (message instanceof EpochMessage.Ready ready && PayloadReceipt.isIn(ready)) {
       PayloadReceipt.of(ready).ifPresent(receipt -> onReceipt(from, receipt));
     } else if (message instanceof EpochMessage.Ready ready) {
-      node.net().ends().onEpochSeen(from, new Epoch(Math.max(0, ready.next().value() - 1)));
+      onEpochSeen(from, new Epoch(Math.max(0, ready.next().value() - 1)));
       change.onReady(from, ready);
     }
   }
@@ -305,6 +326,7 @@ public final class EpochSwitch implements EpochSink {
   /** The transport has reported a peer. */
   public void onPeer(PeerId peer, boolean present) {
     change.onPeer(peer, present);
+    node.net().roundTrips().onPeer(peer);
     founder.onPeer(peer, present);
     freshness.onPeer(peer, present);
     if (present) {

@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.context;
 
 import io.hotshot4j.runtime.internal.epoch.EndExchange;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
+import io.hotshot4j.runtime.internal.epoch.RoundTripProbe;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.net.NonMemberLimits;
 import io.hotshot4j.runtime.internal.net.Outbound;
@@ -22,6 +23,7 @@ public record Networking(
     PendingRequests pendingRequests,
     Outbound outbound,
     EndExchange ends,
+    RoundTripProbe roundTrips,
     Submitters submitters) {
 
   static Networking of(
@@ -48,6 +50,8 @@ public record Networking(
         pending,
         outbound,
         ends,
+        new RoundTripProbe(
+            self, () -> epochs.history().latest(), peers::isPresent, outbound::send, nanoTime),
         submitters);
   }
 }

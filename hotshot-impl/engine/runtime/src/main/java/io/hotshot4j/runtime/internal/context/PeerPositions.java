@@ -3,7 +3,9 @@ package io.hotshot4j.runtime.internal.context;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.Message;
@@ -62,7 +64,11 @@ public final class PeerPositions {
     } else if (message instanceof ViewMessage current) {
       positions.put(from, new Position(current.view().value(), 0));
     } else if (message instanceof Certificates certificates) {
-      positions.put(from, new Position(certificates.highQc().view().value() + 1, 0));
+      QuorumCertificate qc = certificates.highQc();
+      // Members of a large committee send the root's certificate in place of their highest.
+      if (stakes.size() < Limits.VOTE_TO_EVERYONE_MEMBERS || qc.signers().size() > 0) {
+        positions.put(from, new Position(qc.view().value() + 1, 0));
+      }
     } else if (message instanceof Report report) {
       positions.put(from, new Position(report.highQc().view().value() + 1, 0));
     } else if (message instanceof RangeResponse range) {

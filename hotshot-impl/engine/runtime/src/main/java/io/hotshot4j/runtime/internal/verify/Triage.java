@@ -38,6 +38,7 @@ enum Triage {
       boolean news =
           timeout.highQc().view().isAfter(progress.highQc())
               || bringsNews(timeout.timeoutCertificate(), progress)
+              || isForCollector(timeout, progress, committee)
               || timeout.view().isAfter(progress.view()) && isFollowed(timeout.signer(), committee);
       return of(timeout.view(), !progress.view().isAfter(timeout.view()), news, progress);
     }
@@ -65,6 +66,17 @@ enum Triage {
       return STALE;
     }
     return view.isAfter(progress.view().plus(Limits.VIEW_WINDOW)) ? TOO_FAR : VERIFY;
+  }
+
+  /**
+   * In a large committee, few members get an old timeout, and each of them must answer it. A much
+   * older certificate is not cached, so anyone could make this node verify it again and again.
+   */
+  private static boolean isForCollector(
+      Timeout timeout, ReplicaProgress progress, Committee committee) {
+    return committee.size() > Limits.VOTE_TO_EVERYONE_MEMBERS
+        && progress.view().isAfter(timeout.view())
+        && progress.highQc().value() - timeout.highQc().view().value() < Limits.VIEW_MEMORY;
   }
 
   /** The replica joins such a member in any later view. The signer is not verified yet. */

@@ -67,6 +67,23 @@ class TriageTest {
     assertEquals(Triage.TOO_FAR, timeout(1000, 98, Optional.empty(), 2, 4));
   }
 
+  @Test
+  void aLargeCommitteeVerifiesOldTimeoutsUnlessTheirCertificateIsFarOlder() {
+    assertEquals(Triage.STALE, timeout(99, 98, Optional.empty(), 2, 16));
+    assertEquals(Triage.VERIFY, timeout(99, 98, Optional.empty(), 2, 17));
+    var far = new ReplicaProgress(new View(900), new View(898), new View(897), new BlockHeight(50));
+    var old =
+        new Timeout(
+            new View(99),
+            Epoch.FIRST,
+            2,
+            qc(98),
+            Optional.empty(),
+            Optional.empty(),
+            Samples.SIGNATURE);
+    assertEquals(Triage.STALE, Triage.of(old, far, committee(17)));
+  }
+
   private static QuorumCertificate qc(long view) {
     return new QuorumCertificate(
         Samples.hash(1), new View(view), Epoch.FIRST, SignerSet.of(0), Bytes.EMPTY);

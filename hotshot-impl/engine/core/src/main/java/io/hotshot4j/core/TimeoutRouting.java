@@ -1,0 +1,125 @@
+package io.hotshot4j.core;
+
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.Responders;
+import io.hotshot4j.core.internal.Transit;
+import io.hotshot4j.core.pacemaker.Presence;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the members that collect the current view's timeouts in a large committee, and when a
+ * member turns to further ones. A timeout contains a certificate, so a broadcast by every member
+ * would cost as much as one healthy view for each member.
+ */
+final class TimeoutRouting {
+  /** The number of draws from the leader schedule, which favours members by their stake. */
+  private static final int DRAWS = 32;
+
+  /** Twice the certificates for each member that a collector receives and sends. */
+  private static final int BROADCASTS = 6;
+
+  private static final long LONGEST_WAIT_NANOS = 8_000_000_000L;
+
+  private final ReplicaState state;
+  private final Presence presence;
+  private final TimeoutRule rule;
+
+  /** How often this member has repeated its timeout in this view. */
+  private int repeats;
+
+  /** The view of the highest certificate at the last repetition. */
+  private @Nullable View lastRepeatedWith;
+
+  /** The same for earlier views. That view's leader is not asked first again. */
+  private @Nullable View failedToCollect;
+
+  TimeoutRouting(ReplicaState state, Presence presence, TimeoutRule rule) {
+    this.state = state;
+    this.presence = presence;
+    this.rule = rule;
+  }
+
+  void onViewEntered() {
+    failedToCollect = repeats > 0 ? lastRepeatedWith : failedToCollect;
+    repeats = 0;
+  }
+
+  /** Returns the first recipients of this member's timeout. The leader's own ends all waits. */
+  Recipients first() {
+    return state.votesGoToEveryone() || state.leads(state.view())
+        ? Recipients.EVERYONE
+        : Recipients.only(state.peer(collectors(0).get(0)));
+  }
+
+  /** Counts a repetition of the timeout, and returns its recipients. */
+  List<Integer> repeat() {
+    lastRepeatedWith = state.record.highQc().view();
+    return collectors(++repeats);
+  }
+
+  /** Returns the wait for the next repetition, which covers the bytes that the last one causes. */
+  long waitNanos() {
+    long transit = BROADCASTS * Transit.certificateBroadcastNanos(state.committee.size());
+    long first = rule.overdueNanos() * 5 / 4;
+    long wait = Math.min(first << Math.min(repeats, 8), Math.max(LONGEST_WAIT_NANOS, 4 * first));
+    return wait + collectors(repeats).size() * transit;
+  }
+
+  /** Returns whether a member is the first to collect this view's timeouts. */
+  boolean isFirst(int member) {
+    return collectors(0).contains(member);
+  }
+
+  /** Returns whether a member is among those that others may be sending their timeouts by now. */
+  boolean collects(int member) {
+    return !state.votesGoToEveryone()
+        && (collectors(1).contains(member) || repeats > 0 && isLater(member));
+  }
+
+  private boolean isLater(int member) {
+    return IntStream.rangeClosed(repeats - 1, repeats + 1)
+        .anyMatch(each -> collectors(each).contains(member));
+  }
+
+  /** Returns the recipients of a timeout after so many repetitions. */
+  private List<Integer> collectors(int repetitions) {
+    int size = state.committee.size();
+    long view = state.view().value();
+    int regular = repetitions == 0 ? 1 : repetitions == 1 ? Responders.FIRST : Responders.REGULAR;
+    IntStream chosen = preferred().limit(regular);
+    if (repetitions > 2) {
+      // Faulty members may have many seats in a row, but not most of the stake.
+      IntStream byStake = draws(-view - repetitions).limit(Responders.FIRST);
+      IntStream inTurn =
+          IntStream.range(0, size)
+              .filter(member -> Responders.isRotatedIn(size, member, view, repetitions - 1));
+      chosen = IntStream.concat(chosen, IntStream.concat(byStake, inTurn));
+    }
+    return chosen.distinct().boxed().toList();
+  }
+
+  private IntStream draws(long seed) {
+    return IntStream.range(0, DRAWS)
+        .map(i -> state.leaders.leader(new View(1L + Responders.scramble(seed * DRAWS + i))));
+  }
+
+  /**
+   * Returns the members that are asked first. The leader of the highest certified block has just
+   * been working. The others are scattered, because the next leaders may all be silent.
+   */
+  private IntStream preferred() {
+    View certified = state.record.highQc().view();
+    IntStream proven =
+        certified.equals(failedToCollect)
+            ? IntStream.empty()
+            : IntStream.of(state.leaders.leader(View.max(certified, View.GENESIS.next())));
+    int[] drawn = IntStream.concat(proven, draws(state.view().value())).toArray();
+    IntStream working =
+        IntStream.of(drawn)
+            .filter(each -> each != state.leader() && presence.isPresent(each))
+            .filter(each -> !rule.isSilent(each));
+    return IntStream.concat(working, IntStream.of(drawn)).distinct();
+  }
+}

@@ -1,0 +1,171 @@
+package io.hotshot4j.runtime.internal.epoch;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.core.Recipients;
+import io.hotshot4j.core.internal.Responders;
+import io.hotshot4j.runtime.internal.loop.Timers;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.EndsRequest;
+import io.hotshot4j.transport.PeerId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Measures the round trip to the other members when a view is overdue, so that a congested network
+ * lengthens its waits at once. The probe is a request for the ends of a future epoch, which every
+ * release with epochs answers with a few bytes. On the replica thread.
+ *
+ * <p>It asks a few members, and all of them if none answers soon. The result is the time for which
+ * connected members with over a third of the stake have not answered, so one of them is honest.
+ */
+public final class RoundTripProbe {
+  /** A shorter round trip fits the least timeout. */
+  private static final long LATE_NANOS = 250_000_000L;
+
+  private static final long LONGEST_NANOS = 4_000_000_000L;
+  private static final long HALF_LIFE_NANOS = 15_000_000_000L;
+
+  /** How often the result is raised while answers are missing. */
+  private static final long TICK_NANOS = 50_000_000L;
+
+  /** A member answers a peer only once in 500 ms, so an earlier request would seem to be slow. */
+  private static final long PAUSE_NANOS = 1_000_000_000L;
+
+  private enum Stage {
+    IDLE,
+    ASKED_FEW,
+    ASKED_ALL
+  }
+
+  private final Supplier<Membership> membership;
+  private final Predicate<PeerId> isPresent;
+  private final BiConsumer<Recipients, EpochMessage> outbound;
+  private final LongSupplier nanoTime;
+
+  /** The stakes of the members that have yet to answer. */
+  private final Map<PeerId, Long> awaited = new HashMap<>();
+
+  /** When members were asked during the last pause. */
+  private final Map<PeerId, Long> lastNanos = new HashMap<>();
+
+  private Stage stage = Stage.IDLE;
+  private long askedNanos;
+  private long sentNanos;
+  private long draws;
+  private long resultNanos;
+  private long measuredNanos;
+  private long reportedNanos;
+  private boolean isTicking;
+
+  /** Creates the probe of a node, given the membership of its latest known epoch. */
+  public RoundTripProbe(
+      PeerId self,
+      Supplier<Membership> membership,
+      Predicate<PeerId> isPresent,
+      BiConsumer<Recipients, EpochMessage> outbound,
+      LongSupplier nanoTime) {
+    this.membership = membership;
+    this.isPresent = isPresent;
+    this.outbound = outbound;
+    this.nanoTime = nanoTime;
+    draws = self.hashCode();
+  }
+
+  /** A view takes longer than expected. */
+  public void onOverdue() {
+    if (stage == Stage.IDLE) {
+      ask(Stage.ASKED_FEW, Responders.FIRST);
+      askAwaited();
+    }
+  }
+
+  private void askAwaited() {
+    sentNanos = nanoTime.getAsLong();
+    for (PeerId peer : awaited.keySet()) {
+      lastNanos.put(peer, sentNanos);
+      outbound.accept(Recipients.only(peer), request());
+    }
+  }
+
+  private void ask(Stage next, int most) {
+    long now = nanoTime.getAsLong();
+    Committee committee = membership.get().committee();
+    lastNanos.values().removeIf(last -> now - last >= PAUSE_NANOS);
+    awaited.clear();
+    for (int i = 0; i < committee.size() && awaited.size() < most; i++) {
+      int index = next == Stage.ASKED_ALL ? i : Responders.scramble(draws++) % committee.size();
+      Member member = committee.member(index);
+      PeerId peer = member.key().toPeerId();
+      if (isPresent.test(peer) && lastNanos.putIfAbsent(peer, now) == null) {
+        awaited.put(peer, member.stake());
+      }
+    }
+    stage = awaited.isEmpty() ? Stage.IDLE : next;
+    askedNanos = now;
+  }
+
+  private EndsRequest request() {
+    return new EndsRequest(membership.get().epoch().next(), BlockHeight.GENESIS);
+  }
+
+  /** A peer has answered or disconnected. */
+  public void onPeer(PeerId peer) {
+    if (awaited.remove(peer) != null && (stage == Stage.ASKED_FEW || !awaitsHonestMember())) {
+      stop();
+    }
+  }
+
+  private boolean awaitsHonestMember() {
+    long stake = awaited.values().stream().mapToLong(Long::longValue).sum();
+    return stake >= membership.get().committee().oneHonest();
+  }
+
+  private void stop() {
+    stage = Stage.IDLE;
+    awaited.clear();
+  }
+
+  /** Takes the steps that are due, and reports the result if it has changed. */
+  public void flush(Timers timers, LongConsumer report) {
+    if (stage == Stage.IDLE && reportedNanos == 0) {
+      return;
+    }
+    long now = nanoTime.getAsLong();
+    long result = resultNanos >> Math.min(Long.SIZE - 1, (now - measuredNanos) / HALF_LIFE_NANOS);
+    long waited = Math.min(now - askedNanos, LONGEST_NANOS);
+    if (stage == Stage.ASKED_FEW && waited >= Math.max(LATE_NANOS, result)) {
+      ask(Stage.ASKED_ALL, Integer.MAX_VALUE);
+      if (awaitsHonestMember()) {
+        sentNanos = now;
+        outbound.accept(Recipients.EVERYONE, request());
+      } else {
+        stop();
+      }
+    } else if (stage == Stage.ASKED_ALL && waited >= Math.min(result + TICK_NANOS, LONGEST_NANOS)) {
+      result = resultNanos = waited;
+      measuredNanos = now;
+      if (waited == LONGEST_NANOS) {
+        stop();
+      }
+    }
+    if (stage == Stage.ASKED_ALL && now - sentNanos >= PAUSE_NANOS) {
+      askAwaited(); // The request or its answer may have been lost.
+    }
+    if (result != reportedNanos) {
+      reportedNanos = result;
+      report.accept(result);
+    }
+    if (stage != Stage.IDLE && !isTicking) {
+      isTicking = true;
+      timers.set(now + TICK_NANOS, () -> isTicking = false);
+    }
+  }
+}
