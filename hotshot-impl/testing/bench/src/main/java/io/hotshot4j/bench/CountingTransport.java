@@ -11,13 +11,21 @@ import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 
 /** Counts the bytes of the frames that go through a transport, a broadcast once. */
 final class CountingTransport extends ForwardingTransport {
   final LongAdder bytes = new LongAdder();
 
+  private final Consumer<ByteBuffer> onReceived;
+
   CountingTransport(Transport transport) {
+    this(transport, frame -> {});
+  }
+
+  CountingTransport(Transport transport, Consumer<ByteBuffer> onReceived) {
     super(transport);
+    this.onReceived = onReceived;
   }
 
   @Override
@@ -28,6 +36,7 @@ final class CountingTransport extends ForwardingTransport {
           @Override
           public Admission onFrame(PeerId from, ByteBuffer frame) {
             bytes.add(frame.remaining());
+            onReceived.accept(frame);
             return handler.onFrame(from, frame);
           }
 

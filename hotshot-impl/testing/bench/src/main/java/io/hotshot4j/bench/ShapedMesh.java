@@ -111,8 +111,7 @@ final class ShapedMesh implements AutoCloseable {
     }
   }
 
-  private static void run(String program, String commands)
-      throws IOException, InterruptedException {
+  static void run(String program, String commands) throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(program, "-batch", "-")
             .redirectError(ProcessBuilder.Redirect.INHERIT)

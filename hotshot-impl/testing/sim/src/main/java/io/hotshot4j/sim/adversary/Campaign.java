@@ -7,7 +7,9 @@ import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.Limits;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
@@ -213,7 +215,9 @@ final class Campaign extends Attacker {
       return;
     }
     Optional<? extends Message> answer = Optional.empty();
-    if (message instanceof BlockRequest request) {
+    if (message instanceof Timeout timeout) {
+      collect(world.nodes.get(member), timeout);
+    } else if (message instanceof BlockRequest request) {
       answer = Optional.ofNullable(served.get(request.leaf()));
     } else if (message instanceof RangeRequest request) {
       answer = Optional.of(Library.range(dice.pick(victims).disk, request.from()));
@@ -231,6 +235,21 @@ final class Campaign extends Attacker {
     boolean bad = strikes(FaultKind.POISONED_ANSWER, 0.7);
     network.sendLater(
         member, from, bad ? Poison.answer(answer.get(), dice) : answer.get(), span(0, 0.1));
+  }
+
+  /** A faulty collector keeps timeouts to itself, or passes them or their certificate to a few. */
+  private void collect(SimNode member, Timeout timeout) {
+    if (membership.committee().size() <= Limits.VOTE_TO_EVERYONE_MEMBERS) {
+      return;
+    }
+    if (strikes(FaultKind.SELECTIVE_SEND, 0.3)) {
+      later(member, dice.pick(victims), timeout, 0.2);
+    }
+    Optional<TimeoutCertificate> formed = knowledge.lowestTc(timeout.view().value());
+    if (formed.isPresent() && strikes(FaultKind.WITHHELD_CERTIFICATE, 0.3)) {
+      later(
+          member, dice.pick(victims), new Certificates(membership.rootCertificate(), formed), 0.2);
+    }
   }
 
   // ---------------------------------------------------------------- as a leader

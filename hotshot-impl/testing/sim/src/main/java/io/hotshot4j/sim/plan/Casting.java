@@ -21,6 +21,9 @@ final class Casting {
           Role.SCRIPTED,
           Role.BAD_DISK);
 
+  /** Larger committees mostly have all the faulty members that they tolerate. */
+  private static final int LARGE = 18;
+
   final long[] stakes;
   final List<Role> roles;
   final BitSet doomed = new BitSet();
@@ -37,7 +40,7 @@ final class Casting {
       if (anyFaulty && stakes[member] <= budget) {
         parts[member] = mixed ? dice.pick(FAULTY) : faulty;
         budget -= stakes[member];
-        anyFaulty = dice.chance(0.8);
+        anyFaulty = dice.chance(members > LARGE ? 0.97 : 0.8);
       }
     }
     for (int member : shuffled(members, dice)) {

@@ -15,9 +15,9 @@ import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 
 /**
- * Simulates seed after seed. Arguments: {@code minutes}, {@code seeds} or {@code changes}, the
- * number of minutes, of seeds or of seeds with changes of members, threads, first seed, directory
- * for failing seeds. Ends with 1 if anything was violated.
+ * Simulates seed after seed. Arguments: {@code minutes}, {@code seeds}, {@code changes} or {@code
+ * large}, the number of minutes or seeds, threads, first seed, directory for failing seeds. Ends
+ * with 1 if anything was violated.
  */
 public final class Soak {
   private static final long PROGRESS_SECONDS = 30;
@@ -47,9 +47,11 @@ public final class Soak {
     if (!arguments[0].equals("minutes")) {
       long seeds = Long.parseLong(arguments[1]);
       LongFunction<SimConfig> configs =
-          arguments[0].equals("changes")
-              ? seed -> inEitherVersion(SimConfig.swarmWithChanges(seed))
-              : Soak::mixed;
+          switch (arguments[0]) {
+            case "changes" -> seed -> inEitherVersion(SimConfig.swarmWithChanges(seed));
+            case "large" -> seed -> inEitherVersion(SimConfig.large(seed));
+            default -> Soak::mixed;
+          };
       soak = new Soak(first, seed -> seed - first < seeds, configs, failures);
       System.out.printf("running seeds %d to %d%n", first, first + seeds - 1);
     } else {
