@@ -44,8 +44,15 @@ class VoteBroadcastTest {
 
   @Test
   void broadcastVotesSaveAMessageDelay() {
-    long byDefault = millisToDecide(start(0, MEMBERS, Availability.ALL), "a");
-    assertEquals(byDefault - 1, millisToDecide(start(MEMBERS, MEMBERS, Availability.ALL), "a"));
+    assertEquals(millisAfterGreetings(0) - 1, millisAfterGreetings(MEMBERS));
+  }
+
+  /** Members greet each other with one of their first votes, which acts like a broadcast. */
+  private static long millisAfterGreetings(int configured) {
+    Cluster cluster = start(configured, MEMBERS, Availability.ALL);
+    millisToDecide(cluster, "a");
+    cluster.run(10);
+    return millisToDecide(cluster, "b");
   }
 
   @ParameterizedTest

@@ -343,7 +343,7 @@ class BlockBuilderTest {
     start(job());
 
     assertEquals(List.of(1), counts(answers));
-    assertEquals(1, pool.proposable());
+    assertTrue(pool.isOwnPoolWaiting());
   }
 
   @Test
