@@ -125,7 +125,7 @@ final class Timeouts {
       changeView(
           formed.get(), collects || view.isAfter(state.view()) && !state.votesGoToEveryone());
     } else {
-      if (view.equals(state.view())) {
+      if (view.equals(state.view()) && !state.votesGoToEveryone()) {
         announce(timeout, collects && from.equals(state.peer(timeout.signer())));
       }
       schedule.onDemand();

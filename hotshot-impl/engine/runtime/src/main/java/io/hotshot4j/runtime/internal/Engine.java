@@ -184,7 +184,8 @@ final class Engine implements ReplicaLoop.Handler {
     node.net()
         .roundTrips()
         .flush(
-            loop.timers(), nanos -> loop.call((replica, now) -> replica.onRoundTrip(now, nanos)));
+            at -> loop.timers().set(at, () -> {}),
+            nanos -> loop.call((replica, now) -> replica.onRoundTrip(now, nanos)));
     base.forwarder.setAbility(!lacksState, !(lacksState && applying.votes.staysBehind()));
     base.forwarder.flush(loop::step, loop.timers());
     applying.readiness.onReplica(loop.status(), loop.knowsCertifiedBlock());

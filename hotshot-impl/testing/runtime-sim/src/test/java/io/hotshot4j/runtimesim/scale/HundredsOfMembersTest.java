@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.View;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HundredsOfMembersTest {
   private static final long SEED = Long.getLong("scale.seed", 1);
   private static final int PROPOSAL = 1;
+  private static final int PAYLOAD = 2;
   private static final int VOTE = 3;
   private static final int TIMEOUT = 4;
   private static final int CERTIFICATES = 5;
@@ -48,11 +50,19 @@ class HundredsOfMembersTest {
     return network.bytes() - before;
   }
 
-  /** Counts all that a failed view adds, also to the views before and after it. */
+  /** Counts what a failed view adds to later views too, and a silent leader to the one before. */
   private static void checkFailedViews(LargeNetwork network) {
     network.decide(5);
+    long earlierPayloads = network.relay.bytes[PAYLOAD];
     double healthy = bytesOf(network, 10) / 10.0;
+    long healthyPayloads = network.relay.bytes[PAYLOAD] - earlierPayloads;
+    View failing = network.decided.view().plus(5);
+    RelayedNode last = network.nodes.get(network.leaderIn(4));
+    long before = network.bytes();
     network.nodes.get(network.leaderIn(5)).kill();
+    network.runUntil(() -> !failing.isAfter(last.engine().orElseThrow().status().view()), 5_000);
+    assertAtMost(
+        "the views before a killed leader, healthy views", 8, (network.bytes() - before) / healthy);
     assertAtMost("killed leader, healthy views", 8, bytesOf(network, 10) / healthy - 10);
     assertAtMost("killed leader, ms", 3_000, network.takeLongestGapMillis());
 
@@ -63,7 +73,11 @@ class HundredsOfMembersTest {
 
     network.decide(5);
     network.nodes.get(network.leaderIn(5)).hangsInBuild = true;
-    assertAtMost("hung leader, healthy views", 20, bytesOf(network, 10) / healthy - 10);
+    long payloads = network.relay.bytes[PAYLOAD];
+    long bytes = bytesOf(network, 10);
+    // The transactions of those seconds would have been sent anyway.
+    long backlog = network.relay.bytes[PAYLOAD] - payloads - healthyPayloads;
+    assertAtMost("hung leader, healthy views", 20, (bytes - backlog) / healthy - 10);
   }
 
   @ParameterizedTest

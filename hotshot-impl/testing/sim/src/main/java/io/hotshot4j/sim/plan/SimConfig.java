@@ -58,11 +58,6 @@ public record SimConfig(
         .withChanges(2 + dice.below(3));
   }
 
-  /** Returns a short configuration of 17 to 40 members, which send their timeouts to collectors. */
-  public static SimConfig large(long seed) {
-    return swarm(seed).withNodes(17 + Math.floorMod(seed, 24)).withViews(CHANGING_VIEWS);
-  }
-
   /** Returns a configuration with correct replicas and the default number of views. */
   public static SimConfig of(long seed, int nodes) {
     return new SimConfig(seed, nodes, DEFAULT_VIEWS, Mutant.NONE, Restriction.NONE, false);

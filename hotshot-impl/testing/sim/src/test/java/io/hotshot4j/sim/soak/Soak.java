@@ -49,7 +49,7 @@ public final class Soak {
       LongFunction<SimConfig> configs =
           switch (arguments[0]) {
             case "changes" -> seed -> inEitherVersion(SimConfig.swarmWithChanges(seed));
-            case "large" -> seed -> inEitherVersion(SimConfig.large(seed));
+            case "large" -> seed -> inEitherVersion(large(seed));
             default -> Soak::mixed;
           };
       soak = new Soak(first, seed -> seed - first < seeds, configs, failures);
@@ -68,6 +68,11 @@ public final class Soak {
   public static SimConfig mixed(long seed) {
     return inEitherVersion(
         seed % 3 == 1 ? SimConfig.swarmWithChanges(seed) : SimConfig.swarm(seed));
+  }
+
+  /** Returns a short configuration of 17 to 40 members, which send their timeouts to collectors. */
+  private static SimConfig large(long seed) {
+    return SimConfig.swarm(seed).withNodes(17 + Math.floorMod(seed, 24)).withViews(30);
   }
 
   /** Seven seeds in 14 start with version 2. No other choice has a period of seven. */

@@ -6,7 +6,6 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.internal.Responders;
-import io.hotshot4j.runtime.internal.loop.Timers;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.EndsRequest;
 import io.hotshot4j.transport.PeerId;
@@ -63,7 +62,7 @@ public final class RoundTripProbe {
   private long resultNanos;
   private long measuredNanos;
   private long reportedNanos;
-  private boolean isTicking;
+  private long tickNanos;
 
   /** Creates the probe of a node, given the membership of its latest known epoch. */
   public RoundTripProbe(
@@ -77,6 +76,7 @@ public final class RoundTripProbe {
     this.outbound = outbound;
     this.nanoTime = nanoTime;
     draws = self.hashCode();
+    tickNanos = nanoTime.getAsLong();
   }
 
   /** A view takes longer than expected. */
@@ -133,8 +133,12 @@ public final class RoundTripProbe {
     awaited.clear();
   }
 
-  /** Takes the steps that are due, and reports the result if it has changed. */
-  public void flush(Timers timers, LongConsumer report) {
+  /**
+   * Takes the steps that are due, and reports the result if it has changed.
+   *
+   * @param wakeAt is told when to call this method again
+   */
+  public void flush(LongConsumer wakeAt, LongConsumer report) {
     if (stage == Stage.IDLE && reportedNanos == 0) {
       return;
     }
@@ -163,9 +167,9 @@ public final class RoundTripProbe {
       reportedNanos = result;
       report.accept(result);
     }
-    if (stage != Stage.IDLE && !isTicking) {
-      isTicking = true;
-      timers.set(now + TICK_NANOS, () -> isTicking = false);
+    if (stage != Stage.IDLE && now - tickNanos >= 0) {
+      tickNanos = now + TICK_NANOS;
+      wakeAt.accept(tickNanos);
     }
   }
 }

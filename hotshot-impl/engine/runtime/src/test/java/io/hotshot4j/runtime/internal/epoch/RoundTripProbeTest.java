@@ -9,7 +9,6 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.runtime.internal.loop.Timers;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +22,6 @@ class RoundTripProbeTest {
       Ed25519.publicKeys(IntStream.range(0, 19).mapToObj(Ed25519::insecureKeyPair).toList());
   private final List<PeerId> others = keys.stream().skip(1).map(PublicKey::toPeerId).toList();
   private final Membership membership = Membership.of(Genesis.of(Committee.ofEqualStake(keys)));
-  private final Timers timers = new Timers();
   private final List<Recipients> requests = new ArrayList<>();
   private long now;
   private long resultMillis;
@@ -38,7 +36,7 @@ class RoundTripProbeTest {
   private void pass(long millis) {
     for (long end = now + millis * MILLI; now < end; ) {
       now += 50 * MILLI;
-      probe.flush(timers, nanos -> resultMillis = nanos / MILLI);
+      probe.flush(at -> {}, nanos -> resultMillis = nanos / MILLI);
     }
   }
 
