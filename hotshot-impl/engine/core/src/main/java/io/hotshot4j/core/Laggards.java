@@ -131,7 +131,7 @@ final class Laggards {
     if (view.equals(state.record.highQc().view()) && getsOnlyRetransmittedVotes(view)) {
       answerVote(from, view, state.member(from).isPresent() ? URGENT_PAUSE_NANOS : PATIENCE_NANOS);
     } else if (state.now - state.pacemaker.enteredNanos() >= PATIENCE_NANOS) {
-      answer(from, view, PATIENCE_NANOS, false);
+      answer(from, view, PATIENCE_NANOS, involvesLeader(from, view));
     }
   }
 
@@ -160,8 +160,12 @@ final class Laggards {
   /** The view's leader obtains the certificate from any member that has it, and passes it on. */
   private void answerVote(PeerId peer, View view, long pauseNanos) {
     sendVote(peer, view);
-    boolean isLeader = state.leads(view) || state.indexOf(peer) == state.leaders.leader(view);
-    answer(peer, view, pauseNanos, isLeader);
+    answer(peer, view, pauseNanos, involvesLeader(peer, view));
+  }
+
+  private boolean involvesLeader(PeerId peer, View view) {
+    return view.equals(state.record.highQc().view())
+        && (state.leads(view) || state.indexOf(peer) == state.leaders.leader(view));
   }
 
   /** Sends a member this member's vote of a view, if it has one, and only once. */

@@ -24,6 +24,8 @@ final class Reminders {
   private final int self;
   private View view = View.GENESIS;
   private int remindersSent;
+  private int doublings;
+  private boolean hasShownItself;
   private int heartbeatsSent;
   private OptionalLong nextHeartbeatNanos = OptionalLong.empty();
   private boolean missedTurn;
@@ -56,6 +58,8 @@ final class Reminders {
     }
     view = state.view();
     remindersSent = 0;
+    doublings = 0;
+    hasShownItself = false;
     heartbeatsSent = 0;
     nextHeartbeatNanos = OptionalLong.empty();
   }
@@ -99,7 +103,10 @@ final class Reminders {
     if (nextHeartbeatNanos.isEmpty() || state.now >= nextHeartbeatNanos.getAsLong()) {
       if (nextHeartbeatNanos.isPresent() && canBuild) {
         sendHeartbeat(heartbeatsSent++ == 0);
-      } else if (canBuild && !state.votesGoToEveryone() && state.pacemaker.failedViews() > 0) {
+      } else if (canBuild
+          && !hasShownItself
+          && !state.votesGoToEveryone()
+          && state.pacemaker.failedViews() > 0) {
         sendHeartbeat(false); // A backlog may take longer to arrive than the halved timeout.
       }
       nextHeartbeatNanos = OptionalLong.of(state.now + ViewClock.HEARTBEAT_NANOS);
@@ -116,6 +123,7 @@ final class Reminders {
 
   /** The sender applies its heartbeat too, so that it does not time out before the others. */
   private void sendHeartbeat(boolean opensView) {
+    hasShownItself = true;
     state.send(Recipients.EVERYONE, certificates(opensView));
     schedule.onCertificates(self);
     schedule.arm();
@@ -127,10 +135,10 @@ final class Reminders {
    */
   private void remind(long dueNanos) {
     if (state.now >= nextReminderNanos(dueNanos)) {
-      boolean areNeeded = remindersSent == 1 || state.isResponder(view.value(), 0);
+      boolean areNeeded = ++remindersSent == 2 || state.isResponder(view.value(), 0);
       state.send(Recipients.only(state.peer(state.leader())), certificates(areNeeded));
       while (state.now >= nextReminderNanos(dueNanos)) {
-        remindersSent++;
+        doublings++;
       }
     }
     state.setTimer(TimerKind.PROPOSE, nextReminderNanos(dueNanos));
@@ -140,6 +148,6 @@ final class Reminders {
     long halfTimeout = Math.max(schedule.timeoutNanos(), TimeoutRule.SHORTEST_NANOS) / 2;
     long interval = state.votesGoToEveryone() ? ViewClock.HEARTBEAT_NANOS : schedule.overdueNanos();
     long most = state.isResponder(view.value(), 0) ? halfTimeout : interval;
-    return dueNanos + (Math.min(interval, most) << remindersSent);
+    return dueNanos + (Math.min(interval, most) << doublings);
   }
 }

@@ -132,7 +132,8 @@ final class Retransmitter {
   void greet(PeerId peer) {
     if (!hasTimeoutForCollectors()) {
       sayAgain(Recipients.only(peer));
-    } else if (routing.collects(state.indexOf(peer)) || routing.collects(state.self.getAsInt())) {
+    } else if (routing.collects(state.indexOf(peer))
+        || routing.collects(state.memberIndex.orElse(-1))) {
       sendTimeout(Recipients.only(peer));
     }
     laggards.greet(peer);

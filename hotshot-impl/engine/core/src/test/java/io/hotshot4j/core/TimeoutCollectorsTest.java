@@ -1,15 +1,21 @@
 package io.hotshot4j.core;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Timeout;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -93,6 +99,25 @@ class TimeoutCollectorsTest {
     View stuck = cluster.node(0).view();
     down.get(4).restart();
     cluster.runUntil("the next view", () -> cluster.node(0).view().isAfter(stuck), 2_000);
+  }
+
+  @Test
+  void aMemberThatHasTimedOutAndKnowsTheEndOfItsEpochSurvivesAConnection() {
+    EpochFixture epoch = EpochFixture.of(Genesis.of(EpochFixture.committee("abcdefghijklmnopq")));
+    EpochFixture.Node member = epoch.start('a');
+    member.fire(TimerKind.VIEW);
+    Timeout own =
+        new Timeout(
+            new View(1),
+            Epoch.FIRST,
+            0,
+            epoch.qc(epoch.root()),
+            Optional.empty(),
+            Optional.empty(),
+            new Signature(Bytes.ofHex("01")));
+    member.step(new Input.Attested(own));
+    member.learn(epoch.end(epoch.ending(epoch.root(), 1, "abcd")));
+    assertDoesNotThrow(() -> member.step(new Input.PeerChanged(EpochFixture.peer('z'), true)));
   }
 
   @Test

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HundredsOfMembersTest {
   private static final long SEED = Long.getLong("scale.seed", 1);
   private static final int PROPOSAL = 1;
-  private static final int PAYLOAD = 2;
   private static final int VOTE = 3;
   private static final int TIMEOUT = 4;
   private static final int CERTIFICATES = 5;
@@ -50,19 +49,29 @@ class HundredsOfMembersTest {
     return network.bytes() - before;
   }
 
-  /** Counts what a failed view adds to later views too, and a silent leader to the one before. */
+  /**
+   * Runs until a member that is not the victim has entered a view, and returns the bytes so far.
+   */
+  private static long bytesUntil(LargeNetwork network, RelayedNode member, View view) {
+    assertTrue(
+        network.runUntil(
+            () -> !view.isAfter(member.engine().orElseThrow().status().view()), 30_000));
+    return network.bytes();
+  }
+
+  /**
+   * A killed or silent leader is also charged with what it adds to the next ten blocks. A hung one
+   * is not, because those contain the transactions of many seconds.
+   */
   private static void checkFailedViews(LargeNetwork network) {
     network.decide(5);
-    long earlierPayloads = network.relay.bytes[PAYLOAD];
     double healthy = bytesOf(network, 10) / 10.0;
-    long healthyPayloads = network.relay.bytes[PAYLOAD] - earlierPayloads;
-    View failing = network.decided.view().plus(5);
-    RelayedNode last = network.nodes.get(network.leaderIn(4));
+
     long before = network.bytes();
     network.nodes.get(network.leaderIn(5)).kill();
-    network.runUntil(() -> !failing.isAfter(last.engine().orElseThrow().status().view()), 5_000);
-    assertAtMost(
-        "the views before a killed leader, healthy views", 8, (network.bytes() - before) / healthy);
+    long entered =
+        bytesUntil(network, network.nodes.get(network.leaderIn(1)), network.decided.view().plus(5));
+    assertAtMost("up to a killed leader, healthy views", 20, (entered - before) / healthy);
     assertAtMost("killed leader, healthy views", 8, bytesOf(network, 10) / healthy - 10);
     assertAtMost("killed leader, ms", 3_000, network.takeLongestGapMillis());
 
@@ -72,12 +81,15 @@ class HundredsOfMembersTest {
     mute.isMute = false;
 
     network.decide(5);
+    View hung = network.decided.view().plus(5);
+    RelayedNode other = network.nodes.get(network.leaderIn(1));
     network.nodes.get(network.leaderIn(5)).hangsInBuild = true;
-    long payloads = network.relay.bytes[PAYLOAD];
-    long bytes = bytesOf(network, 10);
-    // The transactions of those seconds would have been sent anyway.
-    long backlog = network.relay.bytes[PAYLOAD] - payloads - healthyPayloads;
-    assertAtMost("hung leader, healthy views", 20, (bytes - backlog) / healthy - 10);
+    entered = bytesUntil(network, other, hung);
+    assertAtMost(
+        "hung leader, healthy views",
+        20,
+        (bytesUntil(network, other, hung.next()) - entered) / healthy);
+    network.decide(10);
   }
 
   @ParameterizedTest

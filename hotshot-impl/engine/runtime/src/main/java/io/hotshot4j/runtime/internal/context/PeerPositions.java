@@ -28,6 +28,7 @@ public final class PeerPositions {
   private final Map<PeerId, Position> positions = new ConcurrentHashMap<>();
   private volatile Map<PeerId, Long> stakes = Map.of();
   private volatile long needed;
+  private volatile boolean isSmall;
 
   /** The member has left every view below this one, and has decided this height. */
   private record Position(long view, long height) {
@@ -49,6 +50,7 @@ public final class PeerPositions {
     Long own = others.remove(self.toPeerId());
     needed = Math.min(committee.oneHonest(), committee.quorum() - (own == null ? 0 : own));
     stakes = others;
+    isSmall = committee.size() <= Limits.VOTE_TO_EVERYONE_MEMBERS;
     positions.keySet().retainAll(others.keySet());
   }
 
@@ -66,7 +68,7 @@ public final class PeerPositions {
     } else if (message instanceof Certificates certificates) {
       QuorumCertificate qc = certificates.highQc();
       // Members of a large committee send the root's certificate in place of their highest.
-      if (stakes.size() < Limits.VOTE_TO_EVERYONE_MEMBERS || qc.signers().size() > 0) {
+      if (isSmall || qc.signers().size() > 0) {
         positions.put(from, new Position(qc.view().value() + 1, 0));
       }
     } else if (message instanceof Report report) {

@@ -43,7 +43,7 @@ public final class EndExchange {
   private final Map<PeerId, Answered> answered = new HashMap<>();
 
   /** When a peer was last answered, and the request with which it would continue. */
-  private record Answered(long nanos, Optional<EndsRequest> next) {}
+  private record Answered(long nanos, Optional<EndsRequest> next, boolean wasEmpty) {}
 
   /** Creates the exchange of one node. */
   public EndExchange(
@@ -92,11 +92,13 @@ public final class EndExchange {
     Answered last = answered.get(from);
     if (last != null
         && now - last.nanos() < PAUSE_NANOS
-        && !last.next().equals(Optional.of(request))) {
+        && !last.next().equals(Optional.of(request))
+        // An empty answer may have shown the peer that it lacks an end.
+        && !(last.wasEmpty() && epochs.history().end(request.from()).isPresent())) {
       return Optional.empty();
     }
     Ends ends = ends(request);
-    remember(answered, from, new Answered(now, continuation(ends)));
+    remember(answered, from, new Answered(now, continuation(ends), ends.pieces().isEmpty()));
     return Optional.of(ends);
   }
 

@@ -126,6 +126,15 @@ class EndExchangeTest {
   }
 
   @Test
+  void anEmptyAnswerDoesNotDelayTheEndThatItReveals() {
+    endEpochs(1, 1);
+    ahead.answer(new EndsRequest(new Epoch(2), BlockHeight.GENESIS));
+    ahead.answer(new EndsRequest(Epoch.FIRST, BlockHeight.GENESIS));
+    ahead.answer(new EndsRequest(Epoch.FIRST, BlockHeight.GENESIS));
+    assertEquals(2, ahead.sent.size());
+  }
+
+  @Test
   void piecesThatNoQuorumCoversAreNotKept() {
     EndPieces pieces = new EndPieces(behind.epochs::isCertified);
     EpochEnd end = end(FIRST, committee(4), 600);
