@@ -20,6 +20,7 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.ethereum.PaymentOptions;
 import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.harness.Anvil;
@@ -166,6 +167,15 @@ class JavaClientTest {
     assertFalse(wallet.isDelivered(deposit + 1));
     long second =
         own(builder.signer(Ed25519.signer(Ed25519.insecureKeyPair(1))).build()).deposit(50);
+    // A new client resumes by the journal alone, although it reaches no node.
+    var journal = PaymentOptions.defaults().withJournal(home.resolve("journal"));
+    Bytes order = Ed25519.insecureKeyPair(3).publicKey().encoded();
+    long paid =
+        depositOnce(RollupClient.builder(genesis, nodes), bridge, providers, journal, order);
+    long funds = observer.bridgeGwei();
+    var cutOff = RollupClient.builder(genesis, List.of(URI.create(nodes.get(1) + "/none")));
+    assertEquals(paid, depositOnce(cutOff, bridge, providers, journal, order));
+    assertEquals(funds, observer.bridgeGwei());
     l1.mine(4);
     Eventually.retryUntil("delivered", () -> wallet.isDelivered(second));
     String call = "300 " + address;
@@ -210,7 +220,7 @@ class JavaClientTest {
     }
     // end:claim
     assertEquals(List.of(), wallet.unpaidClaims(0));
-    assertEquals(730, observer.bridgeGwei());
+    assertEquals(737, observer.bridgeGwei());
   }
 
   private StateBuilder<Long> node(Genesis genesis) {
@@ -262,5 +272,18 @@ class JavaClientTest {
     server.start();
     started.push(() -> server.stop(0));
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+  }
+
+  private static long depositOnce(
+      RollupClient.Builder builder,
+      String bridge,
+      List<URI> providers,
+      PaymentOptions options,
+      Bytes data)
+      throws IOException, InterruptedException {
+    try (RollupClient client =
+        builder.account(SECRET).bridge(bridge, providers).payments(options).build()) {
+      return client.deposit(7, data, "order 1");
+    }
   }
 }

@@ -205,6 +205,14 @@ public final class L1Wallet implements AutoCloseable {
     return send(gwei, data, Payment.requireId(id));
   }
 
+  /** Returns whether a deposit with these arguments would resume one. The id may be empty. */
+  synchronized boolean resumes(long gwei, Bytes data, String id)
+      throws IOException, InterruptedException {
+    BigInteger wei = BigInteger.valueOf(gwei).multiply(GWEI);
+    return sender.pay(
+        id, it -> it.resumes(bridge.address(), StateBridgeContract.deposit(data), wei));
+  }
+
   private long send(long gwei, Bytes data, String id) throws IOException, InterruptedException {
     if (gwei < 1) {
       throw new IllegalArgumentException("a deposit must be at least 1 gwei, not " + gwei);

@@ -11,8 +11,10 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.ethereum.PaymentOptions;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.ethereum.internal.l1.Payer;
+import io.hotshot4j.ethereum.internal.l1.Payment;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.l1.Claim;
@@ -38,6 +40,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -66,9 +69,6 @@ public final class RollupClient implements AutoCloseable {
   /** Only proofs raise it. A height that a node merely reports could block all later reads. */
   private final AtomicLong provenHeight = new AtomicLong();
 
-  /** The retry of a deposit that may be pending must not fail as if nothing had been sent. */
-  private volatile Optional<Bytes> openDeposit = Optional.empty();
-
   /**
    * A key's value in the state after a final block.
    *
@@ -90,7 +90,10 @@ public final class RollupClient implements AutoCloseable {
         from.bridge.map(
             it ->
                 L1Wallet.connect(
-                    from.providers, it.toString(), required(from.secret, "account").toHex()));
+                    from.providers,
+                    it.toString(),
+                    required(from.secret, "account").toHex(),
+                    from.payments));
     nodes = new NodeRotation(from.nodes, from.perAttempt, from.total, from.time);
     nodes.tokens.putAll(from.tokens);
   }
@@ -343,14 +346,31 @@ public final class RollupClient implements AutoCloseable {
    *     {@link L1Wallet} sends any data
    */
   public long deposit(long gwei, Bytes data) throws IOException, InterruptedException {
-    if (!openDeposit.equals(Optional.of(data))) {
+    return checkedWallet(gwei, data, "").deposit(gwei, data);
+  }
+
+  /**
+   * Like {@link #deposit(long, Bytes)}, but all calls with one id make one deposit, and return its
+   * index, also after a success. With a {@linkplain Builder#payments journal}, that holds across
+   * crashes; without one, for this object.
+   *
+   * @param data {@code client().encoded()} for this client's own account
+   * @param id 1 to 256 characters, such as an order's number. It is not sent to L1
+   * @throws IllegalArgumentException also if the id has been used with other arguments
+   */
+  public long deposit(long gwei, Bytes data, String id) throws IOException, InterruptedException {
+    return checkedWallet(gwei, data, Payment.requireId(id)).deposit(gwei, data, id);
+  }
+
+  /** Checks only a new deposit, because a retry must not fail as if nothing had been sent. */
+  private L1Wallet checkedWallet(long gwei, Bytes data, String id)
+      throws IOException, InterruptedException {
+    L1Wallet l1 = required(wallet, "bridge");
+    if (!l1.resumes(gwei, data, id)) {
       verifyBridge();
       checkBeneficiary(data);
     }
-    openDeposit = Optional.of(data);
-    long index = required(wallet, "bridge").deposit(gwei, data);
-    openDeposit = Optional.empty();
-    return index;
+    return l1;
   }
 
   /**
@@ -400,6 +420,7 @@ public final class RollupClient implements AutoCloseable {
     private Optional<Bytes> secret = Optional.empty();
     private Optional<EthereumAddress> bridge = Optional.empty();
     private List<URI> providers = List.of();
+    private PaymentOptions payments = PaymentOptions.defaults();
     private Optional<Checkpoint> checkpoint = Optional.empty();
     private final Map<URI, String> tokens = new HashMap<>();
     private Agreement agreement;
@@ -443,6 +464,15 @@ public final class RollupClient implements AutoCloseable {
     public Builder bridge(String address, List<URI> l1Providers) {
       bridge = Optional.of(EthereumAddress.parse("the bridge", address));
       providers = List.copyOf(l1Providers);
+      return this;
+    }
+
+    /**
+     * Sets the journal and the limit on the gas price for deposits and claims. By default there is
+     * no journal, so only this client can resume its payments.
+     */
+    public Builder payments(PaymentOptions options) {
+      payments = Objects.requireNonNull(options, "options");
       return this;
     }
 

@@ -172,6 +172,11 @@ public final class Payment {
     return earlier(it -> it.to().equals(Optional.of(to)) && it.wei().equals(wei)).isPresent();
   }
 
+  /** Returns whether exactly this call would resume an earlier payment. */
+  public boolean resumes(EthereumAddress to, Bytes data, BigInteger wei) throws IOException {
+    return earlier(new Call(Optional.of(to), data, wei)).isPresent();
+  }
+
   private Optional<Attempt> earlier(Call call) throws IOException {
     return earlier(call::equals);
   }
