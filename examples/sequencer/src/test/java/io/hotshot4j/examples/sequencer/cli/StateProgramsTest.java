@@ -219,6 +219,17 @@ class StateProgramsTest {
   }
 
   @Test
+  void aBackupOfAChainThatSettlesAsksForAnObserver() throws Exception {
+    String warning = "needs an observer at another site";
+    assertFalse(good("backup", state, temporary.resolve("plain")).contains(warning));
+    for (String mark : List.of("light-clients", "signed-states")) {
+      Files.createFile(state.resolve(mark));
+      assertTrue(good("backup", state, temporary.resolve(mark)).contains(warning));
+      Files.delete(state.resolve(mark));
+    }
+  }
+
+  @Test
   void aBackupComesBackWithItsKeyOnlyIfThatWasWanted() throws Exception {
     Path key = state.resolve("key.pem");
     KeyFiles.write(key, Ed25519.insecureKeyPair(2), Optional.empty());

@@ -2,11 +2,13 @@ package io.hotshot4j.program.internal.commands;
 
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
+import io.hotshot4j.support.internal.chain.HomeNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,7 +20,9 @@ import picocli.CommandLine.Parameters;
     description =
         "Writes the chain, and the files that cannot be rebuilt, to a checksummed file. The node"
             + " may be running. The safety record is not included, so a restored member rejoins: it"
-            + " asks the other members for their progress before it signs.")
+            + " asks the other members for their progress before it signs. A backup cannot restart a"
+            + " chain whose state on L1 is newer, so a chain that settles there needs an observer"
+            + " at another site.")
 public final class BackupProgram extends ChainProgram {
   @Parameters(index = "0", paramLabel = "DIR", description = "State directory of a node.")
   private @Nullable Path directory;
@@ -49,6 +53,12 @@ public final class BackupProgram extends ChainProgram {
     List<String> unknown = tools.unknownFiles();
     if (!unknown.isEmpty()) {
       say("the backup omits files that the node has not written: " + String.join(", ", unknown));
+    }
+    if (Stream.of(HomeNames.LIGHT_CLIENTS, HomeNames.SIGNED_STATES)
+        .anyMatch(mark -> Files.exists(from.resolve(mark)))) {
+      say(
+          "this backup cannot restart the chain once L1 has a newer state: a chain that settles"
+              + " there needs an observer at another site");
     }
     if (!withKey) {
       Path key = NodeHome.of(from).keyFile();
