@@ -1,8 +1,9 @@
 package io.hotshot4j.api;
 
 /**
- * Signals that the node detected a fork and stopped. At least a third of the stake is Byzantine, so
- * the chain cannot be trusted until the operators have agreed on how to proceed.
+ * Signals that the node detected a fork and stopped. Either a recovery from backups or a forced
+ * rejoin has abandoned this node's last blocks, or at least a third of the stake is Byzantine. In
+ * the second case, the chain cannot be trusted until the operators have agreed on how to proceed.
  */
 public final class ForkException extends HotShotException {
   private static final long serialVersionUID = 1L;
@@ -13,7 +14,9 @@ public final class ForkException extends HotShotException {
   public ForkException(ForkEvidence evidence) {
     super(
         evidence.what()
-            + "; a third or more of the stake is Byzantine, proven for members "
+            + ". A likely cause is a recovery from backups, or a forced rejoin, that has abandoned"
+            + " this node's last blocks: see doc/network/recovery.md#an-abandoned-chain. If there was"
+            + " none, a third or more of the stake is Byzantine, proven for members "
             + evidence.culprits());
     this.evidence = evidence;
   }

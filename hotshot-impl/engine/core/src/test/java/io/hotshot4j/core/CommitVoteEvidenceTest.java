@@ -2,6 +2,7 @@ package io.hotshot4j.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.ForkEvidence;
 import io.hotshot4j.api.ForkException;
@@ -73,6 +74,7 @@ class CommitVoteEvidenceTest {
         assertThrows(ForkException.class, () -> node.hearCommitVotes(rival, 1, 2, 3));
 
     assertEquals(SignerSet.of(1, 2), fork.evidence().culprits());
+    assertTrue(fork.toString().matches(".*likely cause is a recovery from backups.*Byzantine.*"));
     assertEquals(List.of(), node.decided());
   }
 

@@ -310,7 +310,7 @@ final class ClientState {
     String message =
         ("The execution client has diverged: the network decided %s at height %s, but the client at"
                 + " %s %s. Check that it runs the same version and genesis as the other members'"
-                + " clients. Then restart both. If that does not help, delete its data and keep the consensus"
+                + " clients. Then restart both. If that does not help, move its data aside and keep the consensus"
                 + " storage")
             .formatted(decided.block(), decided.carrier().height(), api, what);
     return new Refusal(

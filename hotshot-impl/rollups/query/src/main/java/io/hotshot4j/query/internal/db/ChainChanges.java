@@ -141,7 +141,8 @@ final class ChainChanges {
     if (kept.isPresent() && !kept.get().equals(decided)) {
       String why =
           ("the query database in %s holds block %s at height %s, but the network decided %s;"
-                  + " delete the database to rebuild it from the chain")
+                  + " after a recovery from backups, it may be the only copy of the abandoned blocks."
+                  + " Keep it, and give the node an empty one, which it fills from the chain")
               .formatted(place, kept.get(), at, decided);
       otherBlock = why;
       throw new QueryException(why);

@@ -158,7 +158,7 @@ class QueryDatabaseTest {
     try (QueryDatabase database = open(kind)) {
       add(database, chain.next());
       DecidedBlock fork = new SampleChain().next(transaction(1, "fork"));
-      refused(database, fork, "delete the database");
+      refused(database, fork, "Keep it, and give the node an empty one");
     }
   }
 
