@@ -10,6 +10,7 @@ import io.hotshot4j.program.internal.commands.MemberKey;
 import io.hotshot4j.program.internal.commands.MembersProgram;
 import io.hotshot4j.program.internal.commands.RestoreProgram;
 import io.hotshot4j.program.internal.commands.StateProgram;
+import io.hotshot4j.program.internal.recovery.ExternalState;
 import io.hotshot4j.program.internal.recovery.RecoverProgram;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -63,7 +64,8 @@ final class StatePrograms {
           case "restore" -> Optional.of(new RestoreProgram(SequencerChain::tools));
           case "recover" ->
               Optional.of(
-                  new RecoverProgram(SequencerChain::tools, "--existing-network --storage"));
+                  new RecoverProgram(
+                      SequencerChain::tools, "--existing-network --storage", externalState(names)));
           case "resubmit" -> Optional.of(new ResubmitProgram());
           case "export" -> Optional.of(new ExportProgram(SequencerChain::tools, out));
           case "import" -> Optional.of(new ImportProgram(SequencerChain::tools, in));
@@ -71,5 +73,12 @@ final class StatePrograms {
         };
     Map<String, String> variables = name.equals("recover") ? MemberKey.variables(names) : Map.of();
     return program.map(found -> Programs.commandLine(found, names, variables, environment));
+  }
+
+  /** A {@link DerivedProgram} executes its blocks, and so cannot use a database server. */
+  private static ExternalState externalState(ProgramNames names) {
+    return names.equals(ProgramNames.SEQUENCER)
+        ? ExternalState.QUERY_DATABASE
+        : ExternalState.EXECUTION_CLIENT;
   }
 }

@@ -7,6 +7,7 @@ import io.hotshot4j.node.Disk;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.program.internal.recovery.ExternalState;
 import io.hotshot4j.program.internal.recovery.Reporter;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.server.internal.log.LogOutput;
@@ -55,7 +56,12 @@ public final class Sequencer implements AutoCloseable {
               settings.retrieval(),
               EthereumKey.ofMember(identity.key()::deriveSecret));
       parts.add(gateway.registry());
-      gateway.reportsWith(new Reporter(identity.key().publicKey(), settings.epochs()));
+      ExternalState external =
+          execution
+              .map(any -> ExternalState.EXECUTION_CLIENT)
+              .or(() -> settings.queryServer().map(any -> ExternalState.QUERY_DATABASE))
+              .orElse(ExternalState.NONE);
+      gateway.reportsWith(new Reporter(identity.key().publicKey(), settings.epochs(), external));
       gateway.readsL1With(settings.l1().map(Ethereum.Builder::build), execution);
       Optional<LogPayloads> payloads =
           state

@@ -26,6 +26,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.program.internal.members.MembersStatus;
+import io.hotshot4j.program.internal.recovery.ExternalState;
 import io.hotshot4j.program.internal.recovery.NodeReport;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.settlement.EthereumStatus;
@@ -116,6 +117,8 @@ final class FakeGateway implements NodeGateway {
             List.of(new NodeReport.Seat(key, 1)),
             null,
             block,
+            2,
+            ExternalState.QUERY_DATABASE,
             block,
             NodeReport.Safety.LOST,
             NodeReport.State.HELD,

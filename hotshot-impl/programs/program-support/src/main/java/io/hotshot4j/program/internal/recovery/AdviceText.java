@@ -2,16 +2,21 @@ package io.hotshot4j.program.internal.recovery;
 
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.program.internal.recovery.NodeReport.Plan;
+import io.hotshot4j.support.internal.chain.HomeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Puts a diagnosis into words.
  *
  * @param failures the URLs that gave no report, each with the reason
+ * @param possible what a node that does not report it may keep outside its directory
  */
-record AdviceText(Diagnosis facts, List<String> failures, Steps steps) {
+record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalState possible) {
   private static final String NOTHING = "nothing.";
   private static final String NO_BLOCK =
       "no decided block. Clients resubmit their pending transactions.";
@@ -20,7 +25,8 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps) {
   private record Parts(String situation, String next, String loss) {}
 
   String text() {
-    Parts parts = parts(facts.advice());
+    Advice advice = facts.advice();
+    Parts parts = parts(advice);
     List<String> lines = new ArrayList<>();
     facts.nodes().forEach(it -> lines.add(describe(it)));
     for (String key : facts.silent()) {
@@ -33,24 +39,45 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps) {
     }
     failures.forEach(it -> lines.add("no report from " + it));
     lines.add("\nSituation: " + parts.situation());
+    externalStates(advice).forEach(it -> lines.add("State elsewhere: " + it.advice));
     lines.add("Loses: " + parts.loss());
     lines.add("Next: " + parts.next().stripTrailing());
     if (parts.next().contains("$OPTIONS")) {
       lines.add(
-          "\n$OPTIONS stands for the node's other usual options, such as --config FILE, without any for a first start, a rejoin or a recovery.");
+          "\n$OPTIONS stands for the node's other usual options, such as --config FILE, without --existing-network and any for a first start, a rejoin or a recovery."
+              + " If the node is a service, give the service these options instead, because the node must run as its usual user.");
     }
     return String.join("\n", lines).strip();
   }
 
+  /** Returns the kinds of state outside the directories that may have blocks to be given up. */
+  private List<ExternalState> externalStates(Advice advice) {
+    Stream<NodeReport> affected =
+        switch (advice.situation()) {
+          case OTHER_CHAIN, MISSED_RECOVERY -> facts.nodes().stream().filter(facts::isOwn);
+          case CHAINS_DIFFER, TOO_FEW_KEYS, NO_BLOCKS -> facts.nodes().stream();
+          default ->
+              facts.nodes().stream()
+                  .filter(any -> advice.plan().filter(Plan::fromBackups).isPresent());
+        };
+    return affected
+        .map(it -> Objects.requireNonNullElse(it.externalState(), possible))
+        .filter(it -> it != ExternalState.NONE)
+        .distinct()
+        .toList();
+  }
+
   private String describe(NodeReport node) {
+    String place = Objects.requireNonNullElse(node.externalState(), ExternalState.NONE).place;
     boolean isMember = facts.isMember(node.key());
-    return "%s %s%s: height %s%s; %s"
+    return "%s %s%s: height %s%s%s; %s"
         .formatted(
             isMember ? "member" : "observer",
             node.key(),
             facts.isOwn(node) ? " (this node)" : "",
             node.height(),
             isMember ? ", safety record " + node.safety().name().toLowerCase(Locale.ROOT) : "",
+            place.isEmpty() ? "" : ", uses " + place,
             // The node's own hints at a recovery are guesses, which could contradict the advice.
             node.detail().replaceAll("; if [^;]*--(recover-from|force-rejoin)[^;]*", ""));
   }
@@ -99,13 +126,11 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps) {
                   + " To move the node here, stop it, disable its service, copy its whole directory, and run this command again.",
               NOTHING);
       case OTHER_CHAIN ->
-          new Parts(
-              "the members continue a chain that lacks this node's last block.",
-              stop()
-                  + "reset any state that it keeps elsewhere, move its blocks aside, and start it:"
-                  + steps.clear().stripTrailing()
-                  + steps.start(checkpoint()),
-              "the blocks that only this node has. Resubmit their transactions, and never restore a backup that has them.");
+          leaveChain("the members continue another chain, which lacks this node's last block.");
+      case MISSED_RECOVERY ->
+          leaveChain(
+              "the members may continue another chain: they have been through a recovery from backups or a forced rejoin"
+                  + " since this node's last block, and none of them has that block.");
       case CHAINS_DIFFER ->
           new Parts(
               "these nodes have different blocks at the same height: " + nodes,
@@ -147,7 +172,7 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps) {
               "the members that can take part are not a quorum.",
               "start an absent member, which needs only its key: "
                   + nodes
-                  + ". If those keys are lost, archive the chain and create a new network:"
+                  + ". If those keys are lost, set ARCHIVE to a new file, archive the chain there, and create a new network:"
                   + steps.export(),
               "nothing with a quorum of keys. A new network gives up ALL FUNDS IN A BRIDGE.");
       case NO_BLOCKS ->
@@ -181,10 +206,41 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps) {
           new Parts(
               "the recovery is held until L1's latest state is known to be in the chain, so that no bridge pays twice. The lines above give the reason of "
                   + nodes,
-              "if L1 has a height or an epoch that no node has reached, or another chain, the backups are too old. For any other reason, remove it or wait. With a newer backup, on one member, "
-                  + restore(),
+              release(advice.nodes()),
               "nothing while it is held. If no copy has the settled blocks, the chain stays halted.");
     };
+  }
+
+  private Parts leaveChain(String situation) {
+    return new Parts(
+        situation,
+        stop()
+            + "move its blocks aside, and start it:"
+            + steps.clear().stripTrailing()
+            + steps.start(checkpoint()),
+        "the blocks that only this node has. They stay in the directory $old, which may be their only copy."
+            + " Resubmit their transactions, and never restore a backup that has them.");
+  }
+
+  /** Returns the step that ends a hold. A restore would only bring back a mark of signed states. */
+  private String release(List<String> held) {
+    List<NodeReport> marked =
+        facts.nodes().stream()
+            .filter(it -> held.contains(it.key()) && it.detail().contains(HomeNames.SIGNED_STATES))
+            .toList();
+    Optional<NodeReport> own = marked.stream().filter(facts::isOwn).findFirst();
+    if (own.isPresent()) {
+      return "this node has signed a state, which anyone can request. If any contract has this chain's states,"
+          + " restart the node with --l1-provider and --light-client, or a bridge may pay twice."
+          + " Only if none has, stop the node, move its file signed-states aside, and start it:"
+          + steps.hide(HomeNames.SIGNED_STATES).stripTrailing()
+          + steps.start(Optional.ofNullable(own.get().plan()).map(Steps::options).orElse(""))
+          + AGAIN;
+    }
+    return marked.size() == held.size()
+        ? "run this command on those nodes, which are held by their file signed-states."
+        : "if L1 has a height or an epoch that no node has reached, or another chain, the backups are too old. For any other reason, remove it or wait. With a newer backup, on one member, "
+            + restore();
   }
 
   private Parts unreachable(List<String> unknown) {
@@ -229,7 +285,7 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps) {
   private static String waitFor(Advice advice) {
     return advice.nodes().isEmpty()
         ? "wait. If this lasts, do what the members' lines above say."
-        : "have %s restarted with %s"
+        : "have %s restarted with %s, in addition to --existing-network and the usual options."
             .formatted(
                 String.join(", ", advice.nodes()), Steps.options(advice.plan().orElseThrow()));
   }

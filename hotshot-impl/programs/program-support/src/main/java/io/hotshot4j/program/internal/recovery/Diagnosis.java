@@ -46,16 +46,36 @@ record Diagnosis(
     if (runs() != answers.stream().anyMatch(this::isOwn)) {
       return Optional.of(runs() ? Situation.NO_OWN_ANSWER : Situation.RUNS_ELSEWHERE);
     }
-    return Optional.of(Situation.COPIED).filter(any -> isCopy && hasRecord());
+    return ofChain().or(() -> Optional.of(Situation.COPIED).filter(any -> isCopy && hasRecord()));
+  }
+
+  /** Finds out whether active members with a third of the stake have left this node's chain. */
+  private Optional<Situation> ofChain() {
+    if (directory.height() == 0) {
+      return Optional.empty();
+    }
+    NodeReport stored = directory.stored().orElseThrow();
+    NodeReport own = own().orElseThrow();
+    if (stake(it -> it.isActive() && differs(it) && !stored.hasJumpedFrom(it)) >= third()) {
+      return Optional.of(Situation.OTHER_CHAIN);
+    }
+    // Pruning may leave no height to compare, and the new chain may have no decided block yet.
+    Predicate<NodeReport> recovered = it -> it.isActive() && it.hasJumpedFrom(own);
+    boolean isConfirmed =
+        answers.stream().filter(recovered).anyMatch(it -> stored.decided().equals(it.asked()));
+    return Optional.of(Situation.MISSED_RECOVERY)
+        .filter(any -> !isConfirmed && stake(recovered) >= third());
+  }
+
+  /** Returns whether a node and the directory have different blocks at one height. */
+  private boolean differs(NodeReport node) {
+    return directory.conflicts().contains(node.key())
+        || directory.stored().filter(node::contradicts).isPresent();
   }
 
   private Advice ofNetwork() {
     if (nodes().isEmpty()) {
       return Advice.of(Situation.UNREACHABLE);
-    }
-    Predicate<NodeReport> differs = it -> own().filter(it::contradicts).isPresent();
-    if (stake(differs.and(it -> it.state() == State.READY)) >= third()) {
-      return Advice.about(Situation.OTHER_CHAIN, keys(differs));
     }
     boolean hasQuorum =
         stake(it -> it.safety() == Safety.INTACT && it.state() != State.HELD)
@@ -68,7 +88,9 @@ record Diagnosis(
     List<String> split =
         keys(
             it ->
-                nodes().stream().anyMatch(other -> it.contradicts(other) || other.contradicts(it)));
+                differs(it)
+                    || nodes().stream()
+                        .anyMatch(other -> it.contradicts(other) || other.contradicts(it)));
     if (!split.isEmpty()) {
       return Advice.about(Situation.CHAINS_DIFFER, split);
     }
@@ -158,9 +180,13 @@ record Diagnosis(
     return List.copyOf(byKey.values());
   }
 
-  /** Returns a report with the latest epoch. */
+  /** Returns a report with the latest epoch, not counting the epochs of an abandoned chain. */
   Optional<NodeReport> latest() {
-    return Stream.concat(directory.stored().stream(), answers.stream())
+    List<NodeReport> active = answers.stream().filter(NodeReport::isActive).toList();
+    return Stream.concat(
+            directory.stored().filter(any -> active.stream().noneMatch(this::differs)).stream(),
+            answers.stream())
+        .filter(it -> active.stream().noneMatch(other -> other.hasJumpedFrom(it)))
         .max(Comparator.comparingLong(NodeReport::epoch));
   }
 

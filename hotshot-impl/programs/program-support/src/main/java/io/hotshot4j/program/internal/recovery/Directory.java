@@ -2,10 +2,12 @@ package io.hotshot4j.program.internal.recovery;
 
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
@@ -17,7 +19,10 @@ import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.Setting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -26,9 +31,14 @@ import java.util.function.UnaryOperator;
  * @param key the node's key, unless it is missing
  * @param stored the state on the disk, if there is a genesis and a key
  * @param problem the description of the damage, with its remedy
+ * @param conflicts the keys of the nodes at whose last height the directory has another block
  */
 record Directory(
-    Condition condition, Optional<String> key, Optional<NodeReport> stored, String problem) {
+    Condition condition,
+    Optional<String> key,
+    Optional<NodeReport> stored,
+    String problem,
+    Set<String> conflicts) {
   enum Condition {
     RUNNING,
     STOPPED,
@@ -53,7 +63,9 @@ record Directory(
         Optional<PublicKey> key = keys.apply(Optional.empty());
         return home.genesis()
             .map(it -> of(condition, key, Membership.of(it), it.block(), Safety.LOST))
-            .orElse(new Directory(condition, key.map(PublicKey::toString), Optional.empty(), ""));
+            .orElse(
+                new Directory(
+                    condition, key.map(PublicKey::toString), Optional.empty(), "", Set.of()));
       }
       if (condition == Condition.STOPPED) {
         tools.check(repair -> {});
@@ -118,16 +130,41 @@ record Directory(
                     it,
                     latest,
                     NodeReport.name(last),
+                    last.view(),
+                    null,
                     null,
                     safety,
                     State.NOT_READY,
                     null,
                     "stopped")),
-        "");
+        "",
+        Set.of());
+  }
+
+  /** Returns a copy that has been compared with the last blocks of the nodes that are lower. */
+  Directory comparedWith(NodeHome home, List<NodeReport> answers) {
+    List<NodeReport> lower = answers.stream().filter(it -> it.height() < height()).toList();
+    if (lower.isEmpty()) {
+      return this;
+    }
+    Set<String> found = new HashSet<>();
+    try (StorageView view = StorageView.openInUse(home.consensus())) {
+      for (NodeReport node : lower) {
+        Optional<StoredBlock> own = view.decided(new BlockHeight(node.height()));
+        if (own.isPresent()
+            && !NodeReport.name(StoredRecords.block(own.get().block()).block())
+                .equals(Checkpoint.parse(node.decided()))) {
+          found.add(node.key());
+        }
+      }
+    } catch (IOException | UncheckedIOException | DecodeException e) {
+      // A running node may prune meanwhile. The views still show a recovery.
+    }
+    return new Directory(condition, key, stored, problem, found);
   }
 
   static Directory unusable(Condition condition, String problem) {
-    return new Directory(condition, Optional.empty(), Optional.empty(), problem);
+    return new Directory(condition, Optional.empty(), Optional.empty(), problem, Set.of());
   }
 
   long height() {

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param members those of the latest epoch that the node knows
  * @param checkpoint the last block of the epoch before that
  * @param decided the last decided block
+ * @param highQcView the highest certified view, or that of a stopped node's last block; 0 from an
+ *     earlier release
+ * @param externalState null if the node is stopped, or runs an earlier release
  * @param asked the block at the requested height, if the node has it
  * @param plan the joint recovery with which the node was started
  * @param detail the explanation of its readiness
@@ -32,11 +35,19 @@ public record NodeReport(
     List<Seat> members,
     @Nullable String checkpoint,
     String decided,
+    @JsonFormat(shape = JsonFormat.Shape.STRING) long highQcView,
+    @Nullable ExternalState externalState,
     @Nullable String asked,
     Safety safety,
     State state,
     @Nullable Plan plan,
     String detail) {
+
+  /** Only a forced rejoin or a recovery from backups skips this many views. */
+  private static final long JUMP = 1_000_000;
+
+  /** An upper estimate for a network in which the leaders of a third of the views are offline. */
+  private static final long VIEWS_PER_BLOCK = 4;
 
   public NodeReport {
     Objects.requireNonNull(genesis);
@@ -56,9 +67,6 @@ public record NodeReport(
     /** The member waits for the network to pass a view. It may be a survivor. */
     WAITING,
     LOST;
-
-    /** Only a forced rejoin or a recovery from backups sets a floor this far above the chain. */
-    private static final long JUMP = 1_000_000;
 
     static Safety below(View floor, View decided) {
       return floor.value() - decided.value() > JUMP ? LOST : WAITING;
@@ -92,6 +100,8 @@ public record NodeReport(
       PublicKey key,
       Membership latest,
       Checkpoint decided,
+      View highQcView,
+      @Nullable ExternalState externalState,
       @Nullable String asked,
       Safety safety,
       State state,
@@ -106,6 +116,8 @@ public record NodeReport(
             .toList(),
         latest.epoch().equals(Epoch.FIRST) ? null : name(latest.root()).toString(),
         decided.toString(),
+        highQcView.value(),
+        externalState,
         asked,
         safety,
         state,
@@ -130,6 +142,17 @@ public record NodeReport(
 
   long height() {
     return Checkpoint.parse(decided).height().value();
+  }
+
+  /** Returns whether the node is ready, or at least able to vote. */
+  boolean isActive() {
+    return state == State.READY || (safety == Safety.INTACT && state != State.HELD);
+  }
+
+  /** Returns whether this node knows of a recovery that the other has missed. */
+  boolean hasJumpedFrom(NodeReport other) {
+    long blocks = Math.max(0, height() - other.height());
+    return other.highQcView > 0 && highQcView - other.highQcView > JUMP + VIEWS_PER_BLOCK * blocks;
   }
 
   /** Returns whether this node has another block at the height of the other's last one. */

@@ -48,10 +48,12 @@ public final class RecoverProgram extends ChainProgram {
   private static final ObjectMapper JSON =
       JsonMapper.builder()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+          .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .build();
 
   private final String run;
+  private final ExternalState possible;
 
   @Parameters(index = "0", paramLabel = "DIR", description = "State directory of the node.")
   private @Nullable Path directory;
@@ -94,9 +96,15 @@ public final class RecoverProgram extends ChainProgram {
     }
   }
 
-  /** Takes the words that start a node of this program, up to its directory. */
-  public RecoverProgram(Function<Path, ChainTools> tools, String run) {
+  /**
+   * Creates the command of one program.
+   *
+   * @param run the words that start a node, up to its directory
+   * @param possible what a node may keep outside its directory, for nodes that do not report it
+   */
+  public RecoverProgram(Function<Path, ChainTools> tools, String run, ExternalState possible) {
     super(tools);
+    this.possible = possible;
     this.run = run;
   }
 
@@ -124,13 +132,28 @@ public final class RecoverProgram extends ChainProgram {
         }
       }
     }
-    Diagnosis facts = new Diagnosis(found, answers, Set.copyOf(absent), isCopy);
+    Diagnosis facts =
+        new Diagnosis(found.comparedWith(home, answers), answers, Set.copyOf(absent), isCopy);
     for (String member : absent) {
       if (facts.latest().isPresent() && !facts.isMember(member)) {
         throw new ProgramException("--absent: " + member + " is not a member");
       }
     }
-    say(new AdviceText(facts, failures, new Steps(names().program(), run, path, keyFile)).text());
+    Steps steps = new Steps(names().program(), run, path, keyFile, asOwner(path));
+    say(new AdviceText(facts, failures, steps, possible).text());
+  }
+
+  /** Returns the prefix with which root starts a node whose files its service can still open. */
+  private static String asOwner(Path home) {
+    try {
+      Object user = Files.getAttribute(home, "unix:uid");
+      return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0) && !user.equals(0)
+          ? "setpriv --reuid %s --regid %s --clear-groups"
+              .formatted(user, Files.getAttribute(home, "unix:gid"))
+          : "";
+    } catch (IOException | UnsupportedOperationException e) {
+      return ""; // Only Linux has that command.
+    }
   }
 
   /** With a converter, picocli would report a bad optional parameter only as unmatched. */

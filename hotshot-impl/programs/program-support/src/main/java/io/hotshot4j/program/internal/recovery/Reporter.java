@@ -21,7 +21,7 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Reports on a running node that has this key and these options. */
-public record Reporter(PublicKey key, EpochOptions options) {
+public record Reporter(PublicKey key, EpochOptions options, ExternalState externalState) {
   static final String PATH = "/v0/status/recovery";
 
   /** Adds the route, which reads the block at the requested height. */
@@ -41,6 +41,8 @@ public record Reporter(PublicKey key, EpochOptions options) {
         key,
         engine.epochs().latest(),
         new Checkpoint(status.decidedHeight(), status.decidedLeaf()),
+        status.highQcView(),
+        externalState,
         block(engine, askedHeight),
         safety(status),
         isHeld ? State.HELD : isReady ? State.READY : State.NOT_READY,

@@ -9,10 +9,12 @@ import java.nio.file.Path;
  * @param run the words that start a node, up to its directory
  * @param home an absolute path
  * @param key an absolute path
+ * @param asOwner the words that run a command as the owner of the home, or none if it is this user
  */
-record Steps(String program, String run, Path home, Path key) {
+record Steps(String program, String run, Path home, Path key, String asOwner) {
   String start(String options) {
-    return line("%s %s %s $OPTIONS %s".formatted(program, run, quote(home), options).strip());
+    return line(
+        "%s %s %s %s $OPTIONS %s".formatted(asOwner, program, run, quote(home), options).strip());
   }
 
   String start(Plan plan) {
@@ -25,7 +27,10 @@ record Steps(String program, String run, Path home, Path key) {
         + (plan.absent().isEmpty() ? "" : " --recover-without " + String.join(",", plan.absent()));
   }
 
-  /** Moves everything but the key and the genesis to a new directory beside the home. */
+  /**
+   * Moves everything but the key and the genesis to a new hidden directory, which the node ignores.
+   * It is in the home, because a service's user may not write beside that.
+   */
   String clear() {
     return aside("");
   }
@@ -35,6 +40,12 @@ record Steps(String program, String run, Path home, Path key) {
     return aside(" && %s restore \"$BACKUP\" %s".formatted(program, quote(home)));
   }
 
+  /** Renames a file of the home, so that the node ignores it. */
+  String hide(String name) {
+    return line("mv %1$s/%2$s %1$s/.old.%2$s".formatted(quote(home), name));
+  }
+
+  /** If root runs the line, it ends by giving the new files to the owner of the home. */
   private String aside(String meanwhile) {
     String keyBack =
         key.startsWith(home)
@@ -42,12 +53,13 @@ record Steps(String program, String run, Path home, Path key) {
                 .formatted(quote(home.relativize(key).getName(0)), quote(home))
             : "";
     return line(
-        "old=$(mktemp -d %1$s-old.XXXXXX) && { find %1$s/ -mindepth 1 -maxdepth 1 ! -name genesis.json ! -name lost+found -exec mv {} \"$old\" \\;%2$s%3$s; }"
+        ("old=$(mktemp -d %1$s/.old.XXXXXX) && { find %1$s/ -mindepth 1 -maxdepth 1 ! -name '.old.*' ! -name genesis.json ! -name lost+found -exec mv {} \"$old\" \\;%2$s%3$s;"
+                + " [ \"$(id -u)\" != 0 ] || [ -O %1$s/ ] || chown -hR \"$(ls -nd %1$s/ | awk '{print $3 \":\" $4}')\" %1$s/; }")
             .formatted(quote(home), meanwhile, keyBack));
   }
 
   String export() {
-    return line("%s export %s chain.export".formatted(program, quote(home)));
+    return line("%s export %s \"$ARCHIVE\"".formatted(program, quote(home)));
   }
 
   private static String line(String command) {

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,8 +28,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A node is written as its record (Intact, Waiting, Lost), its height, and flags: ready, held, on a
- * fork, started for a joint recovery or one from backups at height 9, or an observer. A silent
- * member is "?", or "-" if it is declared absent. The first node has the directory.
+ * fork, started for a joint recovery or one from backups at height 9, an observer, past a jump of
+ * the views, pruned up to its last block, in a later epoch of its own ("e"), or with a query
+ * database or signed states. A silent member is "?", or "-" if it is declared absent. The first
+ * node has the directory.
  */
 class DiagnosisTest {
   private static final List<String> KEYS =
@@ -52,6 +55,22 @@ class DiagnosisTest {
           STOPPED        | L0 ? ? ?              | UNREACHABLE        | bank restore
           STOPPED        | L5o I9 I9             | STOPPED            | bank run
           STOPPED        | I5f I9r I9r I9r       | OTHER_CHAIN        | mktemp
+          STOPPED        | I9f I9r I9r I9r       | OTHER_CHAIN        | mktemp
+          STOPPED        | I12f I9r I9r I9r      | OTHER_CHAIN        | only copy
+          STOPPED        | I12f I9 I9 I9         | OTHER_CHAIN        | State elsewhere: a PostgreSQL
+          STOPPED        | I12fe I9r I9r I9r     | OTHER_CHAIN        | mktemp
+          RUNNING        | I12fe I9rv I9rv I9rv  | OTHER_CHAIN        | stop the node
+          STOPPED        | I12fp I9rv I9rv I9rv  | MISSED_RECOVERY    | mktemp
+          STOPPED        | I5f I9rvp I9rvp I9rvp | MISSED_RECOVERY    | may continue another chain
+          STOPPED        | I12 I9rv I9rv I9rv    | MISSED_RECOVERY    | mktemp
+          STOPPED        | I5 I9rvp I9rvp I9rv   | STOPPED            | bank run
+          STOPPED        | I5 I9rp I9rp I9rp     | STOPPED            | bank run
+          STOPPED        | I12 I9r I9r I9r       | STOPPED            | bank run
+          STOPPED        | I12v I9rf I9rf ?      | STOPPED            | bank run
+          RUNNING        | L12f L9 L9 L9         | CHAINS_DIFFER      | mktemp
+          RUNNING        | L9 L9q L9 L9          | FROM_BACKUPS       | do not drop or empty it
+          RUNNING        | L9bhs L9bh L9bh L9bh  | HELD               | mv '/my node'/signed-states
+          RUNNING        | L9b L9bhs L9b L9b     | HELD               | Next: run this command on those
           STOPPED        | I5 I9rf I9r I9r       | STOPPED            | bank run
           RUNNING        | L9f L9 L9 L9          | CHAINS_DIFFER      | mktemp
           RUNNING        | I9r ? ? ?             | READY              | Next: nothing
@@ -90,7 +109,10 @@ class DiagnosisTest {
   private static String text(Diagnosis facts) {
     Path home = Path.of("/my node");
     return new AdviceText(
-            facts, List.of(), new Steps("bank", "run --home", home, home.resolve("key.pem")))
+            facts,
+            List.of(),
+            new Steps("bank", "run --home", home, home.resolve("key.pem"), ""),
+            ExternalState.QUERY_DATABASE)
         .text();
   }
 
@@ -100,6 +122,18 @@ class DiagnosisTest {
     Diagnosis facts = facts(condition, "I5 I9 I9 I9");
     String text = text(new Diagnosis(facts.directory(), facts.answers(), Set.of(), true));
     assertTrue(text.contains("$OPTIONS --rejoin"), text);
+  }
+
+  @Test
+  void aCopyOfAnAbandonedChainIsNotStarted() {
+    Diagnosis facts = facts(Condition.STOPPED, "I5f I9r I9r I9r");
+    assertEquals(Situation.OTHER_CHAIN, situation(facts.directory(), facts.answers(), true));
+  }
+
+  @Test
+  void namesNoCheckpointOfAnAbandonedChainAndNoUnusedDatabase() {
+    assertFalse(text(facts(Condition.STOPPED, "I12fe I9r I9r I9r")).contains("--checkpoint"));
+    assertFalse(text(facts(Condition.RUNNING, "L9 L9 L9 L9")).contains("PostgreSQL"));
   }
 
   @Test
@@ -167,8 +201,16 @@ class DiagnosisTest {
         reports.add(report(KEYS.get(i), nodes.get(i), members, height(nodes.get(0))));
       }
     }
+    String own = nodes.get(0);
+    Set<String> conflicts =
+        reports.stream()
+            .filter(it -> it.height() < height(own) && !own.contains("p"))
+            .filter(it -> !it.decided().equals(block(it.height(), own.contains("f"))))
+            .map(NodeReport::key)
+            .collect(Collectors.toSet());
     Directory directory =
-        new Directory(condition, Optional.of(KEYS.get(0)), Optional.of(reports.get(0)), "");
+        new Directory(
+            condition, Optional.of(KEYS.get(0)), Optional.of(reports.get(0)), "", conflicts);
     return new Diagnosis(
         directory,
         reports.subList(condition == Condition.RUNNING ? 0 : 1, reports.size()),
@@ -181,15 +223,19 @@ class DiagnosisTest {
     return new NodeReport(
         "genesis",
         key,
-        1,
-        members,
-        null,
+        node.contains("e") ? 2 : 1,
+        node.contains("e") ? members.subList(0, 1) : members,
+        node.contains("e") ? block(10, isFork) : null,
         block(height(node), isFork),
-        asked <= height(node) ? block(asked, isFork) : null,
+        height(node) + (node.contains("v") ? 1L << 50 : 0),
+        node.contains("q")
+            ? ExternalState.QUERY_DATABASE
+            : node.contains("f") ? null : ExternalState.NONE,
+        asked <= height(node) && !node.contains("p") ? block(asked, isFork) : null,
         node.startsWith("I") ? Safety.INTACT : node.startsWith("W") ? Safety.WAITING : Safety.LOST,
         node.contains("r") ? State.READY : node.contains("h") ? State.HELD : State.NOT_READY,
         node.matches(".*[jb].*") ? new Plan(node.contains("b"), block(9, false), List.of()) : null,
-        "");
+        node.contains("s") ? "stop it and delete /my node/signed-states" : "");
   }
 
   private static long height(String node) {

@@ -12,6 +12,7 @@ import io.hotshot4j.program.internal.commands.MemberKey;
 import io.hotshot4j.program.internal.commands.MembersProgram;
 import io.hotshot4j.program.internal.commands.RestoreProgram;
 import io.hotshot4j.program.internal.commands.StakesProgram;
+import io.hotshot4j.program.internal.recovery.ExternalState;
 import io.hotshot4j.program.internal.recovery.RecoverProgram;
 import io.hotshot4j.state.ReplicatedState;
 import java.io.FileDescriptor;
@@ -92,7 +93,10 @@ public final class Commands extends Program {
           case "check" -> plain.apply(new CheckProgram(ReplicatedState::chainTools));
           case "recover" ->
               Programs.commandLine(
-                  new RecoverProgram(ReplicatedState::chainTools, "run --home"),
+                  new RecoverProgram(
+                      ReplicatedState::chainTools,
+                      "run --existing-network --home",
+                      ExternalState.NONE),
                   names,
                   MemberKey.variables(names),
                   environment);

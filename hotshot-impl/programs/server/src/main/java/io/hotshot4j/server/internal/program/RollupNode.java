@@ -18,6 +18,7 @@ import io.hotshot4j.program.internal.metrics.Meters;
 import io.hotshot4j.program.internal.options.AgeRetention;
 import io.hotshot4j.program.internal.options.MeshSettings;
 import io.hotshot4j.program.internal.options.Retain;
+import io.hotshot4j.program.internal.recovery.ExternalState;
 import io.hotshot4j.program.internal.recovery.Reporter;
 import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.server.internal.api.RollupApi;
@@ -185,7 +186,7 @@ final class RollupNode implements AutoCloseable {
     RollupApi.Builder api =
         RollupApi.of(node)
             .bridge(rollup, String.valueOf(given.bridge))
-            .recovery(new Reporter(key, given.epochs.get(given.start)))
+            .recovery(new Reporter(key, given.epochs.get(given.start), ExternalState.NONE))
             .types(definition.types())
             .simulations(given.simulates)
             .metrics(meters.registry());
