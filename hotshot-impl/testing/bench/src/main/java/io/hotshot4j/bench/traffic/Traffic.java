@@ -8,6 +8,7 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.core.message.Vote;
+import io.hotshot4j.runtime.internal.wire.EpochFrames;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import java.util.HashMap;
 import java.util.Map;
@@ -56,8 +57,12 @@ public final class Traffic {
   }
 
   void add(Bytes frame, int receivers, long nanos) {
-    Message message = decode(frame);
     Count count = new Count(1, frame.length(), receivers, (long) receivers * frame.length(), nanos);
+    if (EpochFrames.holdsOne(frame)) {
+      other = other.plus(count);
+      return;
+    }
+    Message message = decode(frame);
     if (message instanceof Proposal proposal) {
       counts.merge(new Key(proposal.view(), Kind.PROPOSAL), count, Count::plus);
     } else if (message instanceof DaProposal payload) {
