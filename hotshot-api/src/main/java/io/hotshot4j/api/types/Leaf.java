@@ -1,5 +1,7 @@
 package io.hotshot4j.api.types;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A fixed-size entry in the chain. The certificate that justifies a leaf is sent with it but not
  * hashed, so nodes that hold certificates with different signers still have the same chain.
@@ -15,7 +17,9 @@ public final class Leaf {
   private final BlockHeight height;
   private final Hash parent;
   private final Hash header;
-  private final Hash commitment;
+
+  /** Computed on first use, because most leaves of a stored proof are only passed on. */
+  private @Nullable Hash commitment;
 
   /** Creates a leaf from the commitments of its parent leaf and its header. */
   public Leaf(View view, Epoch epoch, BlockHeight height, Hash parent, Hash header) {
@@ -24,7 +28,6 @@ public final class Leaf {
     this.height = height;
     this.parent = parent;
     this.header = header;
-    this.commitment = write(CanonicalWriter.tagged(TAG, ENCODED_LENGTH)).sha256();
   }
 
   /** Returns the view in which this leaf was proposed. */
@@ -54,12 +57,17 @@ public final class Leaf {
 
   /** Returns the SHA-256 hash of the tagged encoding, which identifies the leaf and its block. */
   public Hash commitment() {
-    return commitment;
+    Hash known = commitment; // A race is harmless, since a hash is immutable.
+    if (known == null) {
+      known = write(CanonicalWriter.tagged(TAG, ENCODED_LENGTH)).sha256();
+      commitment = known;
+    }
+    return known;
   }
 
   /** Returns whether this leaf has the other as its parent, the next height and a later view. */
   public boolean isChildOf(Leaf other) {
-    return parent.equals(other.commitment)
+    return parent.equals(other.commitment())
         && height.value() == other.height.value() + 1
         && view.isAfter(other.view);
   }
@@ -86,16 +94,16 @@ public final class Leaf {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Leaf that && commitment.equals(that.commitment);
+    return other instanceof Leaf that && commitment().equals(that.commitment());
   }
 
   @Override
   public int hashCode() {
-    return commitment.hashCode();
+    return commitment().hashCode();
   }
 
   @Override
   public String toString() {
-    return "leaf " + commitment.abbreviated() + " (view " + view + ", height " + height + ")";
+    return "leaf " + commitment().abbreviated() + " (view " + view + ", height " + height + ")";
   }
 }
