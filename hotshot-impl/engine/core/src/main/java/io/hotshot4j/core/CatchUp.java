@@ -77,15 +77,25 @@ final class CatchUp {
     this.state = state;
     this.suppliers = suppliers;
     this.ahead = new RangesAhead(state, suppliers);
-    this.rotation = new Rotation(state.committee, state.self.orElse(0));
+    this.rotation = newRotation(state.committee, state.self.orElse(-1));
+  }
+
+  /** Starts an observer at a member that depends on its key, so that observers spread out. */
+  private Rotation newRotation(Committee committee, int self) {
+    if (self >= 0) {
+      return new Rotation(committee, self);
+    }
+    int first = Math.floorMod(state.config.self().encoded().hashCode(), committee.size());
+    var turns = new Rotation(committee, first);
+    turns.skipLargerThan(first);
+    return turns;
   }
 
   /** Starts over, with the members of the latest epoch as further suppliers. */
   void alsoAsk(Committee latest, Set<PeerId> present) {
     suppliers.extend(latest, present);
     rotation =
-        new Rotation(
-            suppliers.committee(), Math.max(0, suppliers.indexOf(state.config.self().toPeerId())));
+        newRotation(suppliers.committee(), suppliers.indexOf(state.config.self().toPeerId()));
     end();
     fruitlessNanos = OptionalLong.empty();
   }

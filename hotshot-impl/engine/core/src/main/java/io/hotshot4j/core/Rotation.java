@@ -41,6 +41,17 @@ final class Rotation {
     return next.isPresent();
   }
 
+  /**
+   * Skips the first turns of the members with larger stakes than this one. Otherwise all observers
+   * would begin with the largest member.
+   */
+  void skipLargerThan(int member) {
+    long stake = committee.member(member).stake();
+    for (int i = 0; i < turns.length; i++) {
+      turns[i] = (int) Math.min(turns.length, (committee.member(i).stake() - 1) / stake);
+    }
+  }
+
   /** Does not count the current turn. */
   void cancel() {
     turns[current]--;

@@ -17,6 +17,7 @@ import io.hotshot4j.core.Limits;
 import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.RecoveryPlan;
+import io.hotshot4j.runtime.internal.context.RetainedHistory;
 import io.hotshot4j.runtime.internal.context.Voting;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
@@ -81,7 +82,7 @@ public final class NodeBuilder {
   private Set<PeerId> denied = Set.of();
   private Optional<SigningHold> hold = Optional.empty();
   private Consumer<String> onStartStep = step -> {};
-  private Optional<BiPredicate<Block, Block>> history = Optional.empty();
+  private Optional<RetainedHistory> history = Optional.empty();
   private boolean started;
 
   NodeBuilder(Genesis genesis) {
@@ -361,14 +362,33 @@ public final class NodeBuilder {
   /**
    * Describes the blocks that the application keeps in the log through {@link
    * Application#oldestNeededBlock}. A member that begins at a peer's snapshot fetches these, as it
-   * does those that {@link NodeOptions#retainedBlocks} covers. It stops if the application lets
-   * them be pruned meanwhile.
+   * does those that {@link NodeOptions#retainedBlocks} covers, and reports those that no member
+   * supplies. It stops if the application lets them be pruned meanwhile.
    *
    * @param isKept whether its first block is kept when its second is the latest. If it holds for a
    *     block, it must hold for all later ones. It must not block or throw
    */
   public NodeBuilder retainedHistory(BiPredicate<Block, Block> isKept) {
-    history = Optional.of(isKept);
+    history = Optional.of(RetainedHistory.of(isKept));
+    return this;
+  }
+
+  /**
+   * Like {@link #retainedHistory(BiPredicate)}, for a predicate that may overestimate. The member
+   * fetches all blocks that the predicate allows. If every member has pruned some, it reports a
+   * loss only for those within both limits. The limits also give its estimate of the time left.
+   *
+   * @param blocks the number of the latest blocks that are kept; {@link Long#MAX_VALUE} for all
+   * @param age the age up to which they are kept
+   */
+  public NodeBuilder retainedHistory(
+      BiPredicate<Block, Block> mayBeKept, long blocks, Duration age) {
+    if (blocks < 0 || age.isNegative()) {
+      throw new IllegalArgumentException(
+          "The limits of the retention must not be negative, but are %d blocks and %s"
+              .formatted(blocks, age));
+    }
+    history = Optional.of(new RetainedHistory(mayBeKept, blocks, age));
     return this;
   }
 

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,9 +16,12 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.runtime.internal.wire.EpochFrames;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
 import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
+import io.hotshot4j.runtime.internal.wire.WireCodec;
+import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.runtimesim.kit.FakeSigner;
 import io.hotshot4j.runtimesim.net.SimTransport;
 import io.hotshot4j.transport.Admission;
@@ -27,15 +31,17 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With a DA committee, a former member may leave only once its payloads are stored elsewhere. */
+/** A former member may leave only once its blocks and payloads are stored elsewhere. */
 class FormerMembersTest {
   private static final long SEED = 2;
   private static final int[] FOUNDERS = {0, 1, 2, 3};
@@ -161,7 +167,7 @@ class FormerMembersTest {
     changeTo(SUCCESSORS);
     assertMustStay("members with a stake of 1 have taken over its payloads");
     restart(NodeOptions.defaults(), 0);
-    assertMustStay("with retrieval on");
+    assertMustStay("retrieval on");
     network.kill(7);
     restart(NodeOptions.defaults(), 5);
     dismiss(FOUNDERS);
@@ -353,26 +359,101 @@ class FormerMembersTest {
     assertEquals(0, askers.get(1).receipts);
   }
 
-  /** Members that start from a snapshot report the blocks below it as pruned. */
-  @ParameterizedTest
-  @ValueSource(longs = {100, NodeOptions.RETAIN_ALL})
-  void blocksThatTheSuccessorsNeverHadAreServedUntilTheyExpire(long retained) {
-    network = new QuietNetwork(SEED, 8, 4, new Availability(1), 3);
-    network.options = network.options.withSnapshotEvery(8).withRetainedBlocks(retained);
+  /** Starts founders that keep 1,000 blocks, and successors that begin at their snapshot. */
+  private void withSnapshots(Availability availability, long... retentions) {
+    network = new QuietNetwork(SEED, 8, 4, availability, 3);
+    network.options = network.options.withSnapshotEvery(8).withRetainedBlocks(1_000);
     for (int i = 0; i < 8; i++) {
       network.machine(i).ledger = network.new SnapshotLedger();
     }
-    found(8);
-    network.start(SUCCESSORS);
-    changeTo(SUCCESSORS);
-    assertFalse(storesAll(4));
-    if (retained != NodeOptions.RETAIN_ALL) {
-      assertMustStay("until they are outside its retention");
-      long end = network.node(0).epochs().latest().root().height().value();
-      while (network.node(0).status().appliedHeight().value() <= end + retained) {
-        network.decide(4);
-      }
+    found(20);
+    network.run(Duration.ofMinutes(2));
+    for (int i = 0; i < retentions.length; i++) {
+      restart(network.options.withRetainedBlocks(retentions[i]), SUCCESSORS[i]);
     }
+    assertFalse(storesAll(4));
+  }
+
+  /** Drops the ranges below the snapshot on their way to these nodes. */
+  private void withholdHistoryFrom(Integer... nodes) {
+    var codec = new WireCodec(WireLimits.of(network.genesis, network.crypto));
+    long snapshot = network.machine(4).ledger.blocks.firstKey();
+    network.net.tap =
+        (from, to, frame) ->
+            Optional.of(frame)
+                .filter(
+                    any ->
+                        !List.of(nodes).contains(from)
+                            || EpochFrames.holdsOne(Bytes.wrap(frame))
+                            || !(assertDoesNotThrow(() -> codec.decode(Bytes.wrap(frame)))
+                                    instanceof RangeRequest request
+                                && request.from().value() < snapshot));
+  }
+
+  private void stopWithholding() {
+    network.net.tap = (from, to, frame) -> Optional.of(frame);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1000", "1, 1000", "0, 9223372036854775807", "1, 9223372036854775807"})
+  @Tag("slow")
+  void successorsFetchTheBlocksBelowTheirSnapshotFromTheFormerMembers(int keepers, long retained) {
+    withSnapshots(new Availability(keepers), retained, retained, retained, retained);
+    withholdHistoryFrom(4, 5, 6, 7);
+    changeTo(SUCCESSORS);
+    assertMustStay("is fetching the blocks below height");
+    stopWithholding();
+    network.require("the handover", () -> mayLeave(0));
+    dismiss(FOUNDERS);
+    assertStoredBy(4, SUCCESSORS);
+  }
+
+  @Test
+  @Tag("slow")
+  void aNamedNodeFetchesItsBlocksBeforeItIsAMember() {
+    withSnapshots(Availability.ALL, 1_000);
+    network.name(network.committee(0, 1, 2, 3, 4, 5)); // The change waits for node 5.
+    network.require("the blocks", () -> storesAll(4));
+    assertEquals(1, network.epoch(4));
+  }
+
+  @Test
+  @Tag("slow")
+  void blocksOutsideTheSuccessorsRetentionHoldNobody() {
+    withSnapshots(Availability.ALL, 10, 10, 10, 10);
+    changeTo(SUCCESSORS);
+    dismiss(FOUNDERS);
+    assertFalse(storesAll(4));
+  }
+
+  @Test
+  @Tag("slow")
+  void aSuccessorThatKeepsMoreThanTheOthersIsAwaitedForAMinute() {
+    withSnapshots(Availability.ALL, 10, 10, 10, 1_000);
+    withholdHistoryFrom(7);
+    changeTo(SUCCESSORS);
+    assertMustStay(network.key(7) + " is fetching");
+    assertTrue(network.runUntil(() -> mayLeave(0), Duration.ofSeconds(45)));
+  }
+
+  /** Without a DA committee, release 6 ignores requests for receipts. */
+  @Test
+  @Tag("slow")
+  void successorsThatNeedAnUpgradeAreNamed() {
+    withSnapshots(Availability.ALL, 1_000, 1_000, 1_000, 1_000);
+    network.net.tap =
+        (from, to, frame) ->
+            Optional.of(frame)
+                .filter(
+                    any ->
+                        to < 5
+                            || !EpochFrames.holdsOne(Bytes.wrap(frame))
+                            || !(assertDoesNotThrow(() -> EpochFrames.decode(Bytes.wrap(frame)))
+                                    instanceof Ready ready
+                                && PayloadReceipt.isIn(ready)));
+    changeTo(SUCCESSORS);
+    assertMustStay(network.key(5) + " has not answered, so it is down or needs an upgrade");
+    stopWithholding();
     dismiss(FOUNDERS);
   }
 

@@ -273,13 +273,13 @@ class HistorySuppliersTest extends HistoryFixture {
   void eachBlockGetsItsOwnProofAlthoughAMemberSendsTheLongestOnes() {
     blocks = 700;
     begin(LONG, LONG, 20);
-    AtomicInteger padded = new AtomicInteger();
+    List<Long> padded = new ArrayList<>();
     alter(
         (from, range) -> {
           if (from != 0 || range.blocks().isEmpty() || first(range) > 370) {
             return Optional.of(range);
           }
-          padded.incrementAndGet();
+          padded.add(network.millis());
           return Optional.of(pad(range));
         });
     startEmpty(NEW, LONG);
@@ -290,7 +290,8 @@ class HistorySuppliersTest extends HistoryFixture {
       assertTrue(stored.proof().fits(stored.block()), "height " + at);
       assertEquals(Optional.empty(), epochs.objectionTo(stored.proof()));
     }
-    assertEquals(1, padded.get());
+    // Only the requests that were in flight before its first such answer have reached it.
+    assertTrue(padded.get(padded.size() - 1) - padded.get(0) < 20, padded::toString);
   }
 
   /** Proves a range with the certificate of a much later block, which needs no keys. */

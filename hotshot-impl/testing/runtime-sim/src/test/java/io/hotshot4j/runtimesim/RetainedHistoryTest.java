@@ -9,8 +9,11 @@ import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
+import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.ForwardingStorage;
+import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.wire.EpochFrames;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -221,12 +225,56 @@ class RetainedHistoryTest extends HistoryFixture {
 
   @ParameterizedTest(name = "a member is silent: {0}")
   @ValueSource(booleans = {true, false})
-  void blocksThatTheApplicationRetainsAreReportedIfASilentMemberMayHaveThem(boolean isSilent) {
+  void blocksThatTheApplicationRetainsAreReported(boolean isSilent) {
     network.machine(NEW).history = Optional.of((block, latest) -> true);
     fallBehind(150);
     alter((from, range) -> Optional.of(range).filter(any -> !isSilent || from != 2));
     awaitChain();
-    assertEquals(isSilent ? 1 : 0, losses().size());
+    assertEquals(1, losses().size());
+  }
+
+  @Test
+  void aNewDiskFetchesFourThousandBlocksASecondAndShowsTheTimeLeft() {
+    blocks = 6_000;
+    begin(LONG, LONG, LONG);
+    network.net.setAddedLatencyNanos(47_500_000);
+    startEmpty(NEW, LONG);
+    network.require("a range", () -> isStarted(NEW) && has(NEW, snapshotOf(NEW) - 1));
+    long began = network.millis();
+    network.require("a third", () -> has(NEW, height * 2 / 3));
+    network.require("the time left", () -> readiness().detail().contains(" s left: down to"));
+    awaitFill(NEW);
+    long perSecond = 1_000 * height / (network.millis() - began);
+    System.out.println(perSecond + " blocks a second");
+    assertTrue(perSecond >= 4_000, perSecond + " blocks a second");
+    assertHoldsFrom(1);
+  }
+
+  private boolean has(int node, long at) {
+    return network.node(node).decided(new BlockHeight(at)).isPresent();
+  }
+
+  /** Release 6 could leave a log in which many blocks have only a descendant's proof. */
+  @Test
+  void blocksWithoutAProofOfTheirOwnAreSupplied() {
+    IntStream.range(0, NEW).forEach(i -> network.machine(i).storageWrapper = this::withoutProofs);
+    begin(LONG, LONG, LONG);
+    startEmpty(NEW, LONG);
+    assertHoldsFrom(1);
+    DecidedBlock stored = network.node(NEW).decided(new BlockHeight(30)).orElseThrow();
+    assertTrue(stored.proof().fits(stored.block()));
+  }
+
+  private ConsensusStorage withoutProofs(ConsensusStorage storage) {
+    return new ForwardingStorage(storage) {
+      @Override
+      public Optional<StoredBlock> decided(BlockHeight at) {
+        Optional<StoredBlock> above = super.decided(new BlockHeight(200));
+        return at.value() < 20 || above.isEmpty() || at.value() >= 200
+            ? super.decided(at)
+            : super.decided(at).map(it -> new StoredBlock(it.block(), above.get().proof()));
+      }
+    };
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import io.hotshot4j.program.internal.text.TimeLeft;
+import io.hotshot4j.support.internal.time.TimeLeft;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

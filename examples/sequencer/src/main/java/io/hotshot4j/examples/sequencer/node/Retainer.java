@@ -11,6 +11,7 @@ import io.hotshot4j.query.DecidedLog;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.store.QueryStore;
+import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.support.internal.chain.BlockAge;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
@@ -24,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -82,14 +82,17 @@ final class Retainer implements AutoCloseable {
         || state.filter(found -> Files.exists(found.consensus().resolve("snapshot"))).isPresent();
   }
 
-  /** Returns whether a member on a new disk fetches a block, given the latest one. */
-  static BiPredicate<Block, Block> history(Retention retention) {
-    return (block, latest) ->
-        fetches(
-            retention,
-            latest.height().value() - block.height().value(),
-            Duration.ofMillis(
-                latest.header().timestampMillis() - block.header().timestampMillis()));
+  /** Tells the engine which blocks a member on a new disk must fetch. */
+  static NodeBuilder describe(Retention retention, NodeBuilder engine) {
+    return engine.retainedHistory(
+        (block, latest) ->
+            fetches(
+                retention,
+                latest.height().value() - block.height().value(),
+                Duration.ofMillis(
+                    latest.header().timestampMillis() - block.header().timestampMillis())),
+        retention.blocks(),
+        retention.age());
   }
 
   static boolean fetches(Retention retention, long blocksAbove, Duration timeAbove) {

@@ -122,7 +122,7 @@ final class SequencerExtension implements NodeExtension {
         .engine(it -> it.voteBroadcastLimit(settings.voteBroadcastLimit()))
         .engine(it -> it.deny(settings.network().denied()))
         .engine(it -> it.trailingBlock(execution.isEmpty()))
-        .engine(it -> it.retainedHistory(Retainer.history(settings.retention())))
+        .engine(it -> Retainer.describe(settings.retention(), it))
         .engine(it -> it.onStartStep(step -> gateway.state().waitingFor("starting: " + step)))
         .with(settlement)
         .with(this)

@@ -14,7 +14,8 @@ import java.util.Optional;
  *
  * @param decided the sender's last decided height
  * @param blocks in ascending order from the requested height; empty if the sender has none
- * @param proof the last block's commit proof; empty if and only if there are no blocks
+ * @param proof the last block's commit proof; empty if there are no blocks, or the sender has no
+ *     proof for any of them. A replica accepts no blocks without a proof
  */
 public record RangeResponse(BlockHeight decided, List<Entry> blocks, Optional<CommitProof> proof)
     implements Message {

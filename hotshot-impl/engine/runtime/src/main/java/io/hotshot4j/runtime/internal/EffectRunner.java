@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
+import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
@@ -129,9 +130,9 @@ final class EffectRunner implements ReplicaLoop.Effects {
 
   @Override
   public void onSend(Effect.Send effect) {
-    if (effect.message() instanceof RangeRequest) {
-      decisions.whenWritten(
-          effect.to(), () -> node.net().outbound().send(effect.to(), effect.message()));
+    if (effect.message() instanceof RangeRequest range
+        && effect.to() instanceof Recipients.Only to) {
+      decisions.whenWritten(to, () -> node.net().askForRange(to.peer(), range));
     } else if (!(effect.message() instanceof ReportRequest) || hasReachedCheckpoint()) {
       node.net().outbound().send(effect.to(), effect.message());
     }

@@ -52,12 +52,7 @@ final class Engine implements ReplicaLoop.Handler {
     }
     base.startup.listen(
         new InboundFrames(
-            node.net(),
-            consensus.snapshotSync,
-            applying.history,
-            arrivals(),
-            loop,
-            applying.readiness));
+            node.net(), consensus.snapshotSync, arrivals(), loop, applying.readiness));
     node.onClose(loop::close);
     node.onClose(node.net().outbound()::close);
     loop.start(this);
@@ -130,10 +125,10 @@ final class Engine implements ReplicaLoop.Handler {
     consensus.epochSwitch.onPeer(change.peer(), change.present());
   }
 
-  /** Messages wait for the next replica, unless this one needs them to repair its last blocks. */
+  /** Messages wait for the next replica. */
   @Override
   public boolean isOpen() {
-    boolean switching = consensus.epochSwitch.isSwitching() && !consensus.decisions.isWaiting();
+    boolean switching = consensus.epochSwitch.isSwitching();
     node.epochs().setSwitching(switching);
     return !switching && backpressure.isOpen();
   }
@@ -150,8 +145,7 @@ final class Engine implements ReplicaLoop.Handler {
 
   @Override
   public boolean intercepts(Input input) {
-    return consensus.repair.takes(input)
-        || input instanceof Input.Received received && isForRecovery(received.message().message());
+    return input instanceof Input.Received received && isForRecovery(received.message().message());
   }
 
   private boolean isForRecovery(Message message) {

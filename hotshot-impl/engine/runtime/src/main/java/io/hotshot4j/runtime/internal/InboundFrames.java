@@ -8,7 +8,6 @@ import io.hotshot4j.runtime.internal.commit.SnapshotSync;
 import io.hotshot4j.runtime.internal.context.Networking;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.context.Submitters;
-import io.hotshot4j.runtime.internal.history.HistoryFill;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.net.ForwardAdmission;
 import io.hotshot4j.runtime.internal.net.RequestServer;
@@ -25,7 +24,6 @@ import java.util.function.BiConsumer;
 record InboundFrames(
     Networking net,
     SnapshotSync snapshotSync,
-    HistoryFill history,
     Arrivals arrivals,
     ReplicaLoop loop,
     ReadinessTracker readiness)
@@ -43,7 +41,7 @@ record InboundFrames(
     }
     Bytes bytes = Bytes.wrap(frame);
     if (WireCodec.isSnapshotResponse(bytes) && snapshotSync.takes(from, bytes)
-        || WireCodec.isRangeResponse(bytes) && history.takes(from, bytes)) {
+        || WireCodec.isRangeResponse(bytes) && net.takesRange(from, bytes)) {
       return Admission.ACCEPTED;
     }
     if (!arrivals.offer(from, bytes)) {

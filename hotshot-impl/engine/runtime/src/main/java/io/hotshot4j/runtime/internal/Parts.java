@@ -21,6 +21,8 @@ import io.hotshot4j.runtime.internal.apply.WholeBlocks;
 import io.hotshot4j.runtime.internal.attest.Attestations;
 import io.hotshot4j.runtime.internal.boundary.DueChange;
 import io.hotshot4j.runtime.internal.boundary.EpochSwitch;
+import io.hotshot4j.runtime.internal.boundary.PayloadHandover;
+import io.hotshot4j.runtime.internal.boundary.PayloadTakeover;
 import io.hotshot4j.runtime.internal.boundary.TransactionHandover;
 import io.hotshot4j.runtime.internal.commit.Decisions;
 import io.hotshot4j.runtime.internal.commit.PeerRepair;
@@ -152,10 +154,9 @@ final class Parts {
               () -> loop.dispatch(new LoopEvent.ForwardsRepeated()));
     }
 
-    /** Returns whether this member starts on a copy of a chain that may lack retained blocks. */
-    boolean isRestoredPruned(NodeContext node) {
-      return node.isMember()
-          && !guard.hasRecord()
+    /** Returns whether this node starts on a copy of a chain that may lack retained blocks. */
+    boolean isRestoredPruned() {
+      return !guard.hasRecord()
           && log.lastDecided().isAfter(BlockHeight.GENESIS)
           && !log.keeps(BlockHeight.GENESIS.next());
     }
@@ -271,7 +272,7 @@ final class Parts {
               base.startup.snapshots(),
               base.loop,
               mode.holdings().apply(base.guard, applied::get),
-              base.startup.hasBegunAtSnapshot() || base.isRestoredPruned(node));
+              base.startup.hasBegunAtSnapshot() || base.isRestoredPruned());
       readiness.require(history);
       own.epochSettings().checkpoint().ifPresent(each -> readiness.require(each.height()));
       readiness.onLatestEpoch(node.epochs().history().latest());
@@ -307,9 +308,9 @@ final class Parts {
               loop,
               base.guard,
               applying.change,
-              base.attestations,
-              mode.inventory(),
-              retainedFrom);
+              new PayloadHandover(node, loop, base.log, mode.inventory(), retainedFrom),
+              new PayloadTakeover(
+                  node, loop, base.log, applying.history, mode.inventory(), base.attestations));
       decisions =
           new Decisions(
               node,

@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.RecoveryPlan;
+import io.hotshot4j.runtime.internal.context.RetainedHistory;
 import io.hotshot4j.runtime.internal.context.Voting;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtimesim.disk.DiskFaults;
@@ -48,7 +49,7 @@ public final class SimProcess {
       OPTIONS.withSnapshotEvery(10).withRetainedBlocks(4);
 
   /** Small, so that old blocks are really deleted within a run. */
-  private static final long SEGMENT_BYTES = 8_000;
+  public static final long SEGMENT_BYTES = 8_000;
 
   private static final long MAX_THREAD_DELAY = 5 * VirtualTime.MILLI;
 
@@ -63,6 +64,7 @@ public final class SimProcess {
   private Optional<BiPredicate<Block, Block>> history = Optional.empty();
   private UnaryOperator<ConsensusStorage> storageWrapper = UnaryOperator.identity();
   private Duration blockSpacing = Duration.ZERO;
+  private long segmentBytes = SEGMENT_BYTES;
 
   /** Creates a process on a machine; {@code powerLoss} runs if the power fails during a write. */
   public SimProcess(
@@ -107,6 +109,11 @@ public final class SimProcess {
     blockSpacing = spacing;
   }
 
+  /** Sets the size of the log's files. Larger ones make a run with much data faster. */
+  public void setSegmentBytes(long bytes) {
+    segmentBytes = bytes;
+  }
+
   /** Starts a node. This blocks, so it needs {@link SimScheduling#onHostThread}. */
   public HotShotNode start(
       Genesis genesis,
@@ -124,7 +131,7 @@ public final class SimProcess {
       Function<ConsensusStorage, Application> application,
       NodeOptions options,
       int allowedVersion) {
-    var storage = DiskStorage.open(disk, SEGMENT_BYTES, () -> (int) dice.number(), () -> writing);
+    var storage = DiskStorage.open(disk, segmentBytes, () -> (int) dice.number(), () -> writing);
     var epochs =
         new EpochSettings(
             SigningDomain.highestVersion(),
@@ -144,7 +151,7 @@ public final class SimProcess {
                 epochs)
             .withPacing(blockSpacing, !blockSpacing.isZero())
             .withRecovery(recovery)
-            .withHistory(history),
+            .withHistory(history.map(RetainedHistory::of)),
         scheduling,
         hold);
   }

@@ -22,10 +22,8 @@ import io.hotshot4j.core.internal.Responders;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.runtime.internal.apply.PayloadNeed;
-import io.hotshot4j.runtime.internal.attest.Attestations;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.disperse.Inventory;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
@@ -44,7 +42,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -65,8 +62,8 @@ public final class EpochSwitch implements EpochSink {
   private final DueChange change;
   private final Founder founder;
   private final FreshnessCheck freshness;
-  private final Optional<PayloadHandover> handover;
-  private final Optional<PayloadTakeover> takeover;
+  private final PayloadHandover handover;
+  private final PayloadTakeover takeover;
 
   /** The members that have sent a message about epochs. Any thread. */
   private final Set<PeerId> supporters = ConcurrentHashMap.newKeySet();
@@ -78,15 +75,13 @@ public final class EpochSwitch implements EpochSink {
 
   private boolean endsAdded;
 
-  /** Creates the switch; there is an inventory if payloads are dispersed. */
   public EpochSwitch(
       NodeContext node,
       ReplicaLoop loop,
       SafetyGuard guard,
       DueChange change,
-      Attestations attestations,
-      Optional<Inventory> inventory,
-      LongSupplier retainedFrom) {
+      PayloadHandover handover,
+      PayloadTakeover takeover) {
     this.node = node;
     this.epochs = node.epochs();
     this.loop = loop;
@@ -94,8 +89,8 @@ public final class EpochSwitch implements EpochSink {
     this.change = change;
     this.founder = new Founder(node, guard, loop.timers());
     this.freshness = new FreshnessCheck(node, loop, change);
-    handover = inventory.map(stored -> new PayloadHandover(node, loop, stored, retainedFrom));
-    takeover = inventory.map(stored -> new PayloadTakeover(node, loop, stored, attestations));
+    this.handover = handover;
+    this.takeover = takeover;
     epochs.onEnd(end -> onEndAdded());
   }
 
@@ -140,7 +135,7 @@ public final class EpochSwitch implements EpochSink {
     // First, so that no peer gets a message of this epoch before it can know of the epoch.
     repeatEnd(current.membership(), new Backoff(FIRST_REPEAT_NANOS, MAX_REPEAT_NANOS), 0);
     loop.step(new Input.Started());
-    handover.ifPresent(PayloadHandover::onEpochBegun);
+    handover.onEpochBegun();
     freshness.onEpochBegun();
   }
 
@@ -311,9 +306,9 @@ public final class EpochSwitch implements EpochSink {
 
   private void onReceipt(PeerId from, PayloadReceipt receipt) {
     if (receipt.isRequest()) {
-      takeover.ifPresent(member -> member.onRequest(from, receipt));
+      takeover.onRequest(from, receipt);
     } else {
-      handover.ifPresent(former -> former.onReceipt(from, receipt));
+      handover.onReceipt(from, receipt);
     }
   }
 
@@ -330,7 +325,7 @@ public final class EpochSwitch implements EpochSink {
     founder.onPeer(peer, present);
     freshness.onPeer(peer, present);
     if (present) {
-      handover.ifPresent(former -> former.onPresent(peer));
+      handover.onPresent(peer);
     }
     if (present && !hasCertified()) {
       node.probe(peer); // Otherwise the replica has greeted it with a certificate.
@@ -447,7 +442,7 @@ public final class EpochSwitch implements EpochSink {
     if (!confirmed.equals(Optional.of(current.epoch()))) {
       return Optional.of(FreshnessCheck.UNCONFIRMED);
     }
-    return handover.flatMap(former -> former.obstacle(current.epoch()));
+    return handover.obstacle(current.epoch());
   }
 
   private record Status(

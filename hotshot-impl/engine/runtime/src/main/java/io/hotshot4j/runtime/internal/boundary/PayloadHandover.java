@@ -1,6 +1,5 @@
 package io.hotshot4j.runtime.internal.boundary;
 
-import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochHistory;
@@ -11,39 +10,51 @@ import io.hotshot4j.core.Recipients;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.disperse.Inventory;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
+import io.hotshot4j.runtime.internal.wire.PayloadReceipt.Kind;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects receipts from the current members for the payloads that a former member stores, whole or
- * as shares, up to the end of its last epoch. They are safe once members with more than a third of
- * the stake have them all, because one of those is neither faulty nor offline. Pruned blocks count
- * only towards a quorum, so a minority cannot discard what the others want to keep. From version 3
- * on, they must also be outside this node's retention, if it has one: a member that started from a
- * snapshot never had them.
+ * Collects receipts from the current members for the blocks, payloads and shares that a former
+ * member stores, up to the end of its last epoch. They are safe once members with more than a third
+ * of the stake have them all, because one of those is neither faulty nor offline. Blocks outside a
+ * member's retention count only towards a quorum, so a minority cannot discard what the others want
+ * to keep. A member that keeps more than the others is awaited as long as it makes progress.
  *
  * <p>Receipts are not stored: after a restart the node asks again. On the replica thread unless
  * stated otherwise.
  */
-final class PayloadHandover {
+public final class PayloadHandover {
   private static final long TICK_NANOS = 100_000_000L;
   private static final long MAX_PAUSE_NANOS = 64 * TICK_NANOS;
   private static final long FIRST_LOG_NANOS = 4_000_000_000L;
   private static final long MAX_LOG_NANOS = 16 * FIRST_LOG_NANOS;
   private static final int MEMBERS_NAMED = 4;
 
+  /** A connected member is awaited this long for its first answer, even if the others suffice. */
+  private static final long FIRST_GRACE_NANOS = 5_000_000_000L;
+
+  /** One that is fetching is awaited this long after its last progress. */
+  private static final long GRACE_NANOS = 60_000_000_000L;
+
+  /** That ends after this time, because a faulty member can feign progress. */
+  private static final long MAX_GRACE_NANOS = 60 * GRACE_NANOS;
+
   private final NodeContext node;
   private final ReplicaLoop loop;
-  private final Inventory inventory;
+  private final BlockLog log;
+  private final Optional<Inventory> inventory;
 
   /** The lowest height that the retention and the application require. */
   private final LongSupplier retainedFrom;
@@ -54,6 +65,9 @@ final class PayloadHandover {
   /** The last epoch of which this node was a member, if any. */
   private @Nullable Membership last;
 
+  /** This node's log had no block below this height when it last asked. */
+  private long firstKept = 1;
+
   private Map<PeerId, Successor> successors = Map.of();
   private volatile @Nullable State state;
 
@@ -63,6 +77,7 @@ final class PayloadHandover {
   /** A member of the current epoch. */
   private static final class Successor {
     final PublicKey key;
+    final long sinceNanos;
 
     /** It needs nothing from this node below this height. */
     long next = 1;
@@ -70,20 +85,45 @@ final class PayloadHandover {
     /** It has pruned blocks of this node below this height, unless that is 0. */
     long prunedBelow;
 
+    /** The lowest start of its log that it has reported while fetching, or 0. */
+    long fetchedFrom;
+
+    /** It is awaited until then, even if the other receipts suffice. */
+    long graceNanos;
+
     long stake;
-    boolean hasAnswered;
+
+    /** The kind of its last answer. */
+    @Nullable Kind kind;
 
     boolean skipping;
     long askNanos;
     final Backoff pauses = new Backoff(TICK_NANOS, MAX_PAUSE_NANOS);
 
-    Successor(PublicKey key) {
+    Successor(PublicKey key, long now) {
       this.key = key;
+      this.sinceNanos = now;
+      this.graceNanos = now + FIRST_GRACE_NANOS;
+    }
+
+    String describe() {
+      if (kind == null) {
+        return key + " has not answered, so it is down or needs an upgrade";
+      }
+      return kind == Kind.FETCHING
+          ? key + " is fetching the blocks below height " + fetchedFrom
+          : key + " is at height " + next;
     }
   }
 
-  PayloadHandover(
-      NodeContext node, ReplicaLoop loop, Inventory inventory, LongSupplier retainedFrom) {
+  /** Creates the handover; there is an inventory if payloads are dispersed. */
+  public PayloadHandover(
+      NodeContext node,
+      ReplicaLoop loop,
+      BlockLog log,
+      Optional<Inventory> inventory,
+      LongSupplier retainedFrom) {
+    this.log = log;
     this.retainedFrom = retainedFrom;
     this.node = node;
     this.loop = loop;
@@ -95,7 +135,7 @@ final class PayloadHandover {
     State now = state;
     return now != null && now.epoch().equals(epoch)
         ? now.obstacle()
-        : Optional.of("it has not asked the current members about its payloads yet");
+        : Optional.of("it has not asked the current members about its blocks yet");
   }
 
   /** The replica of an epoch has started. */
@@ -119,12 +159,9 @@ final class PayloadHandover {
     for (Member member : current.committee().members()) {
       PeerId peer = member.key().toPeerId();
       Successor known = successors.get(peer);
-      Successor successor = known != null ? known : new Successor(member.key());
+      Successor successor = known != null ? known : new Successor(member.key(), node.nanoTime());
       successor.stake = member.stake();
       now.put(peer, successor);
-      if (known == null) {
-        skipAbsent(successor, lastHeight(last));
-      }
     }
     successors = now;
     tick(current, last);
@@ -145,56 +182,72 @@ final class PayloadHandover {
     state = new State(current.epoch(), obstacle);
     if (obstacle.isEmpty()) {
       if (before != null && before.obstacle().isPresent()) {
-        node.reports().info("the current members no longer need the payloads on this node");
+        node.reports().info("the current members no longer need the blocks on this node");
       }
       return;
     }
     long now = node.nanoTime();
+    Map<PeerId, Successor> due = new LinkedHashMap<>();
     successors.forEach(
         (peer, each) -> {
           if (each.next <= lastHeight && !each.skipping && now >= each.askNanos) {
             each.askNanos = now + each.pauses.next();
-            var request =
-                PayloadReceipt.request(node.components().self(), ended.epoch(), each.next);
-            node.net().outbound().send(Recipients.only(peer), request.message());
+            due.put(peer, each);
           }
+        });
+    if (!due.isEmpty()) {
+      firstKept = log.firstKept(firstKept, lastHeight);
+    }
+    due.forEach(
+        (peer, each) -> {
+          each.next = Math.max(each.next, firstKept);
+          var request = PayloadReceipt.request(node.components().self(), ended.epoch(), each.next);
+          node.net().outbound().send(Recipients.only(peer), request.message());
         });
     loop.timers().set(now + TICK_NANOS, () -> tick(current, ended));
   }
 
   private Optional<String> evaluate(Membership current, long lastHeight) {
     Committee committee = current.committee();
-    long floor =
-        current.hasSettlementTree()
-                && node.components().options().retainedBlocks() != NodeOptions.RETAIN_ALL
-            ? retainedFrom.getAsLong()
-            : Long.MAX_VALUE;
-    long storing = stake(each -> each.next > lastHeight && each.prunedBelow == 0);
+    boolean mayUseSnapshots = current.hasSettlementTree();
+    long floor = mayUseSnapshots ? retainedFrom.getAsLong() : Long.MAX_VALUE;
+    Predicate<Successor> isDone = each -> each.next > lastHeight;
+    // An older release also reports the blocks below its snapshot as pruned.
+    Predicate<Successor> mayLack = each -> each.kind == Kind.STORED && each.prunedBelow > floor;
+    long storing = stake(isDone.and(each -> each.prunedBelow == 0));
     if (storing >= committee.oneHonest()
-        || stake(each -> each.next > lastHeight && each.prunedBelow <= floor)
-            >= committee.quorum()) {
-      return Optional.empty();
+        || stake(isDone.and(mayLack.negate())) >= committee.quorum()) {
+      return names(isDone.negate().and(this::isAwaited), Successor::describe)
+          .map(names -> "a member may need its blocks (" + names + ")");
     }
-    if (stake(each -> each.next > lastHeight) >= committee.quorum()) {
-      long lacking = successors.values().stream().mapToLong(it -> it.prunedBelow).max().orElse(0);
-      return Optional.of(
-          "current members lack the blocks below height %d, so it serves them until they are outside its retention, which now starts at height %d"
-              .formatted(lacking, floor));
+    if (stake(isDone) >= committee.quorum()) {
+      return names(mayLack, each -> each.key + " lacks those below height " + each.prunedBelow)
+          .map(
+              names ->
+                  "members that need an upgrade may lack retained blocks (%s), so it serves them until they are outside its retention, which now starts at height %d"
+                      .formatted(names, floor));
     }
-    List<Successor> behind =
-        successors.values().stream().filter(each -> each.next <= lastHeight).toList();
-    String names =
-        behind.stream()
-            .limit(MEMBERS_NAMED)
-            .map(
-                each ->
-                    each.key
-                        + (each.hasAnswered ? " is at height " + each.next : " has not answered"))
-            .collect(
-                Collectors.joining(", ", "", behind.size() > MEMBERS_NAMED ? " and others" : ""));
     return Optional.of(
-        "members with a stake of %d have taken over its payloads up to height %d, but %d is needed (%s); they must be running this release or a later one, with retrieval on"
-            .formatted(storing, lastHeight, committee.oneHonest(), names));
+        "members with a stake of %d have taken over its blocks up to height %d, but %d is needed (%s)%s"
+            .formatted(
+                storing,
+                lastHeight,
+                committee.oneHonest(),
+                names(isDone.negate(), Successor::describe).orElseThrow(),
+                inventory.isPresent() ? "; they must have retrieval on" : ""));
+  }
+
+  private boolean isAwaited(Successor successor) {
+    return node.nanoTime() < successor.graceNanos
+        && (successor.fetchedFrom > 0
+            || successor.kind == null && node.net().peers().isPresent(successor.key.toPeerId()));
+  }
+
+  private Optional<String> names(Predicate<Successor> named, Function<Successor, String> text) {
+    List<Successor> all = successors.values().stream().filter(named).toList();
+    String names = all.stream().limit(MEMBERS_NAMED).map(text).collect(Collectors.joining("; "));
+    return Optional.of(names + (all.size() > MEMBERS_NAMED ? "; and others" : ""))
+        .filter(any -> !all.isEmpty());
   }
 
   private long stake(Predicate<Successor> counted) {
@@ -216,6 +269,11 @@ final class PayloadHandover {
   void onPresent(PeerId peer) {
     Successor successor = successors.get(peer);
     if (successor != null) {
+      if (successor.kind == Kind.STORED && successor.prunedBelow > 0) {
+        // It may have been upgraded, and then fetches the blocks that it has reported as pruned.
+        successor.next = firstKept;
+        successor.prunedBelow = 0;
+      }
       askSoon(successor);
     }
   }
@@ -241,18 +299,38 @@ final class PayloadHandover {
       node.net().rejections().add(from, "a receipt for payloads failed verification");
       return;
     }
-    successor.hasAnswered = true;
+    successor.kind = receipt.kind();
+    if (receipt.kind() == Kind.FETCHING) {
+      onFetching(successor, receipt.keptFrom());
+      return;
+    }
     if (receipt.keptFrom() > successor.next) {
       successor.prunedBelow = Math.min(receipt.keptFrom(), lastHeight(ended) + 1);
     }
+    if (successor.fetchedFrom > 0 && receipt.until() > successor.next) {
+      extendGrace(successor); // It has fetched the headers, and now retrieves their payloads.
+    }
     advance(successor, receipt.until());
-    skipAbsent(successor, lastHeight(ended));
+    inventory.ifPresent(stored -> skipAbsent(stored, successor, lastHeight(ended)));
+  }
+
+  private void onFetching(Successor successor, long lowest) {
+    if (successor.fetchedFrom == 0 || lowest < successor.fetchedFrom) {
+      successor.fetchedFrom = lowest;
+      extendGrace(successor);
+      askSoon(successor);
+    }
+  }
+
+  private void extendGrace(Successor successor) {
+    successor.graceNanos =
+        Math.min(node.nanoTime() + GRACE_NANOS, successor.sinceNanos + MAX_GRACE_NANOS);
   }
 
   /** A payload of which this node has nothing may be lost for good, and does not keep it here. */
-  private void skipAbsent(Successor successor, long lastHeight) {
+  private void skipAbsent(Inventory stored, Successor successor, long lastHeight) {
     successor.skipping = true;
-    inventory.skipAbsent(
+    stored.skipAbsent(
         successor.next,
         lastHeight,
         found ->

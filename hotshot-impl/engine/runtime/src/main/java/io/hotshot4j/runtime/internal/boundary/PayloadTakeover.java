@@ -2,14 +2,17 @@ package io.hotshot4j.runtime.internal.boundary;
 
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.WriteBatch;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.runtime.internal.attest.Attestations;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.disperse.Inventory;
+import io.hotshot4j.runtime.internal.history.HistoryFill;
 import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.time.Backoff;
@@ -22,10 +25,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Takes over the payloads of past epochs for former members that want to leave, and gives them
- * receipts. This is the counterpart of {@link PayloadHandover}. On the replica thread.
+ * Takes over the retained blocks and payloads of past epochs for former members that want to leave,
+ * and gives them receipts. This is the counterpart of {@link PayloadHandover}. On the replica
+ * thread.
  */
-final class PayloadTakeover {
+public final class PayloadTakeover {
   /** Requests are served one at a time, and together read the log at about 64 MB/s at most. */
   private static final long NANOS_PER_BYTE = 16;
 
@@ -40,7 +44,9 @@ final class PayloadTakeover {
 
   private final NodeContext node;
   private final ReplicaLoop loop;
-  private final Inventory inventory;
+  private final BlockLog log;
+  private final HistoryFill history;
+  private final Optional<Inventory> inventory;
   private final Attestations attestations;
 
   /** The latest request of each former member, in the order in which they are served. */
@@ -51,7 +57,7 @@ final class PayloadTakeover {
 
   /** Each request costs reads, a sync and a signature, so only progress is served at once. */
   private static final class Throttle {
-    /** A request from this height or a higher one is progress. */
+    /** A request from this height or a higher one is progress. None is while blocks are missing. */
     long next;
 
     long repeatNanos;
@@ -70,9 +76,17 @@ final class PayloadTakeover {
     }
   }
 
-  PayloadTakeover(
-      NodeContext node, ReplicaLoop loop, Inventory inventory, Attestations attestations) {
+  /** Creates the takeover; there is an inventory if payloads are dispersed. */
+  public PayloadTakeover(
+      NodeContext node,
+      ReplicaLoop loop,
+      BlockLog log,
+      HistoryFill history,
+      Optional<Inventory> inventory,
+      Attestations attestations) {
     this.node = node;
+    this.log = log;
+    this.history = history;
     this.loop = loop;
     this.inventory = inventory;
     this.attestations = attestations;
@@ -115,22 +129,38 @@ final class PayloadTakeover {
     if (busy) {
       PeerId peer = requests.keySet().iterator().next();
       PayloadReceipt request = Objects.requireNonNull(requests.remove(peer));
-      // Storing whole payloads is the job of the DA committee, with or without retrieval.
-      boolean fetch =
-          node.components().options().retrieval()
-              || node.epochs().current().custody().storesPayloads();
-      inventory.skipStored(
-          request.from(),
-          lastHeight(request),
-          peer,
-          fetch,
-          found -> loop.execute(() -> sync(peer, request, found)));
+      long lowest = log.keeps(new BlockHeight(request.from())) ? 0 : history.offer(peer).orElse(0);
+      if (lowest > request.from()) {
+        throttle(peer).next = Long.MAX_VALUE;
+        send(peer, request.stillFetching(node.components().self(), lowest));
+        loop.after(MIN_PAUSE_NANOS, this::serveNext);
+      } else {
+        skipStored(peer, request);
+      }
     }
+  }
+
+  private void skipStored(PeerId peer, PayloadReceipt request) {
+    long last = lastHeight(request);
+    if (inventory.isEmpty()) { // The log has every block with its payload.
+      long keptFrom = log.firstKept(request.from(), last);
+      sync(peer, request, new Inventory.Found(keptFrom, last + 1, 0));
+      return;
+    }
+    // Storing whole payloads is the job of the DA committee, with or without retrieval.
+    boolean fetch =
+        node.components().options().retrieval()
+            || node.epochs().current().custody().storesPayloads();
+    inventory
+        .get()
+        .skipStored(
+            request.from(), last, peer, fetch, it -> loop.execute(() -> sync(peer, request, it)));
   }
 
   /** Retrieved payloads are written without a sync, and a receipt must survive a loss of power. */
   private void sync(PeerId peer, PayloadReceipt request, Inventory.Found found) {
-    throttle(peer).next = Math.max(throttle(peer).next, found.until());
+    long before = throttle(peer).next;
+    throttle(peer).next = Math.max(before == Long.MAX_VALUE ? 0 : before, found.until());
     Stages.then(
         node.components().storage().append(NOTHING, Durability.SYNCED),
         loop,

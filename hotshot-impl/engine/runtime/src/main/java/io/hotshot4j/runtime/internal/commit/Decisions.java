@@ -356,11 +356,6 @@ public final class Decisions {
     }
   }
 
-  /** Whether a decision is not in the log, because a payload is missing. */
-  public boolean isWaiting() {
-    return !waiting.isEmpty();
-  }
-
   /** Whether a decision at or below this height is not in the log, because a payload is missing. */
   public boolean waitsAtOrBelow(BlockHeight height) {
     Effect.Decide first = waiting.peek();

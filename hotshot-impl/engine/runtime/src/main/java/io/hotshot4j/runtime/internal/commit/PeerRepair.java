@@ -1,18 +1,19 @@
 package io.hotshot4j.runtime.internal.commit;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.CommitProof;
-import io.hotshot4j.core.Input;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.range.RangeProofs;
+import io.hotshot4j.runtime.internal.range.RangeSearch;
 import io.hotshot4j.runtime.internal.record.BlockLog;
-import io.hotshot4j.runtime.internal.repair.BlockSearches;
+import io.hotshot4j.runtime.internal.repair.BlockSearch;
 import io.hotshot4j.runtime.internal.repair.Confirmation;
-import io.hotshot4j.runtime.internal.repair.RangeProofs;
-import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,10 +27,12 @@ import org.jspecify.annotations.Nullable;
  * place if the members have pruned them. On the replica thread.
  */
 public final class PeerRepair {
+  /** The storage is tried again every so many ticks, because its error may pass. */
+  private static final int TICKS_PER_READ = 2;
+
   private final NodeContext node;
   private final ReplicaLoop loop;
   private final BlockLog log;
-  private final BlockSearches searches;
   private final List<Request> requests = new ArrayList<>();
   private final SnapshotSync sync;
   private final Decisions decisions;
@@ -44,7 +47,7 @@ public final class PeerRepair {
   private final Map<Integer, CommitProof> proofs = new HashMap<>();
 
   private record Request(
-      LoopEvent.BlockUnreadable wanted, BlockSearches.Search search, Confirmation confirmation) {}
+      LoopEvent.BlockUnreadable wanted, BlockSearch search, Confirmation confirmation) {}
 
   public PeerRepair(
       NodeContext node, ReplicaLoop loop, BlockLog log, SnapshotSync sync, Decisions decisions) {
@@ -53,46 +56,77 @@ public final class PeerRepair {
     this.decisions = decisions;
     this.node = node;
     this.loop = loop;
-    this.searches = BlockSearches.of(node);
   }
 
   /** Starts the search for a block. */
   public void begin(LoopEvent.BlockUnreadable wanted) {
-    BlockSearches.Search search = searches.begin(wanted.height(), node.nanoTime());
+    Runnable wake = () -> loop.execute(() -> List.copyOf(requests).forEach(this::poll));
+    var search =
+        new BlockSearch(node.net().ranges(), node::sources, wanted.height(), node.nanoTime(), wake);
     Request request = new Request(wanted, search, Confirmation.of(node, log));
     requests.add(request);
-    round(request);
+    tick(request, 0);
   }
 
-  private void round(Request request) {
-    if (request.wanted().found().isDone()) {
+  private void tick(Request request, int ticks) {
+    if (ticks % TICKS_PER_READ == 0 && isOpen(request)) {
+      read(request).ifPresent(block -> complete(request, block));
+    }
+    poll(request);
+    if (!isOpen(request)) {
       return;
     }
-    BlockSearches.Search search = request.search();
-    if (!search.height.isAfter(sync.restoredHeight())) {
-      requests.remove(request); // The requester has continued from the snapshot.
-      return;
-    }
-    Optional<FinalBlock> block = read(request).or(() -> supplied(search.height));
-    if (block.isPresent()) {
-      complete(request, block.get());
-      return;
-    }
+    BlockSearch search = request.search();
     long now = node.nanoTime();
     if (request.wanted().essential() && search.isSnapshotDue(now)) {
       sync.replace(search.height, request.wanted().found());
     }
     if (search.isOverdue(now) && !(request.wanted().essential() && sync.isUnderway())) {
-      requests.remove(request);
+      end(request);
       request.wanted().found().completeExceptionally(search.failure(request.wanted().why()));
     } else {
-      loop.timers().set(search.round(now), () -> round(request));
+      loop.after(RangeSearch.TICK_NANOS, () -> tick(request, ticks + 1));
     }
   }
 
+  /** Ends a request whose requester has continued from a snapshot, or without the block. */
+  private boolean isOpen(Request request) {
+    if (request.wanted().found().isDone()
+        || !request.search().height.isAfter(sync.restoredHeight())) {
+      end(request);
+    }
+    return requests.contains(request);
+  }
+
+  private void poll(Request request) {
+    if (isOpen(request) && !completeFromLatest(request)) {
+      for (RangeSearch.Answer answer : request.search().poll(node.nanoTime())) {
+        int count = request.confirmation().count(answer.supplier(), answer.range());
+        if (count > 0) {
+          latest = answer.range();
+          confirmed = count;
+          proofs.clear();
+          completeFromLatest(request);
+          return;
+        }
+      }
+    }
+  }
+
+  private boolean completeFromLatest(Request request) {
+    Optional<FinalBlock> block = supplied(request.search().height);
+    block.ifPresent(it -> complete(request, it));
+    return block.isPresent();
+  }
+
   private void complete(Request request, FinalBlock block) {
-    requests.remove(request);
+    end(request);
     request.wanted().found().complete(block);
+  }
+
+  private void end(Request request) {
+    requests.remove(request);
+    request.search().close();
   }
 
   private static Optional<FinalBlock> read(Request request) {
@@ -112,37 +146,6 @@ public final class PeerRepair {
                     request.wanted().essential() && request.search().isOverdue(node.nanoTime()));
   }
 
-  /** Returns whether an input supplies a requested block, and is therefore consumed. */
-  public boolean takes(Input input) {
-    if (requests.isEmpty()
-        || !(input instanceof Input.Received received)
-        || !(received.message().message() instanceof RangeResponse range)) {
-      return false;
-    }
-    PeerId from = received.message().from();
-    if (range.blocks().isEmpty()) {
-      requests.forEach(request -> request.search().onEmpty(from, range.decided()));
-      return false; // It does not say which request it answers, and may be for the replica.
-    }
-    BlockHeight height = range.blocks().get(0).block().height();
-    List<Request> answered =
-        requests.stream().filter(request -> request.search().height.equals(height)).toList();
-    if (answered.isEmpty()) {
-      return false;
-    }
-    int count = answered.get(0).confirmation().count(from, range);
-    if (count == 0) {
-      return true;
-    }
-    searches.onSupplied(from);
-    latest = range;
-    confirmed = count;
-    proofs.clear();
-    FinalBlock block = supplied(height).orElseThrow();
-    answered.forEach(request -> complete(request, block));
-    return true;
-  }
-
   /** Takes a block from the latest range, and stores it again. */
   private Optional<FinalBlock> supplied(BlockHeight height) {
     RangeResponse range = latest;
@@ -154,39 +157,33 @@ public final class PeerRepair {
       return Optional.empty();
     }
     RangeResponse.Entry entry = range.blocks().get((int) index);
-    FinalBlock block =
-        new FinalBlock(
-            entry.block(),
-            proofOf(range, (int) index),
-            node.components().custody().isDispersed()
-                ? Optional.empty()
-                : Optional.of(entry.verifiedPayload()));
-    decisions.rewrite(block);
-    return Optional.of(block);
+    Optional<Payload> payload =
+        node.components().custody().isDispersed()
+            ? Optional.empty()
+            : Optional.of(entry.verifiedPayload());
+    Optional<FinalBlock> block =
+        proofOf(range, (int) index).map(proof -> new FinalBlock(entry.block(), proof, payload));
+    block.ifPresent(decisions::rewrite);
+    return block;
   }
 
   /** Prefers a proof that leads to the next intact block of the log, which no supplier can pad. */
-  private CommitProof proofOf(RangeResponse range, int index) {
-    CommitProof proof = proofs.get(index);
-    if (proof != null) {
-      return proof;
+  private Optional<CommitProof> proofOf(RangeResponse range, int index) {
+    if (proofs.containsKey(index)) {
+      return Optional.of(proofs.get(index));
     }
     BlockHeight next = range.blocks().get(index).block().height().next();
+    Optional<CommitProof> proof = Optional.empty();
     if (!log.isDamaged(next)) {
       proof =
           log.readable(next)
-              .map(
-                  child ->
-                      RangeProofs.shortest(range, index, child.record().block(), child.proof()))
-              .orElseGet(() -> RangeProofs.of(range, index));
+              .map(it -> RangeProofs.shortest(range, index, it.record().block(), it.proof()));
     } else if (index + 1 < confirmed) {
-      proof =
-          RangeProofs.shortest(
-              range, index, range.blocks().get(index + 1).block(), proofOf(range, index + 1));
-    } else {
-      proof = RangeProofs.of(range, index);
+      Block child = range.blocks().get(index + 1).block();
+      proof = proofOf(range, index + 1).map(it -> RangeProofs.shortest(range, index, child, it));
     }
-    proofs.put(index, proof);
+    proof = proof.or(() -> RangeProofs.of(range, index));
+    proof.ifPresent(it -> proofs.put(index, it));
     return proof;
   }
 }

@@ -36,7 +36,7 @@ public final class MemberPeers {
   }
 
   /** Returns whether the change that is due names a peer. Any thread. */
-  boolean isNamed(PeerId peer) {
+  public boolean isNamed(PeerId peer) {
     return namedSet.contains(peer);
   }
 

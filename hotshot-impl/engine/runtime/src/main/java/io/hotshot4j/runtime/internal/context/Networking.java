@@ -1,11 +1,18 @@
 package io.hotshot4j.runtime.internal.context;
 
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.core.message.RangeRequest;
+import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.epoch.EndExchange;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.epoch.RoundTripProbe;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.net.NonMemberLimits;
 import io.hotshot4j.runtime.internal.net.Outbound;
+import io.hotshot4j.runtime.internal.net.RangeWindow;
+import io.hotshot4j.runtime.internal.range.RangeCheck;
+import io.hotshot4j.runtime.internal.range.RangeFetcher;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
 import io.hotshot4j.runtime.internal.verify.Rejections;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
@@ -14,6 +21,7 @@ import java.util.function.LongSupplier;
 
 /** A node's knowledge of its peers, and its means of exchanging frames with them. */
 public record Networking(
+    PeerId self,
     PeerTable peers,
     Connection connection,
     MemberPeers members,
@@ -22,6 +30,7 @@ public record Networking(
     WireCodec codec,
     PendingRequests pendingRequests,
     Outbound outbound,
+    RangeFetcher ranges,
     EndExchange ends,
     RoundTripProbe roundTrips,
     Submitters submitters) {
@@ -40,7 +49,12 @@ public record Networking(
     var outbound = new Outbound(components.transport(), codec, self, pending, nonMembers, nanoTime);
     var ends = new EndExchange(epochs, outbound::send, rejections::add, nanoTime);
     var submitters = new Submitters(epochs, members, components.transport(), rejections, clocks);
+    var check =
+        new RangeCheck(
+            epochs, components.application(), components.crypto().verifier(), rejections);
+    int blockBytes = components.genesis().maxBlockBytes();
     return new Networking(
+        self,
         peers,
         connection,
         members,
@@ -49,9 +63,34 @@ public record Networking(
         codec,
         pending,
         outbound,
+        new RangeFetcher(outbound::send, check::verified, peers::isPresent, blockBytes, nanoTime),
         ends,
         new RoundTripProbe(
             self, () -> epochs.history().latest(), peers::isPresent, outbound::send, nanoTime),
         submitters);
+  }
+
+  /** Requests a range for the replica. A non-member first shows that it will acknowledge it. */
+  public void askForRange(PeerId peer, RangeRequest request) {
+    if (nonMembers.appliesTo(self)) {
+      outbound.send(peer, RangeWindow.ANNOUNCEMENT);
+    }
+    ranges.askForReplica(peer, request);
+  }
+
+  /** Passes a range to the fetcher, and returns false only if it is the replica's. Any thread. */
+  public boolean takesRange(PeerId from, Bytes frame) {
+    try {
+      if (!ranges.awaits(from)) {
+        return true;
+      }
+      if (frame.length() >= RangeWindow.MIN_RANGE_BYTES && nonMembers.appliesTo(self)) {
+        outbound.send(from, RangeWindow.ACKNOWLEDGMENT);
+      }
+      return !ranges.onAnswer(from, (RangeResponse) codec.decode(frame), frame.length());
+    } catch (DecodeException e) {
+      rejections.add(from, String.valueOf(e.getMessage()));
+      return true;
+    }
   }
 }

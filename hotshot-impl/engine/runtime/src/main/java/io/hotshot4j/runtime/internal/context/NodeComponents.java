@@ -10,7 +10,6 @@ import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Availability;
-import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
@@ -26,7 +25,6 @@ import io.hotshot4j.support.internal.time.SpacedTiming;
 import io.hotshot4j.transport.Transport;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 
 /**
@@ -44,7 +42,7 @@ import java.util.function.LongSupplier;
  * @param epochSettings how it takes part in changes of members and protocol version
  * @param pacing how it paces the blocks that it proposes
  * @param recovery the joint recovery in which it takes part
- * @param history whether the application keeps a block when the chain is at another
+ * @param history the blocks that the application keeps
  */
 public record NodeComponents(
     Genesis genesis,
@@ -59,7 +57,7 @@ public record NodeComponents(
     EpochSettings epochSettings,
     Pacing pacing,
     Optional<RecoveryPlan> recovery,
-    Optional<BiPredicate<Block, Block>> history) {
+    Optional<RetainedHistory> history) {
   /** Uses the custody that the genesis specifies, and no pacing. */
   public NodeComponents(
       Genesis genesis,
@@ -131,7 +129,7 @@ public record NodeComponents(
   }
 
   /** Returns a copy with this retention of the application. */
-  public NodeComponents withHistory(Optional<BiPredicate<Block, Block>> kept) {
+  public NodeComponents withHistory(Optional<RetainedHistory> kept) {
     return copy(transport, application, options, pacing, recovery, kept);
   }
 
@@ -141,7 +139,7 @@ public record NodeComponents(
       NodeOptions settings,
       Pacing pace,
       Optional<RecoveryPlan> plan,
-      Optional<BiPredicate<Block, Block>> kept) {
+      Optional<RetainedHistory> kept) {
     return new NodeComponents(
         genesis,
         crypto,

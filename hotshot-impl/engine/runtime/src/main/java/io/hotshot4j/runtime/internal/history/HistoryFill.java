@@ -3,38 +3,46 @@ package io.hotshot4j.runtime.internal.history;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.context.Holdings;
+import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.lane.Turn;
+import io.hotshot4j.runtime.internal.range.RangeSearch;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.RefillMarker;
 import io.hotshot4j.runtime.internal.record.RefillMarker.Heights;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.time.TimeLeft;
 import io.hotshot4j.transport.PeerId;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Extends a member's log downwards from a peer's snapshot, as far as its retention reaches, while
- * the member votes. Then it has the payloads of those blocks checked. Public methods are for any
- * thread.
+ * the member votes. Then it has the payloads of those blocks checked. A new member begins as soon
+ * as a pending change names it. Public methods are for any thread.
  */
 public final class HistoryFill implements Holdings {
-  private static final long TICK_NANOS = 500_000_000L;
+  /** The pause after an error, and between the checks whether an observer has become a member. */
+  private static final long PAUSE_NANOS = 500_000_000L;
 
   /** After giving up, all members are asked again this often. */
   private static final long RETRY_NANOS = 60_000_000_000L;
@@ -45,7 +53,7 @@ public final class HistoryFill implements Holdings {
   /** A member that keeps connecting and leaving must not keep this node unready. */
   private static final int MAX_RETRIES_PER_MEMBER = 8;
 
-  /** Peers get this many ticks to repair the lowest block. */
+  /** Peers get this many pauses to repair the lowest block. */
   private static final int MAX_FAILURES = 60;
 
   /** After this long without its network, an application should serve the blocks that it has. */
@@ -54,6 +62,8 @@ public final class HistoryFill implements Holdings {
   private enum State {
     COMPLETE,
     FETCHING,
+    /** A former member has offered blocks after the fill was complete. Readiness does not wait. */
+    REOPENED,
     /** The search continues, but readiness does not wait for it. */
     GIVEN_UP
   }
@@ -64,7 +74,12 @@ public final class HistoryFill implements Holdings {
   private final Executor replicaThread;
   private final Holdings payloads;
   private final RefillMarker marker;
-  private final RangeSuppliers suppliers;
+  private final RangeSearch search;
+  private final RangePipeline ranges;
+
+  /** The former members that have offered older blocks. */
+  private final Set<PeerId> offering = new ConcurrentSkipListSet<>();
+
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final Map<PeerId, Integer> retries = new HashMap<>();
 
@@ -76,12 +91,19 @@ public final class HistoryFill implements Holdings {
   private volatile State state;
   private volatile boolean isSuspended;
   private volatile long lowest;
+  private volatile int checkedOffers;
+  private volatile String timeLeft = "";
   private volatile Optional<Long> startedNanos = Optional.empty();
 
   /** The absent members that may have the blocks that were given up. */
   private volatile List<PeerId> unasked = List.of();
 
   private @Nullable LogStart start;
+
+  /** The point from which the speed is measured. */
+  private @Nullable Progress measured;
+
+  private record Progress(long height, long nanos) {}
 
   /** Whether the log has blocks whose payloads have yet to be checked. The marker says so too. */
   private boolean hasNewBlocks;
@@ -115,9 +137,13 @@ public final class HistoryFill implements Holdings {
     this.replicaThread = replicaThread;
     this.payloads = payloads;
     this.marker = marker(node);
-    this.suppliers = new RangeSuppliers(node);
+    this.search = new RangeSearch(node.net().ranges(), this::suppliers, false, this::wake);
+    this.ranges = new RangePipeline(node, search);
     boolean isUnknown = !marker.isDurable() && node.components().storage().canPrepend();
     Optional<Heights> missing = isDue || isUnknown ? Optional.of(Heights.ALL) : marker.read();
+    if (isDue) {
+      marker.write(missing);
+    }
     this.hasNewBlocks = missing.equals(Optional.of(Heights.ALL));
     this.state =
         hasNewBlocks ? State.FETCHING : missing.isPresent() ? State.GIVEN_UP : State.COMPLETE;
@@ -147,7 +173,7 @@ public final class HistoryFill implements Holdings {
             checkPauseNanos = RETRY_NANOS;
             failures = 0;
             start = null;
-            suppliers.reset();
+            reset();
           }
           recorded.complete(null);
         });
@@ -172,13 +198,20 @@ public final class HistoryFill implements Holdings {
     start();
   }
 
-  /** Takes a range response if it is awaited. */
-  public boolean takes(PeerId from, Bytes frame) {
-    boolean isTaken = suppliers.takes(from, frame);
-    if (isTaken) {
+  /**
+   * Takes the offer of a former member that has older blocks. Its first offer reopens a complete
+   * fill, which may have ended without that supplier, or with a shorter retention.
+   *
+   * @return the start of the log, unless the log has all retained blocks that exist
+   */
+  public OptionalLong offer(PeerId formerMember) {
+    if (offering.add(formerMember)) {
       wake();
     }
-    return isTaken;
+    // In this order, because an offer counts as checked only after the state has changed.
+    return offering.size() == checkedOffers && state == State.COMPLETE
+        ? OptionalLong.empty()
+        : OptionalLong.of(lowest);
   }
 
   /** Returns whether the log is about to get older blocks. */
@@ -204,7 +237,9 @@ public final class HistoryFill implements Holdings {
   @Override
   public Optional<String> progress() {
     return isFetching()
-        ? Optional.of("retrieving the retained blocks below the snapshot: down to height " + lowest)
+        ? Optional.of(
+            "retrieving the retained blocks below the snapshot%s: down to height %d"
+                .formatted(timeLeft, lowest))
         : payloads.progress();
   }
 
@@ -225,6 +260,13 @@ public final class HistoryFill implements Holdings {
         .committee()
         .indexOf(node.components().self())
         .isPresent();
+  }
+
+  /** With a DA committee the blocks are useless without payloads, which only members retrieve. */
+  private boolean needsHistory() {
+    NodeComponents own = node.components();
+    return isMember()
+        || !own.custody().isDispersed() && node.net().members().isNamed(own.self().toPeerId());
   }
 
   private Optional<PeerId> newcomer() {
@@ -256,6 +298,14 @@ public final class HistoryFill implements Holdings {
     for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
       task.run();
     }
+    int offers = offering.size();
+    if (offers > checkedOffers && !isWaiting) {
+      if (state == State.COMPLETE) {
+        start = null;
+        state = State.REOPENED;
+      }
+      checkedOffers = offers;
+    }
     if (state == State.COMPLETE || isSuspended || isWaiting) {
       return Turn.IDLE;
     }
@@ -264,14 +314,15 @@ public final class HistoryFill implements Holdings {
     } catch (RuntimeException e) {
       // Failure policy: neither a damaged block nor the host's predicate stops a voting member.
       start = null;
-      suppliers.reset();
+      reset();
       if (++failures >= MAX_FAILURES) {
         unasked = List.of();
         giveUp(Problems.describe(e));
         return RETRY_NANOS;
       }
+      return PAUSE_NANOS;
     }
-    return TICK_NANOS;
+    return needsHistory() ? RangeSearch.TICK_NANOS : PAUSE_NANOS;
   }
 
   private void step() {
@@ -287,7 +338,7 @@ public final class HistoryFill implements Holdings {
       } else {
         giveUp("its storage does not support canPrepend");
       }
-    } else if (isMember()) {
+    } else if (needsHistory() && node.components().storage().canPrepend()) {
       fetch(first);
     }
   }
@@ -298,31 +349,72 @@ public final class HistoryFill implements Holdings {
       retries.merge(newcomer.get(), 1, Integer::sum);
       state = State.FETCHING;
       unasked = List.of();
-      suppliers.reset();
+      reset();
     }
   }
 
   private void fetch(LogStart first) {
-    Optional<RangeResponse> range = suppliers.poll(first);
-    if (range.isPresent()) {
-      write(first, first.extend(range.get()));
-    } else if (suppliers.isExhausted()) {
+    ranges.receive();
+    while (first.hasRoom()) {
+      Optional<RangeResponse> range = ranges.next(first);
+      if (range.isEmpty()) {
+        break;
+      }
+      first.extend(range.get());
+    }
+    if (first.needsParent()) {
+      ranges.request(first.height());
+    }
+    Optional<WriteBatch> batch = first.takeBatch();
+    if (batch.isPresent()) {
+      estimate(first);
+      write(first, batch.get());
+    } else if (ranges.isExhausted(first.height())) {
       onExhausted(first);
     }
   }
 
+  private void estimate(LogStart first) {
+    Progress since = measured != null ? measured : new Progress(first.height(), node.nanoTime());
+    measured = since;
+    Duration time = Duration.ofNanos(node.nanoTime() - since.nanos());
+    long done = since.height() - first.height();
+    timeLeft = done > 0 ? ", about " + TimeLeft.of(first.remaining(), done, time) + " left" : "";
+  }
+
+  /** Returns the members of the latest epoch and the one before, and other former members. */
+  private Set<PeerId> suppliers() {
+    Set<PeerId> all = new LinkedHashSet<>(node.sources().members());
+    all.addAll(node.epochs().parts(node.epochs().history().latest().root().leaf().epoch()).peers());
+    all.addAll(offering);
+    all.remove(node.components().self().toPeerId());
+    return all;
+  }
+
+  /** Forgets all requests and answers, so that every supplier is asked again. */
+  private void reset() {
+    ranges.reset();
+    measured = null;
+    timeLeft = "";
+  }
+
   private void onExhausted(LogStart first) {
+    List<PeerId> holders =
+        suppliers().stream().filter(it -> search.mayHave(it, lowest - 1)).toList();
+    long networkHeight = node.sources().honestHeight(search::decidedBy);
     if (state == State.GIVEN_UP && node.nanoTime() < retryNanos) {
-      noteUnasked();
-    } else if (suppliers.isCutOff()) {
-      suppliers.reset();
+      noteUnasked(holders);
+    } else if (isCutOff()) {
+      reset();
     } else if (first.isPruned()
-        || !first.isLoss(suppliers.honestHeight(), !suppliers.possibleHolders().isEmpty())) {
+        || holders.stream().noneMatch(offering::contains)
+            && !first.isLoss(
+                networkHeight, holders.stream().anyMatch(node.sources().members()::contains))) {
       finish();
-    } else {
-      noteUnasked();
+    } else if (!first.awaitsHeight(networkHeight)) {
+      noteUnasked(holders);
       if (state == State.GIVEN_UP) {
-        suppliers.reset();
+        reset();
       }
       giveUp(
           "no connected member supplies them; it tries again when another one connects."
@@ -330,9 +422,17 @@ public final class HistoryFill implements Holdings {
     }
   }
 
-  private void noteUnasked() {
+  /** Returns whether this node's own link may be the reason why no supplier is left. */
+  private boolean isCutOff() {
+    List<PeerId> present =
+        node.sources().members().stream().filter(node.net().peers()::isPresent).toList();
+    return !node.net().connection().isConnected()
+        || !present.isEmpty() && present.stream().allMatch(search::isSilent);
+  }
+
+  private void noteUnasked(List<PeerId> holders) {
     unasked =
-        suppliers.possibleHolders().stream()
+        holders.stream()
             .filter(member -> !node.net().peers().isPresent(member) || unasked.contains(member))
             .filter(member -> retries.getOrDefault(member, 0) < MAX_RETRIES_PER_MEMBER)
             .toList();
@@ -385,7 +485,7 @@ public final class HistoryFill implements Holdings {
 
   private void finish() {
     node.reports().info("the log begins at height " + lowest);
-    suppliers.reset();
+    reset();
     unasked = List.of();
     end(State.COMPLETE, Optional.empty());
   }

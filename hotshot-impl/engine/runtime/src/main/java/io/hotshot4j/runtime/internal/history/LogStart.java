@@ -8,22 +8,29 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.range.RangeProofs;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
-import io.hotshot4j.runtime.internal.repair.RangeProofs;
 import io.hotshot4j.runtime.internal.snapshot.Snapshots;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 
 /** The lowest block of the log, and the blocks below it that the retention covers. */
 final class LogStart {
+  private static final long BATCH_BYTES = 512 << 10;
+
   private final NodeComponents own;
   private final BlockLog log;
   private final Snapshots snapshots;
   private Block lowest;
   private Optional<CommitProof> lowestProof;
+
+  // The added blocks that have yet to be written, in ascending order.
+  private final ArrayDeque<WriteBatch.BlockRecord> blocks = new ArrayDeque<>();
+  private final ArrayDeque<WriteBatch.DecidedRecord> decided = new ArrayDeque<>();
+  private long batchBytes;
 
   /** The payloads of the added blocks. For automatic retention, the other blocks count as empty. */
   private long payloadBytes;
@@ -53,55 +60,103 @@ final class LogStart {
 
   /** Returns whether the block below is retained. */
   boolean needsParent() {
-    return height() > 1 && (isKeptByApplication() || isKeptByOptions(0, 1));
+    return height() > 1 && (isKeptByApplication() || isKeptByOptions(distance(0), age(), 1));
   }
 
   /**
    * Returns whether to report that no member supplies the block below. Members with the same
    * retention have just pruned it, which is no loss. Automatic retention is an estimate, so it gets
-   * a margin. The application's cannot be measured, so it counts only if the block may exist.
+   * a margin.
+   *
+   * @param mayExist whether a member that has not denied the block may have it
    */
   boolean isLoss(long networkHeight, boolean mayExist) {
-    return mayExist && isKeptByApplication() || isKeptByOptions(networkHeight, 2);
+    long distance = distance(networkHeight);
+    return isKeptByApplication()
+            && (mayExist || own.history().orElseThrow().covers(distance, age()))
+        || isKeptByOptions(distance, age(), 2);
+  }
+
+  /** Returns whether the application's retention cannot be judged before the node has caught up. */
+  boolean awaitsHeight(long networkHeight) {
+    return log.lastDecided().value() < networkHeight && isKeptByApplication();
   }
 
   private boolean isKeptByApplication() {
-    return own.history().filter(it -> it.test(lowest, log.last())).isPresent();
+    return own.history().filter(it -> it.mayBeKept().test(lowest, log.last())).isPresent();
   }
 
-  private boolean isKeptByOptions(long networkHeight, int margin) {
-    Block last = log.last();
-    long distance = Math.max(last.height().value(), networkHeight) - height() + 1;
-    long age = last.header().timestampMillis() - lowest.header().timestampMillis();
+  private boolean isKeptByOptions(long distance, long ageMillis, int margin) {
     long blocks = own.options().retainedBlocks();
     return blocks == NodeOptions.AUTOMATIC
-        ? snapshots.retainsAutomatically(margin * distance, payloadBytes / distance, margin * age)
+        ? snapshots.retainsAutomatically(
+            margin * distance, payloadBytes / distance(0), margin * ageMillis)
         : distance <= blocks;
+  }
+
+  /** Returns how far the block below is from the latest one. */
+  private long distance(long networkHeight) {
+    return Math.max(log.lastDecided().value(), networkHeight) - height() + 1;
+  }
+
+  private long age() {
+    return log.last().header().timestampMillis() - lowest.header().timestampMillis();
+  }
+
+  /** Estimates how many blocks below are retained, if they came as fast as those above. */
+  long remaining() {
+    long distance = distance(0);
+    long low = 0;
+    for (long high = height() - 1; low < high; ) {
+      long middle = (low + high + 1) >>> 1;
+      long further = distance + middle - 1;
+      long age = (long) ((double) age() * further / distance);
+      if (isKeptByOptions(further, age, 1)
+          || own.history().filter(it -> it.covers(further, age)).isPresent()) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return low;
   }
 
   /** Returns whether a verified range has the parent, which proves all of its blocks up to that. */
   boolean hasParentIn(RangeResponse range) {
-    return range.blocks().stream().anyMatch(it -> lowest.leaf().isChildOf(it.block().leaf()));
+    return (range.proof().isPresent() || lowestProof.isPresent())
+        && range.blocks().stream().anyMatch(it -> lowest.leaf().isChildOf(it.block().leaf()));
   }
 
-  /** Moves down over the retained blocks of a range with the parent, and returns their records. */
-  WriteBatch extend(RangeResponse range) {
-    List<WriteBatch.BlockRecord> blocks = new ArrayList<>();
-    List<WriteBatch.DecidedRecord> decided = new ArrayList<>();
-    for (int i = (int) (height() - 1 - RangeExchange.first(range)); i >= 0 && needsParent(); i--) {
+  /** Moves down over the retained blocks of a range with the parent, and adds them to the batch. */
+  void extend(RangeResponse range) {
+    for (int i = (int) (height() - 1 - RangeProofs.first(range)); i >= 0 && needsParent(); i--) {
       RangeResponse.Entry entry = range.blocks().get(i);
       CommitProof best =
           lowestProof.isPresent()
               ? RangeProofs.shortest(range, i, lowest, lowestProof.get())
-              : RangeProofs.of(range, i);
-      lowest = entry.block();
+              : RangeProofs.of(range, i).orElseThrow();
       lowestProof = Optional.of(best);
+      lowest = entry.block();
       payloadBytes += lowest.header().payloadLength();
       List<Bytes> parts = new BlockRecord(lowest, Optional.empty(), entry.payload()).parts();
-      blocks.add(0, new WriteBatch.BlockRecord(lowest.commitment(), lowest.view(), parts, true));
+      blocks.addFirst(new WriteBatch.BlockRecord(lowest.commitment(), lowest.view(), parts, true));
       Bytes proof = ProofRecord.encode(best);
-      decided.add(0, new WriteBatch.DecidedRecord(lowest.height(), lowest.commitment(), proof));
+      decided.addFirst(new WriteBatch.DecidedRecord(lowest.height(), lowest.commitment(), proof));
+      batchBytes += proof.length() + entry.payload().length();
     }
-    return new WriteBatch(Optional.empty(), blocks, decided);
+  }
+
+  /** Returns whether the batch can take another range. A vote may have to wait for its sync. */
+  boolean hasRoom() {
+    return batchBytes < BATCH_BYTES && needsParent();
+  }
+
+  /** Returns the records of the blocks that have been added since the last call, if any. */
+  Optional<WriteBatch> takeBatch() {
+    var batch = new WriteBatch(Optional.empty(), List.copyOf(blocks), List.copyOf(decided));
+    blocks.clear();
+    decided.clear();
+    batchBytes = 0;
+    return Optional.of(batch).filter(it -> !it.blocks().isEmpty());
   }
 }

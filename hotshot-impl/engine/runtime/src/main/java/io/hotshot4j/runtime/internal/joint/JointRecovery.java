@@ -287,7 +287,7 @@ public final class JointRecovery implements EpochSink {
     Block decided = loop.status().decided();
     if (plan.height().isAfter(decided.height())) {
       // The peer has the block. In a halted network, nothing else may show that it is decided.
-      node.net().outbound().send(peer, new RangeRequest(decided.height().next()));
+      node.net().askForRange(peer, new RangeRequest(decided.height().next()));
     } else if (obstacle().isEmpty() && isDurable()) {
       SafetyRecord record = loop.status().record();
       node.net().outbound().send(peer, new Certificates(record.highQc(), record.highTc()));

@@ -143,11 +143,17 @@ public final class AnswerBuilder {
     return dispersed ? Bytes.EMPTY : record.payload();
   }
 
+  /**
+   * Returns a range, without a proof if none of its blocks has one of its own. The receiver proves
+   * all blocks with the last one's certificate. The range therefore ends before a block whose
+   * certificate is far above it, or the proofs would grow with each copy.
+   */
   private Answer range(RangeRequest request, int rangeBytes) {
     BlockHeight decided = log.lastDecided();
     List<RangeResponse.Entry> entries = new ArrayList<>();
     Optional<CommitProof> proof = Optional.empty();
     int proven = 0;
+    long reach = 0;
     long bytes = 0;
     long read = 0;
     BlockHeight height = request.from();
@@ -171,8 +177,16 @@ public final class AnswerBuilder {
       read += HEADER_BYTES + (record.hasPayload() ? record.block().header().payloadLength() : 0);
       Block block = dispersed ? detached(record.block()) : record.block();
       entries.add(new RangeResponse.Entry(block, payloadOf(record)));
-      if (next.get().proof().isAbout(record.block().commitment())) {
-        proof = Optional.of(next.get().proof());
+      CommitProof own = next.get().proof();
+      if (own.isAbout(record.block().commitment())) {
+        long certified = own.directlyDecided().height().value();
+        if (proof.isEmpty()) {
+          reach = Math.max(certified, request.from().value() + RangeResponse.MAX_BLOCKS - 1);
+        }
+        if (certified > reach) {
+          break;
+        }
+        proof = Optional.of(own);
         proven = entries.size();
       }
       if (record.block().header().end().isPresent()) {
@@ -181,7 +195,7 @@ public final class AnswerBuilder {
       height = height.next();
     }
     return new Answer(
-        new RangeResponse(decided, entries.subList(0, proven), proof),
+        new RangeResponse(decided, proof.isPresent() ? entries.subList(0, proven) : entries, proof),
         bytes,
         Math.max(0, read - bytes));
   }

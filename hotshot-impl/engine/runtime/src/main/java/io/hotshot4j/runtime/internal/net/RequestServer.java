@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.net;
 
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.support.internal.text.Problems;
@@ -15,8 +16,9 @@ import java.util.function.Consumer;
 /**
  * Serves peers' requests for blocks, payloads, shares and snapshots. Consensus traffic has
  * priority, so answers are short and rate-limited. Members share most of the rate equally, and all
- * non-members share a small part. Requests that exceed the queues are dropped, and their senders
- * retry. On its own loop.
+ * non-members share a small part. For large snapshots and for ranges that they acknowledge,
+ * non-members also get some of what the members leave. Requests that exceed the queues are dropped,
+ * and their senders retry. On its own loop.
  */
 public final class RequestServer {
   private static final NodeLog LOG = new NodeLog(RequestServer.class);
@@ -31,9 +33,7 @@ public final class RequestServer {
 
   static final int NON_MEMBER_RANGE_BYTES = 256 << 10;
 
-  /**
-   * The part of the members' rate that non-members together may use for large streamed snapshots.
-   */
+  /** The part of the members' rate that non-members may use for ranges and large snapshots. */
   static final long STREAM_BYTES_PER_SECOND = MEMBER_BYTES_PER_SECOND / 8;
 
   /** A smaller snapshot arrives soon enough at the usual rate for non-members. */
@@ -56,7 +56,13 @@ public final class RequestServer {
   private final TokenBucket streamLimit;
   private final FairRequestQueue ofStreams =
       new FairRequestQueue(NonMemberAccounts.MAX_ACCOUNTS, MEMBER_REQUESTS);
+  private final FairRequestQueue ofRanges =
+      new FairRequestQueue(NonMemberAccounts.MAX_ACCOUNTS, NON_MEMBER_REQUESTS);
+  private final RangeWindow window;
   private final Loop loop;
+
+  /** Whether the last answer at the higher rate was a piece of a snapshot. */
+  private boolean wasStream;
 
   /** Starts the loop. */
   public RequestServer(
@@ -72,14 +78,26 @@ public final class RequestServer {
         new TokenBucket(MEMBER_BURST_BYTES, MEMBER_BYTES_PER_SECOND, scheduling::nanoTime);
     this.streamLimit =
         new TokenBucket(NonMemberLimits.BURST_BYTES, STREAM_BYTES_PER_SECOND, scheduling::nanoTime);
+    this.window = new RangeWindow(scheduling::nanoTime);
     this.loop = scheduling.loop("serve", this::turn, onFailure);
     loop.start();
   }
 
   /** Takes a request. Any thread. */
   public void onRequest(PeerId from, Message request) {
+    if (request.equals(RangeWindow.ANNOUNCEMENT)) {
+      window.onAnnounced(from);
+      return;
+    }
+    if (request.equals(RangeWindow.ACKNOWLEDGMENT)) {
+      window.onAcknowledged(from);
+      loop.wake();
+      return;
+    }
     FairRequestQueue queue = ofMembers;
-    if (nonMembers.appliesTo(from)) {
+    if (isInWindow(from, request)) {
+      queue = ofRanges;
+    } else if (nonMembers.appliesTo(from)) {
       queue = answers.isForStreamAbove(request, LARGE_STREAM_BYTES) ? ofStreams : ofNonMembers;
     }
     if (queue.add(new FairRequestQueue.Request(nonMembers.account(from), from, request))) {
@@ -87,6 +105,10 @@ public final class RequestServer {
     } else {
       LOG.get().debug("Dropped a request from peer {}: too many are queued", from);
     }
+  }
+
+  private boolean isInWindow(PeerId peer, Message request) {
+    return request instanceof RangeRequest && nonMembers.appliesTo(peer) && window.appliesTo(peer);
   }
 
   public void close() {
@@ -107,20 +129,27 @@ public final class RequestServer {
       ofMembers.next(member -> 0).ifPresent(next -> answer(next, MEMBER_RANGE_BYTES));
       return 0;
     }
-    long untilStreams =
-        ofStreams.nanosUntilNext(
-            account -> Math.max(memberLimit.nanosUntilOpen(), streamLimit.nanosUntilOpen()));
-    if (untilStreams == 0) {
-      ofStreams.next(account -> 0).ifPresent(this::answerStream);
+    long untilSpare = Math.max(memberLimit.nanosUntilOpen(), streamLimit.nanosUntilOpen());
+    long untilStreams = ofStreams.nanosUntilNext(account -> untilSpare);
+    long untilWindow = window.nanosUntilOpen();
+    long untilRanges = ofRanges.nanosUntilNext(account -> Math.max(untilSpare, untilWindow));
+    if (untilStreams == 0 || untilRanges == 0) {
+      wasStream = untilStreams == 0 && (untilRanges != 0 || !wasStream);
+      answerFromSpare(wasStream ? ofStreams : ofRanges);
     }
-    return Math.min(untilStreams, Math.min(untilNonMembers, untilMembers));
+    return Math.min(Math.min(untilStreams, untilRanges), Math.min(untilNonMembers, untilMembers));
   }
 
-  private void answerStream(FairRequestQueue.Request request) {
-    long bytes = send(request, NON_MEMBER_RANGE_BYTES);
-    memberLimit.take(bytes);
-    streamLimit.take(bytes);
-    ofStreams.onAnswered(request.account(), bytes);
+  private void answerFromSpare(FairRequestQueue queue) {
+    queue
+        .next(account -> 0)
+        .ifPresent(
+            request -> {
+              long bytes = send(request, NON_MEMBER_RANGE_BYTES);
+              memberLimit.take(bytes);
+              streamLimit.take(bytes);
+              queue.onAnswered(request.account(), bytes);
+            });
   }
 
   /** Sends the answer, and returns its cost in bytes. */
@@ -149,12 +178,19 @@ public final class RequestServer {
       }
       int sent = outbound.answer(peer, request.message(), answer.get().message());
       bytes += answer.get().work() + Math.max(sent, answer.get().bytes());
+      if (isInWindow(peer, request.message())) {
+        window.onSent(peer, sent);
+      }
     }
     return bytes;
   }
 
   private void answer(FairRequestQueue.Request request, int rangeBytes) {
     PeerId peer = request.from();
+    if (isInWindow(peer, request.message())) { // It has overtaken the announcement.
+      ofRanges.add(request);
+      return;
+    }
     long bytes = send(request, rangeBytes);
     if (nonMembers.appliesTo(peer)) {
       nonMembers.onAnswered(request.account(), bytes);

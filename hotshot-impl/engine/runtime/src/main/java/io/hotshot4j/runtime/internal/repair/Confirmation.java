@@ -46,12 +46,23 @@ public final class Confirmation {
         node::sources);
   }
 
-  /** Returns how many blocks at the start of a verified, non-empty range are confirmed. */
+  /**
+   * Returns how many blocks at the start of a verified, non-empty range are confirmed. Without a
+   * proof, these are only the blocks that lead to a stored one.
+   */
   public int count(PeerId from, RangeResponse range) {
-    return count(from, range.blocks().stream().map(entry -> entry.block().leaf()).toList());
+    List<Leaf> leaves = range.blocks().stream().map(entry -> entry.block().leaf()).toList();
+    if (range.proof().isPresent()) {
+      return count(from, leaves);
+    }
+    int count = leaves.size();
+    while (count > 0 && !isStoredParent(leaves.get(count - 1))) {
+      count--;
+    }
+    return count;
   }
 
-  /** The same for consecutive leaves of one epoch. */
+  /** The same for consecutive leaves of one epoch that have a commit proof. */
   public int count(PeerId from, List<Leaf> leaves) {
     Optional<EpochEnd> end = epochs.end(leaves.get(0).epoch());
     if (end.isEmpty()) {

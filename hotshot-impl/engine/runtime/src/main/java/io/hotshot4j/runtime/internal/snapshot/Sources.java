@@ -2,8 +2,10 @@ package io.hotshot4j.runtime.internal.snapshot;
 
 import io.hotshot4j.transport.PeerId;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /**
  * The members that a node can ask for a snapshot or a block.
@@ -20,6 +22,19 @@ public record Sources(Map<PeerId, Long> stakes, long oneHonest) {
 
   long stake(PeerId member) {
     return stakes.getOrDefault(member, 0L);
+  }
+
+  /** Returns a height that an honest member has reached, given those that they report, or 0. */
+  public long honestHeight(ToLongFunction<PeerId> reported) {
+    long stake = 0;
+    for (PeerId member :
+        members().stream().sorted(Comparator.comparingLong(reported).reversed()).toList()) {
+      stake += stake(member);
+      if (stake >= oneHonest) {
+        return reported.applyAsLong(member);
+      }
+    }
+    return 0;
   }
 
   /** Returns whether at least one of these distinct members is honest. */

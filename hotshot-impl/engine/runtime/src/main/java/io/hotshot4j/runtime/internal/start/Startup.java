@@ -223,7 +223,7 @@ public final class Startup {
                 + Problems.describe(why)
                 + ". Check the disk, and verify the stored chain with "
                 + Setting.CHECK);
-    LastBlockRepair repair = new LastBlockRepair(node, log, last);
+    LastBlockRepair repair = new LastBlockRepair(node, log, last, loop::wake);
     loop.add(repair);
     listenEarly(false);
     node.lifecycle().waitFor("asking the members for the unreadable block at height " + last);
@@ -231,6 +231,7 @@ public final class Startup {
         repair.awaitPruned(loop) ? snapshotAbove(log, last) : Optional.empty();
     found = found.or(() -> repair.awaitBlock(loop).map(this::requireNoFork));
     loop.remove(repair);
+    repair.close();
     return found.or(() -> snapshotAbove(log, last)).orElseThrow(() -> repair.failure(why));
   }
 

@@ -56,6 +56,10 @@ final class StartupLoop implements InboundHandler {
     loop.start();
   }
 
+  void wake() {
+    loop.wake();
+  }
+
   private void close() {
     loop.close();
     ended.complete(new IllegalStateException("closed"));

@@ -130,7 +130,12 @@ public final class FrameReader {
         }
         return Optional.of(Arrival.task(() -> shared.boundary().onEpochMessage(from, message)));
       }
-      return read(from, shared.codec().decode(frame.bytes()));
+      Message message = shared.codec().decode(frame.bytes());
+      if (message instanceof RangeResponse range && range.proof().isEmpty()) {
+        // The replica cannot use blocks without a proof.
+        message = new RangeResponse(range.decided(), List.of(), Optional.empty());
+      }
+      return read(from, message);
     } catch (DecodeException e) {
       shared.rejections().add(from, String.valueOf(e.getMessage()));
       return Optional.empty();
@@ -189,7 +194,8 @@ public final class FrameReader {
     Epoch epoch = MessageEpoch.of(message, parts.epoch());
     boolean isAnswer = message instanceof BlockResponse || message instanceof RangeResponse;
     if (isAnswer && epoch.compareTo(parts.epoch()) < 0 && epoch.compareTo(Epoch.FIRST) >= 0) {
-      return readOld(from, message, shared.epochs().parts(epoch));
+      readOld(from, message, shared.epochs().parts(epoch));
+      return Optional.empty();
     }
     Epoch latest = shared.epochs().latest();
     boolean mayBeOver = isAnswer ? epoch.compareTo(latest) > 0 : !epoch.equals(latest);
@@ -212,19 +218,12 @@ public final class FrameReader {
     };
   }
 
-  /** Blocks of a past epoch restore a payload or repair the log. The replica ignores them. */
-  private Optional<Arrival> readOld(PeerId from, Message answer, EpochParts past) {
-    CommitmentCheck check = commitmentCheck(past);
-    return verified(from, answer, past.verifier(shared.signatures(), check), check)
-        .filter(each -> each.message() instanceof RangeResponse range && isWithin(range, past))
-        .map(range -> new Arrival(new Input.Received(range)));
-  }
-
-  /** A former committee can still certify blocks beside and above the end of its epoch. */
-  private boolean isWithin(RangeResponse range, EpochParts past) {
-    Leaf end = shared.epochs().parts(past.epoch().next()).membership().root().leaf();
-    Leaf last = range.proof().orElseThrow().subject();
-    return last.equals(end) || end.height().isAfter(last.height());
+  /** A block of a past epoch can restore a payload. The replica does not need it. */
+  private void readOld(PeerId from, Message answer, EpochParts past) {
+    if (answer instanceof BlockResponse) {
+      CommitmentCheck check = commitmentCheck(past);
+      verified(from, answer, past.verifier(shared.signatures(), check), check);
+    }
   }
 
   /** A proposal shows that its leader is not silent, however late it is. */

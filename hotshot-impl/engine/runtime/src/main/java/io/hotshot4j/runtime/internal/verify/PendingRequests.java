@@ -1,12 +1,9 @@
 package io.hotshot4j.runtime.internal.verify;
 
-import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Message;
-import io.hotshot4j.core.message.RangeRequest;
-import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.Report;
 import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.core.message.ShareRequest;
@@ -16,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * This node's outstanding requests. Unrequested answers are dropped before verification, so that a
- * peer cannot fill the memory with forged blocks.
+ * This node's outstanding requests, except those for ranges. Unrequested answers are dropped before
+ * verification, so that a peer cannot fill the memory with forged blocks.
  */
 public final class PendingRequests {
   private static final int CAPACITY = 256;
@@ -25,12 +22,8 @@ public final class PendingRequests {
   /** A block request, per peer, so that an answer without the payload does not exclude others. */
   private record Asked(PeerId peer, Hash leaf) {}
 
-  /** A range request, per first height, because a slow peer may have several outstanding. */
-  private record AskedRange(PeerId peer, BlockHeight from) {}
-
   // Guarded by this.
   private final Map<Asked, Boolean> blocks = new Bounded<>();
-  private final Map<AskedRange, Boolean> ranges = new Bounded<>();
   private final Map<PeerId, Integer> shares = new Bounded<>();
   private Optional<Hash> nonce = Optional.empty();
 
@@ -38,8 +31,6 @@ public final class PendingRequests {
   public synchronized void onRequest(PeerId to, Message request) {
     if (request instanceof BlockRequest block) {
       blocks.put(new Asked(to, block.leaf()), true);
-    } else if (request instanceof RangeRequest range) {
-      ranges.put(new AskedRange(to, range.from()), true);
     } else if (request instanceof ShareRequest) {
       shares.merge(to, 1, Integer::sum);
     }
@@ -62,23 +53,10 @@ public final class PendingRequests {
     if (message instanceof BlockResponse response) {
       return blocks.containsKey(new Asked(from, response.block().commitment()));
     }
-    if (message instanceof RangeResponse response) {
-      return response.blocks().isEmpty()
-          ? admitsNothing(from)
-          : ranges.remove(new AskedRange(from, response.blocks().get(0).block().height())) != null;
-    }
     if (message instanceof Report report) {
       return nonce.equals(Optional.of(report.nonce()));
     }
     return true;
-  }
-
-  /** An answer without blocks does not say to which request; they are answered in order. */
-  private boolean admitsNothing(PeerId from) {
-    Optional<AskedRange> first =
-        ranges.keySet().stream().filter(asked -> asked.peer().equals(from)).findFirst();
-    first.ifPresent(ranges::remove);
-    return first.isPresent();
   }
 
   /** Ends a request at its first verified answer, so that copies cannot fill the memory. */

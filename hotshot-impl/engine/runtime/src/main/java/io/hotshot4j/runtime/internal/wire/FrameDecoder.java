@@ -218,12 +218,23 @@ final class FrameDecoder {
               read(entry.getBlock(), Block::read), payloads.raw(entry.getPayloadLength())));
     }
     payloads.end();
+    boolean isUnproven = envelope.hasUnproven() && entries.isEmpty() && !envelope.hasProof();
     return new RangeResponse(
         height(envelope.getDecided()),
-        entries,
+        isUnproven ? read(envelope.getUnproven(), FrameDecoder::unproven) : entries,
         envelope.hasProof()
             ? Optional.of(read(envelope.getProof(), CommitProof::read))
             : Optional.empty());
+  }
+
+  private static List<RangeResponse.Entry> unproven(CanonicalReader reader) throws DecodeException {
+    List<RangeResponse.Entry> entries = new ArrayList<>();
+    for (int left = reader.count(RangeResponse.MAX_BLOCKS, "blocks in a range"); left > 0; left--) {
+      Block block = Block.read(reader);
+      Bytes payload = reader.bytes(reader.remaining(), "length of a payload");
+      entries.add(new RangeResponse.Entry(block, payload));
+    }
+    return entries;
   }
 
   private static SnapshotRequest snapshotRequest(SnapshotRequestEnvelope envelope)

@@ -84,6 +84,9 @@ final class FrameEncoder {
           FrameKind.RANGE_REQUEST,
           RangeRequestEnvelope.newBuilder().setFrom(request.from().value()).build());
     } else if (message instanceof RangeResponse response) {
+      if (response.proof().isEmpty() && !response.blocks().isEmpty()) {
+        return frame(FrameKind.RANGE_RESPONSE, unproven(response));
+      }
       Bytes[] payloads =
           response.blocks().stream().map(RangeResponse.Entry::payload).toArray(Bytes[]::new);
       return frame(FrameKind.RANGE_RESPONSE, envelope(response), payloads);
@@ -230,6 +233,15 @@ final class FrameEncoder {
     }
     response.proof().ifPresent(proof -> envelope.setProof(canonical(proof::write)));
     return envelope.build();
+  }
+
+  private static MessageLite unproven(RangeResponse response) {
+    CanonicalWriter blocks = new CanonicalWriter(CAPACITY).i32(response.blocks().size());
+    response.blocks().forEach(entry -> entry.block().write(blocks).bytes(entry.payload()));
+    return RangeResponseEnvelope.newBuilder()
+        .setDecided(response.decided().value())
+        .setUnproven(bytes(blocks.toBytes()))
+        .build();
   }
 
   private static MessageLite envelope(SnapshotResponse response) {

@@ -13,6 +13,7 @@ import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A member's signed statement to a former member that it stores the payloads of a range of blocks,
@@ -23,19 +24,42 @@ import java.util.Optional;
  * would count and log a new kind of frame as invalid.
  *
  * @param signer the sender
+ * @param kind what the numbers mean; it travels as the protocol version
  * @param ended the last epoch of which the former member was a member
  * @param from the first height that the former member asks about
  * @param keptFrom the member has pruned the blocks of the range below this height
  * @param until the first height that the receipt does not cover
  */
 public record PayloadReceipt(
-    PublicKey signer, Epoch ended, long from, long keptFrom, long until, Signature signature) {
+    PublicKey signer,
+    Kind kind,
+    Epoch ended,
+    long from,
+    long keptFrom,
+    long until,
+    Signature signature) {
+  /** The kinds of receipts. A member uses the later ones only if the request has one of them. */
+  public enum Kind {
+    /** The blocks below {@code keptFrom} are pruned, or the member has never had them. */
+    STORED(0),
+    /** The blocks below {@code keptFrom} are outside the member's retention. */
+    RETAINED(1),
+    /** The member's log begins at {@code keptFrom}, and it still wants blocks below that. */
+    FETCHING(2);
+
+    private final int code;
+
+    Kind(int code) {
+      this.code = code;
+    }
+  }
+
   private static final Epoch NO_EPOCH = new Epoch(0);
   private static final Signature UNSIGNED = new Signature(Bytes.EMPTY);
 
   /** Returns a request. */
   public static PayloadReceipt request(PublicKey formerMember, Epoch ended, long from) {
-    return new PayloadReceipt(formerMember, ended, from, from, from, UNSIGNED);
+    return new PayloadReceipt(formerMember, Kind.RETAINED, ended, from, from, from, UNSIGNED);
   }
 
   /** Returns whether a message is about receipts instead of readiness. */
@@ -60,11 +84,19 @@ public record PayloadReceipt(
             && from <= keptFrom
             && keptFrom <= until
             && Math.max(ended, until) <= View.MAX_VALUE;
-    return valid
-        ? Optional.of(
-            new PayloadReceipt(
-                only.signer(), new Epoch(ended), from, keptFrom, until, only.signature()))
-        : Optional.empty();
+    return Stream.of(Kind.values())
+        .filter(kind -> valid && kind.code == only.protocolVersion())
+        .findFirst()
+        .map(
+            kind ->
+                new PayloadReceipt(
+                    only.signer(),
+                    kind,
+                    new Epoch(ended),
+                    from,
+                    keptFrom,
+                    until,
+                    only.signature()));
   }
 
   public boolean isRequest() {
@@ -73,22 +105,29 @@ public record PayloadReceipt(
 
   /** Returns a member's answer to this request, which it has yet to sign. */
   public PayloadReceipt answer(PublicKey member, long firstKept, long firstMissing) {
-    return new PayloadReceipt(member, ended, from, firstKept, firstMissing, UNSIGNED);
+    return new PayloadReceipt(member, kind, ended, from, firstKept, firstMissing, UNSIGNED);
+  }
+
+  /** Returns the answer of a member that still wants the blocks below a height. */
+  public PayloadReceipt stillFetching(PublicKey member, long lowest) {
+    return kind == Kind.STORED
+        ? answer(member, from, from)
+        : new PayloadReceipt(member, Kind.FETCHING, ended, from, lowest, lowest, UNSIGNED);
   }
 
   /** Returns a copy with a signature. */
   public PayloadReceipt signed(Signature made) {
-    return new PayloadReceipt(signer, ended, from, keptFrom, until, made);
+    return new PayloadReceipt(signer, kind, ended, from, keptFrom, until, made);
   }
 
   /** Returns what the member signs, in the domain of the ended epoch. */
   public Statement statement(SigningDomain domain) {
-    return Statement.ready(domain, NO_EPOCH, numbers(), 0);
+    return Statement.ready(domain, NO_EPOCH, numbers(), kind.code);
   }
 
   /** Returns the message that carries this. */
   public Ready message() {
-    return new Ready(NO_EPOCH, List.of(new Announcement(signer, numbers(), 0, signature)));
+    return new Ready(NO_EPOCH, List.of(new Announcement(signer, numbers(), kind.code, signature)));
   }
 
   private Hash numbers() {

@@ -20,14 +20,15 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.message.Message;
-import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.NoApplication;
 import io.hotshot4j.runtime.internal.custody.Custody;
 import io.hotshot4j.runtime.internal.custody.PayloadMemory;
 import io.hotshot4j.runtime.internal.custody.RetrievalSink;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
+import io.hotshot4j.runtime.internal.range.RangeCheck;
 import io.hotshot4j.runtime.internal.verify.EpochSink;
 import io.hotshot4j.runtime.internal.verify.FrameReader;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
@@ -145,9 +146,11 @@ class BoundaryFramesTest {
   }
 
   private boolean isSupplied(Block block, CommitProof proof) {
-    requests.onRequest(peer(7), new RangeRequest(block.height()));
     var entry = new RangeResponse.Entry(block, Bytes.EMPTY);
-    return arrives(
-        codec.encode(new RangeResponse(block.height(), List.of(entry), Optional.of(proof))));
+    var range = new RangeResponse(block.height(), List.of(entry), Optional.of(proof));
+    var signatures = Ed25519.suite(Ed25519.insecureKeyPair(0)).verifier();
+    return new RangeCheck(epochs, new NoApplication(), signatures, new Rejections(() -> 0))
+        .verified(peer(7), range)
+        .isPresent();
   }
 }

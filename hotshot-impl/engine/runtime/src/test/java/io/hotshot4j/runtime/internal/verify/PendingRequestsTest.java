@@ -7,12 +7,8 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
-import io.hotshot4j.core.message.RangeRequest;
-import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.wire.Samples;
 import io.hotshot4j.transport.PeerId;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PendingRequestsTest {
@@ -44,23 +40,5 @@ class PendingRequestsTest {
     pendingRequests.onRequest(other, new BlockRequest(BLOCK.commitment(), true));
     pendingRequests.answered(other, answer);
     assertTrue(pendingRequests.admits(PEER, answer));
-  }
-
-  private static RangeResponse range(Block... blocks) {
-    return new RangeResponse(
-        BLOCK.height(),
-        Stream.of(blocks).map(block -> new RangeResponse.Entry(block, Bytes.EMPTY)).toList(),
-        Optional.empty());
-  }
-
-  /** One that is slow may have been asked for another range before the first one comes. */
-  @Test
-  void twoRangesFromOnePeerAreBothWelcomeAndEachOnce() {
-    pendingRequests.onRequest(PEER, new RangeRequest(BLOCK.height()));
-    pendingRequests.onRequest(PEER, new RangeRequest(BLOCK.height().next()));
-    assertTrue(pendingRequests.admits(PEER, range(BLOCK)));
-    assertFalse(pendingRequests.admits(PEER, range(BLOCK)));
-    assertTrue(pendingRequests.admits(PEER, range()));
-    assertFalse(pendingRequests.admits(PEER, range()));
   }
 }

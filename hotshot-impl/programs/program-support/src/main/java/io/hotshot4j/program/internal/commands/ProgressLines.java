@@ -1,7 +1,7 @@
 package io.hotshot4j.program.internal.commands;
 
 import io.hotshot4j.node.chain.Progress;
-import io.hotshot4j.program.internal.text.TimeLeft;
+import io.hotshot4j.support.internal.time.TimeLeft;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.function.LongSupplier;

@@ -37,7 +37,7 @@ public final class AgeRetention implements NodeExtension {
 
   @Override
   public void prepare(Node.Builder node) {
-    node.engine(it -> it.retainedHistory(this::mayCover));
+    node.engine(it -> it.retainedHistory(this::mayCover, Long.MAX_VALUE, age));
   }
 
   private boolean mayCover(Block block, Block latest) {

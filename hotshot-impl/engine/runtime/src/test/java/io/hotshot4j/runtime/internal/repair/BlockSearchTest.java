@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.runtime.internal.range.RangeFetcher;
+import io.hotshot4j.runtime.internal.range.RangeSearch;
 import io.hotshot4j.runtime.internal.snapshot.Sources;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
@@ -15,12 +18,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Which of 99 other members are asked for an unreadable block, and when. */
-class BlockSearchesTest {
+class BlockSearchTest {
   private static final long SECOND = 1_000_000_000L;
   private static final BlockHeight HEIGHT = new BlockHeight(7);
 
@@ -28,9 +32,15 @@ class BlockSearchesTest {
       IntStream.range(0, 99).mapToObj(i -> new PublicKey(Bytes.ofUtf8("" + i)).toPeerId()).toList();
   private final Set<PeerId> absent = new HashSet<>();
   private final List<PeerId> asked = new ArrayList<>();
-  private final BlockSearches searches =
-      new BlockSearches(this::sources, peer -> !absent.contains(peer), (to, any) -> asked.add(to));
-  private final BlockSearches.Search search = searches.begin(HEIGHT, 0);
+  private long now;
+  private final RangeFetcher fetcher =
+      new RangeFetcher(
+          (to, any) -> asked.add(to),
+          (from, range) -> Optional.of(range),
+          peer -> !absent.contains(peer),
+          1 << 20,
+          () -> now);
+  private final BlockSearch search = new BlockSearch(fetcher, this::sources, HEIGHT, 0, () -> {});
 
   private Sources sources() {
     Map<PeerId, Long> stakes = new LinkedHashMap<>();
@@ -38,53 +48,57 @@ class BlockSearchesTest {
     return new Sources(stakes, 34);
   }
 
-  /** Runs rounds until a member has been asked, and returns the time of the last round. */
-  private long roundsUntil(int member) {
-    long now = 0;
-    for (long next = search.round(now); !asked.contains(members.get(member)); ) {
-      now = next;
-      next = search.round(now);
+  /** Polls until a member has been asked, and returns the time. */
+  private long pollUntil(int member) {
+    for (search.poll(now); !asked.contains(members.get(member)); search.poll(now)) {
+      now += RangeSearch.TICK_NANOS;
     }
     return now;
   }
 
+  private void deny(List<PeerId> suppliers, long decided) {
+    var empty = new RangeResponse(new BlockHeight(decided), List.of(), Optional.empty());
+    suppliers.forEach(member -> fetcher.onAnswer(member, empty, 10));
+    search.poll(now);
+  }
+
   @Test
   void everyMemberIsAskedWithinSixteenSeconds() {
-    assertTrue(roundsUntil(98) <= 16 * SECOND);
+    assertTrue(pollUntil(98) <= 16 * SECOND);
     assertTrue(asked.containsAll(members));
   }
 
   @Test
   void aFaultyThirdIsPassedWithinEightSeconds() {
-    assertTrue(roundsUntil(33) <= 8 * SECOND);
+    assertTrue(pollUntil(33) <= 8 * SECOND);
   }
 
   @Test
   void absentMembersAreAskedLast() {
     absent.addAll(members.subList(0, 98));
-    search.round(0);
+    search.poll(0);
     assertEquals(members.get(98), asked.get(0));
     assertEquals(2, asked.size());
   }
 
-  /** A faulty member that supplies each block just in time does not stay the only one asked. */
+  /** A faulty member that supplies each block just in time does not stay the one that is asked. */
   @Test
-  void theQuickestMemberAlwaysHasADifferentRival() {
-    searches.onSupplied(members.get(50));
-    searches.begin(HEIGHT, 0).round(0);
-    searches.begin(HEIGHT.next(), 0).round(0);
-    assertEquals(List.of(members.get(50), members.get(0), members.get(50), members.get(1)), asked);
+  void membersThatHaveTakenTimeGiveWayToOthers() {
+    search.poll(0);
+    now = SECOND / 4;
+    new BlockSearch(fetcher, this::sources, HEIGHT.next(), now, () -> {}).poll(now);
+    assertEquals(members.subList(0, 4), asked);
   }
 
   @Test
   void onlyAnHonestMemberThatLacksTheBlockHastensASnapshot() {
-    long now = roundsUntil(40);
+    pollUntil(40);
     for (int repeat = 0; repeat < 2; repeat++) {
-      members.subList(0, 33).forEach(member -> search.onEmpty(member, HEIGHT));
+      deny(members.subList(0, 33), 7);
     }
-    search.onEmpty(members.get(33), new BlockHeight(6));
+    deny(members.subList(33, 34), 6);
     assertFalse(search.isSnapshotDue(now), "one that has not decided the block does not count");
-    search.onEmpty(members.get(34), HEIGHT);
+    deny(members.subList(34, 35), 7);
     assertTrue(search.isSnapshotDue(now));
     assertFalse(search.isSnapshotDue(now + SECOND));
     assertTrue(search.isSnapshotDue(now + 10 * SECOND));
@@ -105,10 +119,10 @@ class BlockSearchesTest {
   @Test
   void onlyABlockThatEveryMemberHasPrunedIsAReasonToGiveUpTheStorage() {
     Throwable why = new IOException("too many open files");
-    roundsUntil(98);
-    members.subList(1, 99).forEach(member -> search.onEmpty(member, HEIGHT));
+    pollUntil(98);
+    deny(members.subList(1, 99), 7);
     assertFalse(search.failure(why).toString().contains("empty storage"));
-    search.onEmpty(members.get(0), HEIGHT);
+    deny(members.subList(0, 1), 7);
     assertTrue(search.failure(why).toString().contains("empty storage"));
   }
 }

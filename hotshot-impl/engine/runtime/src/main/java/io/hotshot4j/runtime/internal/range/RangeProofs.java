@@ -1,4 +1,4 @@
-package io.hotshot4j.runtime.internal.repair;
+package io.hotshot4j.runtime.internal.range;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.CommitProof;
@@ -6,17 +6,26 @@ import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.core.message.RangeResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Derives the proofs of single blocks from a verified range, which has one for its last block. */
+/** Derives the proofs of single blocks from a verified range, which has at most one proof. */
 public final class RangeProofs {
   private RangeProofs() {}
 
+  /** Returns the first height of a range with blocks. */
+  public static long first(RangeResponse range) {
+    return range.blocks().get(0).block().height().value();
+  }
+
   /**
-   * The commit proof of a block in a verified range. The range's proof is about its last block, and
-   * the leaves in between lead to it.
+   * Returns the commit proof of a block in a range, unless the range has none. The range's proof is
+   * about its last block, and the leaves in between lead to it.
    */
-  public static CommitProof of(RangeResponse range, int index) {
-    CommitProof last = range.proof().orElseThrow();
+  public static Optional<CommitProof> of(RangeResponse range, int index) {
+    return range.proof().map(last -> extended(range, index, last));
+  }
+
+  private static CommitProof extended(RangeResponse range, int index, CommitProof last) {
     List<Leaf> path = new ArrayList<>();
     range.blocks().stream().skip(index).forEach(entry -> path.add(entry.block().leaf()));
     path.addAll(last.path().subList(1, last.path().size()));
@@ -33,15 +42,16 @@ public final class RangeProofs {
   public static CommitProof shortest(
       RangeResponse range, int index, Block child, CommitProof above) {
     Block block = range.blocks().get(index).block();
-    CommitProof supplied = of(range, index);
+    Optional<CommitProof> supplied = of(range, index);
     if (!block.leaf().epoch().equals(child.leaf().epoch())) {
-      return supplied;
+      return supplied.orElseThrow(); // The end of an epoch comes only with a proof.
     }
+    supplied = supplied.filter(it -> it.fits(block));
     if (!above.fits(child) || above.path().size() == CommitProof.MAX_PATH) {
-      return supplied.fits(block) ? supplied : above;
+      return supplied.orElse(above);
     }
-    if (supplied.fits(block) && supplied.path().size() <= above.path().size()) {
-      return supplied;
+    if (supplied.isPresent() && supplied.get().path().size() <= above.path().size()) {
+      return supplied.get();
     }
     List<Leaf> path = new ArrayList<>(above.path());
     path.add(0, block.leaf());

@@ -1,4 +1,4 @@
-package io.hotshot4j.program.internal.text;
+package io.hotshot4j.support.internal.time;
 
 import java.time.Duration;
 

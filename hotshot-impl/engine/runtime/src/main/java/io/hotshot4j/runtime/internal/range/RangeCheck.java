@@ -1,0 +1,69 @@
+package io.hotshot4j.runtime.internal.range;
+
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.verify.PayloadCheck;
+import io.hotshot4j.core.verify.Verification;
+import io.hotshot4j.runtime.internal.epoch.EpochTable;
+import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
+import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.runtime.internal.verify.Rejections;
+import io.hotshot4j.transport.PeerId;
+import java.util.List;
+import java.util.Optional;
+
+/** Verifies the answers for the {@link RangeFetcher}, with the committee of their epoch. */
+public record RangeCheck(
+    EpochTable epochs, Application application, Verifier signatures, Rejections rejections) {
+
+  /**
+   * Returns the verified form of a range with blocks, or empty if it is invalid. A range without a
+   * proof is only checked for consistency: the requester must link it to a block that it has.
+   */
+  public Optional<RangeResponse> verified(PeerId from, RangeResponse range) {
+    EpochParts epoch =
+        epochs.parts(epochs.history().at(range.blocks().get(0).block().height()).epoch());
+    PayloadCheck payloads =
+        CommitmentCheck.of(application, epoch.membership().genesis(), epoch.custody());
+    Optional<RangeResponse> verified = Optional.empty();
+    if (range.proof().isEmpty()) {
+      verified = Optional.of(range).filter(it -> isChain(it.blocks(), epoch, payloads));
+    } else if (epoch.verifier(signatures, payloads).check(from, range)
+        instanceof Verification.Passed passed) {
+      verified = Optional.of((RangeResponse) passed.message().message());
+    }
+    if (verified.isEmpty()) {
+      rejections.add(from, "block range failed verification");
+    }
+    return verified.filter(it -> isWithin(it.blocks().get(it.blocks().size() - 1).block(), epoch));
+  }
+
+  /** The end of an epoch always has a proof of its own, so it must not come without one. */
+  private static boolean isChain(
+      List<RangeResponse.Entry> entries, EpochParts epoch, PayloadCheck payloads) {
+    for (int i = 0; i < entries.size(); i++) {
+      Block block = entries.get(i).block();
+      Bytes payload = entries.get(i).payload();
+      if (block.header().end().isPresent()
+          || i > 0 && !block.leaf().isChildOf(entries.get(i - 1).block().leaf())
+          || !(epoch.custody().isDispersed()
+              ? payload.isEmpty()
+              : payloads.matches(block.header(), payload))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** A former committee can still certify blocks beside and above the end of its epoch. */
+  private boolean isWithin(Block last, EpochParts epoch) {
+    Optional<Leaf> end = epochs.history().end(epoch.epoch()).map(it -> it.block().leaf());
+    return end.isEmpty()
+        || end.get().equals(last.leaf())
+        || end.get().height().isAfter(last.height());
+  }
+}

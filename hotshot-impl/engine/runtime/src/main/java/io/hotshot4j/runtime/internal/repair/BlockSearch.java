@@ -1,0 +1,122 @@
+package io.hotshot4j.runtime.internal.repair;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.runtime.internal.range.RangeFetcher;
+import io.hotshot4j.runtime.internal.range.RangeSearch;
+import io.hotshot4j.runtime.internal.snapshot.Sources;
+import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.transport.PeerId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Asks the members for one decided block that the storage cannot read, and decides when to look for
+ * a snapshot instead, or to give up. One thread at a time.
+ */
+public final class BlockSearch {
+  private static final long FIRST_ROUND_NANOS = 500_000_000L;
+
+  /** The members that have answered are asked again this often. */
+  private static final long REPEAT_NANOS = 2_000_000_000L;
+
+  /** Once an honest member lacks the block, the others have this long to supply it. */
+  private static final long LACKING_NANOS = 3_000_000_000L;
+
+  private static final long SNAPSHOT_AGAIN_NANOS = 10_000_000_000L;
+  private static final long LIMIT_NANOS = 60_000_000_000L;
+
+  public final BlockHeight height;
+  private final Supplier<Sources> sources;
+  private final RangeSearch search;
+  private final long sinceNanos;
+  private final Set<PeerId> lacking = new HashSet<>();
+  private long repeatNanos;
+  private long snapshotNanos;
+
+  /** Creates a search; {@code wake} runs on any thread when an answer has arrived. */
+  public BlockSearch(
+      RangeFetcher fetcher,
+      Supplier<Sources> sources,
+      BlockHeight height,
+      long now,
+      Runnable wake) {
+    this.height = height;
+    this.sources = sources;
+    this.sinceNanos = now;
+    this.repeatNanos = now + REPEAT_NANOS;
+    this.search = new RangeSearch(fetcher, this::others, true, wake);
+    search.want(height.value(), height.value() + 1, FIRST_ROUND_NANOS);
+  }
+
+  private Set<PeerId> others() {
+    return sources.get().members();
+  }
+
+  /** Returns the verified ranges that have arrived, or else sends the requests that are due. */
+  public List<RangeSearch.Answer> poll(long now) {
+    List<RangeSearch.Answer> answers = search.takeAnswers();
+    others().stream().filter(it -> search.hasPruned(it, height.value())).forEach(lacking::add);
+    if (now >= repeatNanos) {
+      repeatNanos = now + REPEAT_NANOS;
+      search.forgetAnswers();
+    }
+    if (answers.isEmpty()) {
+      search.send();
+    }
+    return answers;
+  }
+
+  /** Cancels the open requests. */
+  public void close() {
+    search.clear();
+  }
+
+  /** Whether to look for a snapshot now. That is repeated, but only once after the limit. */
+  public boolean isSnapshotDue(long now) {
+    if (now < snapshotNanos || !seemsPruned(now)) {
+      return false;
+    }
+    snapshotNanos = isOverdue(now) ? Long.MAX_VALUE : now + SNAPSHOT_AGAIN_NANOS;
+    return true;
+  }
+
+  private boolean seemsPruned(long now) {
+    long elapsed = now - sinceNanos;
+    return lacking.containsAll(others())
+        || elapsed >= LACKING_NANOS && sources.get().includeHonest(lacking)
+        || elapsed >= LIMIT_NANOS / 2;
+  }
+
+  public boolean isOverdue(long now) {
+    return others().isEmpty() || now - sinceNanos >= LIMIT_NANOS;
+  }
+
+  /** The error for a block that nobody has supplied. */
+  public HotShotException failure(Throwable why) {
+    String start =
+        "Cannot read the block at height "
+            + height
+            + " from the storage ("
+            + Problems.describe(why)
+            + ")";
+    return new HotShotException(
+        others().isEmpty()
+            ? start
+                + ", and the network has no other member to supply it. Check the disk, and"
+                + " restore the damaged file from a backup"
+            : start
+                + ", and no other member has supplied it within "
+                + LIMIT_NANOS / 1_000_000_000L
+                + " s. Check the disk, and "
+                + (lacking.containsAll(others())
+                    ? "restore the file if you can, because all members have pruned the block."
+                        + " Otherwise move the storage away, reset the application and start"
+                        + " the node with an empty storage, not as a founding member: it"
+                        + " rejoins from a snapshot"
+                    : "start the node again when a member that retains the block is reachable"),
+        why);
+  }
+}
