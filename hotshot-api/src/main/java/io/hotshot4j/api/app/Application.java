@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullUnmarked;
  *   <li>Admitting transactions: {@link #objectionTo}, {@link #objectionToPending}, {@link
  *       #quotaKey}, {@link #screening}.
  *   <li>Durable state: {@link #onStart}, {@link #stateCommitmentAtStart}, {@link
- *       #oldestNeededBlock}.
+ *       #oldestNeededBlock}. See also {@link DurableApplication}.
  *   <li>Members: {@link #setProposerSchedule}, {@link #setEpochHistory}, {@link #committee}.
  *   <li>Slow blocks: {@link #validateForVote}, {@link #validationSpread}.
  *   <li>Health: {@link #unreadyReason}.

@@ -85,6 +85,15 @@ public interface NodeExtension {
     return application;
   }
 
+  /**
+   * Returns whether this extension keeps state that it derives from every block; false by default.
+   * The node then refuses to skip ahead to the database of a {@link
+   * io.hotshot4j.api.app.DurableApplication}, as it does behind a wrapper of another type.
+   */
+  default boolean keepsChainState() {
+    return false;
+  }
+
   /** Returns the options for the engine. */
   default NodeOptions options(NodeRun run, NodeOptions options) {
     return options;

@@ -8,6 +8,7 @@ import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
@@ -184,8 +185,14 @@ final class Run implements NodeRun, AutoCloseable {
               inner,
               Callbacks.call("wrapTransport", () -> managed.get().wrapTransport(id(), inner)));
     }
+    Application plain = application;
     for (NodeExtension extension : plan.extensions()) {
       application = extension.wrapApplication(this, application);
+      if (plain instanceof DurableApplication durable
+          && !(stored instanceof DatabaseGuard)
+          && (extension.keepsChainState() || !(application instanceof DurableApplication))) {
+        stored = replace(stored, new DatabaseGuard(stored, durable, extension));
+      }
     }
     NodeOptions options = options(managed); // First: an extension may configure the engine by them.
     NodeBuilder builder = HotShot.node(network).hold(new UnsettledHold(this));

@@ -129,6 +129,11 @@ public final class Settlement implements NodeExtension {
   }
 
   @Override
+  public boolean keepsChainState() {
+    return true;
+  }
+
+  @Override
   public void prepare(Node.Builder node) {
     node.engine(
         engine -> engine.stayWhile(this::obstacle).discountInChanges(this::unable).hold(guard));

@@ -119,7 +119,11 @@ final class Maintenance {
     awaitReadiness();
     universe.note(DISKS);
     long height = world.watch().height();
-    host.replaceDisk(dice.chance(0.7));
+    if (!world.genesis().availability().isDispersed() && dice.chance(0.3)) {
+      host.loseLog();
+    } else {
+      host.replaceDisk(dice.chance(0.7));
+    }
     if (dice.chance(0.5)) {
       submitUntil(host::isBack, members, Long.BYTES, 200 * MILLI, "the rejoin of " + host.index());
       host.crash(dice.chance(0.5));

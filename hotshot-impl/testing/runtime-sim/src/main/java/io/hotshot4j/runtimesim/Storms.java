@@ -53,7 +53,7 @@ final class Storms {
     for (Host host : hosts) {
       if (world.succession().orElseThrow().isFaulty(host.index())
           && faults.strikes(Fault.WIPE, 0.1, dice)) {
-        soon(host::wipe);
+        soon(dice.chance(0.5) ? host::wipe : host::loseLog);
       }
     }
   }

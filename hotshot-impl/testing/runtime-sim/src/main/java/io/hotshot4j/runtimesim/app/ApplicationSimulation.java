@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * with a {@code DispersedApplication}. A seed reproduces a run only with the same version of the
  * library. Set {@code protocolVersion(2)} before your network uses commit votes.
  *
+ * <p>With {@link #restarted}, a {@link io.hotshot4j.api.app.DurableApplication} also keeps its
+ * database while its node loses the log.
+ *
  * <p>With snapshots, nodes take one every 10 blocks and prune. Streamed chunks must pass the
  * verifier and be equal on all nodes, and the wiped node loses power while it downloads them.
  *

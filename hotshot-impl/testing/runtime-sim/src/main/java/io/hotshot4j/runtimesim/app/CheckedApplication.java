@@ -5,6 +5,8 @@ import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.DurableApplication;
+import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
@@ -38,7 +40,7 @@ import java.util.function.Supplier;
  * Passes a node's calls on to the embedder's application and checks the answers. Stages are awaited
  * while virtual time stands still, so the application's own threads cannot change a run.
  */
-class CheckedApplication extends ForwardingApplication {
+class CheckedApplication extends ForwardingApplication implements DurableApplication {
   private static final long PATIENCE_SECONDS = 20;
 
   final Member<?> member;
@@ -83,6 +85,13 @@ class CheckedApplication extends ForwardingApplication {
   @Override
   public Optional<Committee> committee(StateRef after) {
     return call("committee", member.height(), () -> application.committee(after));
+  }
+
+  @Override
+  public Optional<DurableState> durableState() {
+    return application instanceof DurableApplication durable
+        ? call("durableState", member.height(), durable::durableState)
+        : Optional.empty();
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.crypto.CryptoSuite;
@@ -189,6 +190,18 @@ final class Member<A extends Application> {
     backend = Backend.memory();
     interruptions = 2;
     height = 0;
+  }
+
+  /** Returns whether its application can continue from its database when the log is lost. */
+  boolean hasDatabase() {
+    return application instanceof DurableApplication && run.settings.restarted.isPresent();
+  }
+
+  /** Kills the process and discards its storage, but keeps its application's database. */
+  void loseLog() {
+    note("loses its log, and keeps its database at height " + height);
+    kill();
+    platter = new Platter();
   }
 
   /**

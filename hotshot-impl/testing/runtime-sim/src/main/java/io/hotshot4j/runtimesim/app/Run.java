@@ -83,6 +83,10 @@ final class Run<A extends Application> {
       catchUp("the last fault");
       wipeOne();
       catchUp("a disk was wiped");
+      if (members.get(0).hasDatabase()) {
+        loseOneLog();
+        catchUp("a log was lost");
+      }
       requireTransactions();
       settings.l1Messages.ifPresent(any -> requireMessages());
     } catch (RuntimeException e) {
@@ -123,6 +127,22 @@ final class Run<A extends Application> {
     member.note("loses its disk at height " + member.height());
     member.wipe();
     member.start();
+  }
+
+  /** Clients pause meanwhile, because the nodes of a simulation retain only a few blocks. */
+  private void loseOneLog() {
+    Member<A> member = dice.pick(members);
+    paused = true;
+    runUntil(() -> open.isEmpty() && member.height() == history.height, 10 * SECOND);
+    member.loseLog();
+    member.start();
+    if (dice.chance(0.5)) {
+      runUntil(() -> false, dice.between(0, SECOND / 2));
+      member.crash(dice.chance(0.5));
+      member.start();
+    }
+    runUntil(() -> member.node().isPresent(), CATCH_UP_SECONDS * SECOND);
+    paused = false;
   }
 
   /** Submits a new transaction, and an open one again, because pools do not survive a crash. */

@@ -11,6 +11,9 @@ final class Database {
   /** The heights whose payloads have not been delivered. */
   final NavigableSet<Long> missing = new TreeSet<>();
 
+  /** Whether it was kept when the node's log was lost. */
+  boolean hasOutlivedLog;
+
   private final List<Hash> states = new ArrayList<>();
 
   /** The height of the first of them. */

@@ -4,6 +4,7 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtimesim.check.PayloadWatch;
 import io.hotshot4j.runtimesim.disk.DiskFaults;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A machine with a disk, a clock and a key, on which a node runs, dies and is started again. */
 public final class Host {
+  private static final String LOST_LOGS = "logs lost while the database was kept";
+  private static final String USELESS_DATABASES = "kept databases whose block nobody supplied";
+
   private static final long MAX_DOWN_NANOS = 6_000_000_000L;
 
   final World world;
@@ -332,6 +336,33 @@ public final class Host {
     world.watch().onWiped(index);
   }
 
+  /** Like {@link #wipe}, but the application keeps its database if a start can verify that. */
+  public void loseLog() {
+    crash(false);
+    long height = database.height();
+    Hash state = database.last();
+    wipe();
+    if (!world.genesis().availability().isDispersed() && !state.equals(Hash.ZERO)) {
+      universe.note(LOST_LOGS);
+      universe.log(() -> index + " keeps its database at height " + height);
+      database.begin(height, state);
+      database.hasOutlivedLog = true;
+    }
+  }
+
+  /** Empties a kept database whose block no member has supplied, and returns whether it did. */
+  boolean givesUpDatabase(RuntimeException why) {
+    boolean isUseless =
+        database.hasOutlivedLog
+            && String.valueOf(why.getMessage()).contains("no member has supplied that block");
+    if (isUseless) {
+      universe.note(USELESS_DATABASES);
+      database.begin(0, world.genesis().block().header().stateCommitment());
+      database.hasOutlivedLog = false;
+    }
+    return isUseless;
+  }
+
   /** Its operator replaces the disk as the recovery guide describes, and sets the retrieval. */
   public void replaceDisk(boolean retrieval) {
     wipe();
@@ -346,6 +377,7 @@ public final class Host {
 
   private void empty() {
     platter = new Platter();
+    database.hasOutlivedLog = false;
     database.begin(0, world.genesis().block().header().stateCommitment());
     world.watch().onEmptied(index);
   }

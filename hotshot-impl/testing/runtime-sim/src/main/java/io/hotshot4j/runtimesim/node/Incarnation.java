@@ -180,6 +180,7 @@ public final class Incarnation
       return;
     }
     boolean excused = hasExcuse();
+    excused |= host.givesUpDatabase(why);
     // Closing takes a while on a disk that hangs, so all may be well again by now.
     boolean misread =
         host.disk.takeMisread()

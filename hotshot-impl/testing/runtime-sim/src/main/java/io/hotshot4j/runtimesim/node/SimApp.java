@@ -1,9 +1,10 @@
 package io.hotshot4j.runtimesim.node;
 
-import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.DurableApplication;
+import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
@@ -26,7 +27,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A state machine whose state is the hash of every payload so far, and that has its days. */
-class SimApp implements Application {
+class SimApp implements DurableApplication {
   final Database database;
   final Witness witness;
   private final Universe universe;
@@ -67,6 +68,19 @@ class SimApp implements Application {
   /** Whether it has stopped the node by failing where it must not. */
   boolean hasFailed() {
     return failed;
+  }
+
+  @Override
+  public Optional<DurableState> durableState() {
+    return Optional.of(database)
+        .filter(it -> it.hasOutlivedLog && !it.last().equals(Hash.ZERO))
+        .map(it -> new DurableState(new BlockHeight(it.height()), it.last()));
+  }
+
+  /** Reports none, so that the runs cover the start without this check. */
+  @Override
+  public Optional<Hash> stateCommitmentAtStart() {
+    return Optional.empty();
   }
 
   @Override

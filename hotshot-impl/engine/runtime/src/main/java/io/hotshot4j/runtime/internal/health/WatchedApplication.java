@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.health;
 import io.hotshot4j.api.StepListener.Step;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.SnapshotChunks;
@@ -37,6 +38,7 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
         Stream.of(
                 Application.class,
                 DispersedApplication.class,
+                DurableApplication.class,
                 SnapshotApplication.class,
                 StreamingSnapshotApplication.class)
             .filter(kind -> kind.isInstance(application))

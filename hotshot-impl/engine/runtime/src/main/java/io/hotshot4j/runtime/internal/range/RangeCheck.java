@@ -25,6 +25,9 @@ public record RangeCheck(
    * proof is only checked for consistency: the requester must link it to a block that it has.
    */
   public Optional<RangeResponse> verified(PeerId from, RangeResponse range) {
+    if (range.blocks().get(0).block().leaf().epoch().compareTo(epochs.latest()) > 0) {
+      return Optional.empty(); // A starting node may not have the ends of epochs yet.
+    }
     EpochParts epoch =
         epochs.parts(epochs.history().at(range.blocks().get(0).block().height()).epoch());
     PayloadCheck payloads =

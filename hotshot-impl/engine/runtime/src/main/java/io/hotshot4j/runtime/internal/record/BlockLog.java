@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.record;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -12,6 +13,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,17 @@ public final class BlockLog {
   private volatile BiConsumer<BlockHeight, UncheckedIOException> onUnreadable = (height, why) -> {};
 
   /** A stored decided block with its commit proof. */
-  public record Decided(BlockRecord record, CommitProof proof) {}
+  public record Decided(BlockRecord record, CommitProof proof) {
+    /** Returns the batch that begins a chain with this block. */
+    public WriteBatch beginning() {
+      Block block = record.block();
+      Hash leaf = block.commitment();
+      return new WriteBatch(
+          Optional.empty(),
+          List.of(new WriteBatch.BlockRecord(leaf, block.view(), record.parts())),
+          List.of(new WriteBatch.DecidedRecord(block.height(), leaf, ProofRecord.encode(proof))));
+    }
+  }
 
   /** Reads a recovered storage, given its last decided block or the genesis block. */
   public BlockLog(ConsensusStorage storage, Block last) {

@@ -8,7 +8,6 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.runtime.internal.wire.FormatVersion;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -94,16 +93,8 @@ public record SnapshotRecord(
   /** Returns the write that starts the log at this block. The payload must be known to decode. */
   public WriteBatch beginning() {
     try {
-      return new WriteBatch(
-          Optional.empty(),
-          List.of(
-              new WriteBatch.BlockRecord(
-                  block.commitment(),
-                  block.view(),
-                  new BlockRecord(block, Optional.empty(), payload()).parts())),
-          List.of(
-              new WriteBatch.DecidedRecord(
-                  block.height(), block.commitment(), ProofRecord.encode(proof))));
+      return new BlockLog.Decided(new BlockRecord(block, Optional.empty(), payload()), proof)
+          .beginning();
     } catch (DecodeException e) {
       throw new IllegalStateException("cannot decode the restored snapshot", e);
     }

@@ -83,9 +83,14 @@ public final class BlockSearch {
     return true;
   }
 
+  /** Returns whether every other member has reported that it has pruned the block. */
+  public boolean isPrunedByAll() {
+    return lacking.containsAll(others());
+  }
+
   private boolean seemsPruned(long now) {
     long elapsed = now - sinceNanos;
-    return lacking.containsAll(others())
+    return isPrunedByAll()
         || elapsed >= LACKING_NANOS && sources.get().includeHonest(lacking)
         || elapsed >= LIMIT_NANOS / 2;
   }
@@ -111,7 +116,7 @@ public final class BlockSearch {
                 + ", and no other member has supplied it within "
                 + LIMIT_NANOS / 1_000_000_000L
                 + " s. Check the disk, and "
-                + (lacking.containsAll(others())
+                + (isPrunedByAll()
                     ? "restore the file if you can, because all members have pruned the block."
                         + " Otherwise move the storage away, reset the application and start"
                         + " the node with an empty storage, not as a founding member: it"

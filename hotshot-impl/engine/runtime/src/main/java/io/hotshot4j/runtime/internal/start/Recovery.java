@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.start;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.RecoveredState;
@@ -83,6 +84,10 @@ public final class Recovery {
                 stored -> new StoredEnds(node.epochs(), log).addUpTo(stored.record().block()));
       }
       enter(node.epochs().history().at(last.next()).epoch());
+      Optional<DurableState> database = startup.databaseAbove(last);
+      if (database.isPresent()) {
+        return resumeAtDatabase(state, database.get());
+      }
       Optional<ForcedRejoin> forced =
           components.forcesRejoin()
               ? Optional.of(new ForcedRejoin(components, node.epochs().current().membership()))
@@ -100,6 +105,26 @@ public final class Recovery {
       throw new HotShotException(
           "The storage contains data that this version cannot read: " + Problems.message(e), e);
     }
+  }
+
+  /**
+   * The storage has lost blocks that the application has applied, so its safety record may have
+   * lost votes. The record is therefore given up, before the chain hides that loss.
+   */
+  private Resume resumeAtDatabase(RecoveredState state, DurableState database)
+      throws DecodeException {
+    if (state.safetyRecord().isPresent() && !discardsRecord()) {
+      check(StoredSafety.decode(state.safetyRecord().get()));
+    }
+    startup.beginAtDatabase(
+        database,
+        state.lastDecided().orElse(BlockHeight.GENESIS),
+        () -> store(Optional.empty(), true));
+    var lost = new StoredSafety(genesis.hash(), components.self(), Optional.empty(), true);
+    var begun =
+        new RecoveredState(
+            state.safetyRecord(), List.of(), Optional.of(database.height()), state.notes());
+    return resume(begun, lost, Optional.empty());
   }
 
   /** Forcing a rejoin in an epoch that has ended would continue that epoch as a second chain. */

@@ -50,7 +50,7 @@ record SnapshotJoin(
             .filter(record -> record.block().height().isAfter(height))
             .filter(record -> record.proof().fits(record.block()))
             .filter(record -> node.epochs().mayBeginAt(record.proof()));
-    own.ifPresent(this::requireNoFork);
+    own.ifPresent(record -> requireNoFork(record.block()));
     return own.filter(this::restoreStored).map(this::install);
   }
 
@@ -72,7 +72,7 @@ record SnapshotJoin(
   /** Like {@link #beginWithStored}, but prefers the members' snapshots. Needs the transport. */
   Optional<BlockHeight> begin(SnapshotFetch fetch) {
     for (var next = next(fetch); next.isPresent(); next = next(fetch)) {
-      requireNoFork(next.get());
+      requireNoFork(next.get().block());
       if (storeAndRestore(next.get())) {
         return Optional.of(install(next.get()));
       }
@@ -115,22 +115,26 @@ record SnapshotJoin(
   }
 
   /** Keeps the node from giving up its chain for a block that cannot descend from it. */
-  private void requireNoFork(SnapshotRecord record) {
-    if (!record.block().view().isAfter(last.view())) {
+  void requireNoFork(Block block) {
+    if (!block.view().isAfter(last.view())) {
       throw new ForkException(
           new ForkEvidence(
-              record.block() + " has a commit proof but cannot descend from " + last, List.of()));
+              block + " has a commit proof but cannot descend from " + last, List.of()));
     }
   }
 
   private BlockHeight install(SnapshotRecord record) {
+    install(record.beginning());
+    node.reports().info("starting from the snapshot at height " + record.block().height());
+    return record.block().height();
+  }
+
+  /** Makes a block the first of the chain. */
+  void install(WriteBatch first) {
     ConsensusStorage storage = node.components().storage();
-    WriteBatch first = record.beginning();
     HistoryFill.schedule(node);
     node.await(
         isGenesis() ? storage.append(first, Durability.SYNCED) : storage.beginAnew(first),
         "Cannot write to the storage");
-    node.reports().info("starting from the snapshot at height " + record.block().height());
-    return record.block().height();
   }
 }

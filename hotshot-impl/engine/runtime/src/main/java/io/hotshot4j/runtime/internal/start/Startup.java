@@ -3,6 +3,8 @@ package io.hotshot4j.runtime.internal.start;
 import io.hotshot4j.api.ForkEvidence;
 import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.app.DurableApplication;
+import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.SnapshotStore;
@@ -109,7 +111,53 @@ public final class Startup {
     return restorer;
   }
 
-  /** Returns whether this start has begun the chain at a snapshot. */
+  /**
+   * Returns the state in the application's database if that is ahead of the chain, unless a stored
+   * snapshot has put it there.
+   *
+   * @throws DivergenceException if it claims to be the state of the genesis, but is another
+   */
+  Optional<DurableState> databaseAbove(BlockHeight last) {
+    if (!(components.application() instanceof DurableApplication durable)) {
+      return Optional.empty();
+    }
+    node.lifecycle().waitFor("waiting for the application to report its state");
+    Optional<DurableState> state =
+        node.await(
+            CompletableFuture.supplyAsync(durable::durableState, applicationLane::execute),
+            "The node cannot start");
+    state
+        .filter(it -> it.height().equals(BlockHeight.GENESIS))
+        .ifPresent(it -> StartupCheck.requireInitialState(components.genesis(), it.commitment()));
+    return state
+        .filter(it -> it.height().isAfter(last))
+        .filter(
+            it ->
+                snapshots.load().filter(own -> own.block().height().equals(it.height())).isEmpty());
+  }
+
+  /**
+   * Verifies a database that is ahead of the chain, and begins the chain at its height.
+   *
+   * @param beforeWrite runs once the database is verified, before the chain changes
+   */
+  void beginAtDatabase(DurableState state, BlockHeight last, Runnable beforeWrite) {
+    var join = new DatabaseJoin(node, loop, state);
+    join.requireSupport(last.isAfter(BlockHeight.GENESIS));
+    listenEarly(false);
+    if (node.sources().members().isEmpty()) {
+      inquire(); // The members may have changed since this node was the only one.
+    }
+    BlockLog.Decided found =
+        join.verifiedBlock(new BlockLog(components.storage(), components.genesis().block()));
+    snapshotJoin(last).requireNoFork(found.record().block());
+    beforeWrite.run();
+    snapshotJoin(last).install(found.beginning());
+    node.reports().info("continuing from the application's database at height " + state.height());
+    begunAt = state.height();
+  }
+
+  /** Returns whether this start has begun the chain at a snapshot, or at the database. */
   public boolean hasBegunAtSnapshot() {
     return begunAt.isAfter(BlockHeight.GENESIS);
   }
@@ -223,7 +271,7 @@ public final class Startup {
                 + Problems.describe(why)
                 + ". Check the disk, and verify the stored chain with "
                 + Setting.CHECK);
-    LastBlockRepair repair = new LastBlockRepair(node, log, last, loop::wake);
+    StartupBlockSearch repair = new StartupBlockSearch(node, log, last, loop::wake);
     loop.add(repair);
     listenEarly(false);
     node.lifecycle().waitFor("asking the members for the unreadable block at height " + last);
@@ -339,7 +387,8 @@ public final class Startup {
                       + " one. Restart the node once other members are reachable"
                   : ", and no member has offered a snapshot above that. Check that both belong to"
                       + " this node, that the storage is mounted, and that the members are"
-                      + " reachable"));
+                      + " reachable. To continue from the application's database, implement"
+                      + " DurableApplication"));
     }
     // An application that was just restored may still report the height from before.
     boolean isMissing =

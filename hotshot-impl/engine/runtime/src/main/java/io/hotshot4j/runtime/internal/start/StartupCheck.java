@@ -4,6 +4,7 @@ import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.apply.DivergenceCheck;
 import io.hotshot4j.runtime.internal.apply.LateValidations;
@@ -43,6 +44,21 @@ public record StartupCheck(NodeContext node, BlockLog log) {
         validations,
         node.reports()::trouble,
         node::fail);
+  }
+
+  /** Throws unless a state at height 0 is the one that the genesis declares, if it declares one. */
+  static void requireInitialState(Genesis genesis, Hash reported) {
+    Hash expected = genesis.initialState();
+    if (!expected.equals(Hash.ZERO) && !expected.equals(reported)) {
+      throw new DivergenceException(
+          ("The application's state does not belong to this chain: it starts with the state"
+                  + " commitment %s, but the genesis has %s. Start it from the state that the members"
+                  + " have agreed on; for a moved chain, that is the state after the last old block")
+              .formatted(reported, expected),
+          BlockHeight.GENESIS,
+          expected,
+          Optional.of(reported));
+    }
   }
 
   /** Returns empty if there is nothing to compare the commitment with. */

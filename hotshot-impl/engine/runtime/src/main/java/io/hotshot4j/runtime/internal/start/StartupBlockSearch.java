@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Gets the last decided block from other members if the storage cannot read it. The replica resumes
- * from that block, so this runs before it exists.
+ * Gets the block from which the replica resumes from other members, before the replica exists. That
+ * is an unreadable last block, or the block at which the application's database stands.
  */
-final class LastBlockRepair implements StartupLoop.Task {
-  private static final String FAILED = "Cannot fetch the last decided block";
+final class StartupBlockSearch implements StartupLoop.Task {
+  private static final String FAILED = "Cannot fetch the block to resume from";
 
   /** The storage is tried again this often, because its error may pass. */
   private static final long READ_NANOS = 500_000_000L;
@@ -33,13 +33,17 @@ final class LastBlockRepair implements StartupLoop.Task {
   /** Completes when the members seem to have pruned the block. */
   private final CompletableFuture<Void> pruned = new CompletableFuture<>();
 
+  /** Completes when all of them have said so. */
+  private final CompletableFuture<Optional<BlockLog.Decided>> prunedByAll =
+      new CompletableFuture<>();
+
   private final NodeContext node;
   private final BlockLog log;
   private final BlockSearch search;
   private final Confirmation confirmation;
   private long readNanos;
 
-  LastBlockRepair(NodeContext node, BlockLog log, BlockHeight height, Runnable wake) {
+  StartupBlockSearch(NodeContext node, BlockLog log, BlockHeight height, Runnable wake) {
     this.node = node;
     this.log = log;
     this.confirmation = Confirmation.of(node, log);
@@ -55,6 +59,11 @@ final class LastBlockRepair implements StartupLoop.Task {
 
   Optional<BlockLog.Decided> awaitBlock(StartupLoop loop) {
     return loop.await(ended, FAILED);
+  }
+
+  /** Like {@link #awaitBlock}, but returns empty as soon as all members have pruned the block. */
+  Optional<BlockLog.Decided> awaitUnlessPruned(StartupLoop loop) {
+    return loop.await(ended.applyToEither(prunedByAll, found -> found), FAILED);
   }
 
   HotShotException failure(Throwable why) {
@@ -86,6 +95,9 @@ final class LastBlockRepair implements StartupLoop.Task {
       if (own.isPresent() || search.isOverdue(now)) {
         ended.complete(own);
       }
+    }
+    if (search.isPrunedByAll()) {
+      prunedByAll.complete(Optional.empty());
     }
     if (search.isSnapshotDue(now)) {
       pruned.complete(null);

@@ -1,0 +1,47 @@
+package io.hotshot4j.api.app;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Hash;
+import java.util.Optional;
+
+/**
+ * An application whose database may be ahead of the node's log. That is the case if the node has
+ * lost its storage, or starts on a copy of another node's database. The node then continues from
+ * the database, without a replay or a snapshot:
+ *
+ * <ol>
+ *   <li>It gets the block at the database's height from the members, and verifies its proof, the
+ *       ends of epochs and its checkpoint.
+ *   <li>It compares the block's state commitment with the database's.
+ *   <li>It discards its safety record, and begins its log at that block. It signs nothing until a
+ *       quorum has reported its views, so do this on one member at a time.
+ * </ol>
+ *
+ * <p>The start fails, and changes neither the database nor the log, if the commitments differ or no
+ * member supplies the block within a minute. It also fails in a network with a DA committee, and
+ * behind a wrapper that does not implement this interface, such as that of {@code Members}. Those
+ * keep state of their own.
+ */
+public interface DurableApplication extends Application {
+  /**
+   * Returns the state in the database, or empty if that has none. The database must store each
+   * block's effects and its height in one transaction. Derive the commitment from the stored state
+   * itself: a copy of the value in a block header would hide damage, or a forged database.
+   *
+   * <p>Called at the start, before any snapshot is fetched and before {@link #onStart}. It must not
+   * change the state.
+   */
+  Optional<DurableState> durableState();
+
+  /** Returns the height of {@link #durableState}, or 0. */
+  @Override
+  default BlockHeight onStart(BlockHeight lastDecided) {
+    return durableState().map(DurableState::height).orElse(BlockHeight.GENESIS);
+  }
+
+  /** Returns the commitment of {@link #durableState}. */
+  @Override
+  default Optional<Hash> stateCommitmentAtStart() {
+    return durableState().map(DurableState::commitment);
+  }
+}
