@@ -184,6 +184,7 @@ class DatabaseAheadTest {
   @Test
   void aForgedDatabaseIsRefusedAndTheLogStays() {
     begin(4);
+    network.kill(SELF);
     Platter old = network.machine(SELF).copyDisk();
     DurableState own = stateOf(SELF);
     decide(5);
