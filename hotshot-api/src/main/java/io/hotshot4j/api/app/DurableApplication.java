@@ -14,7 +14,8 @@ import java.util.Optional;
  *       ends of epochs and its checkpoint.
  *   <li>It compares the block's state commitment with the database's.
  *   <li>It discards its safety record, and begins its log at that block. It signs nothing until a
- *       quorum has reported its views, so do this on one member at a time.
+ *       quorum has reported its views, so the network halts if members with a third of the stake
+ *       start in this way at once.
  * </ol>
  *
  * <p>The start fails, and changes neither the database nor the log, if the commitments differ or no

@@ -88,7 +88,7 @@ public interface NodeExtension {
   /**
    * Returns whether this extension keeps state that it derives from every block; false by default.
    * The node then refuses to skip ahead to the database of a {@link
-   * io.hotshot4j.api.app.DurableApplication}, as it does behind a wrapper of another type.
+   * io.hotshot4j.api.app.DurableApplication}, as it does behind a wrapper that is not one.
    */
   default boolean keepsChainState() {
     return false;

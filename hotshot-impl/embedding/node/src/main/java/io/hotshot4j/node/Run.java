@@ -24,6 +24,7 @@ import io.hotshot4j.node.internal.ProviderWait;
 import io.hotshot4j.node.internal.TimingFile;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.runtime.NodeBuilder;
+import io.hotshot4j.support.internal.chain.GuardedStorage;
 import io.hotshot4j.support.internal.lifecycle.Resources;
 import io.hotshot4j.support.internal.text.Callbacks;
 import io.hotshot4j.support.internal.thread.Futures;
@@ -189,9 +190,11 @@ final class Run implements NodeRun, AutoCloseable {
     for (NodeExtension extension : plan.extensions()) {
       application = extension.wrapApplication(this, application);
       if (plain instanceof DurableApplication durable
-          && !(stored instanceof DatabaseGuard)
+          && !(stored instanceof GuardedStorage)
           && (extension.keepsChainState() || !(application instanceof DurableApplication))) {
-        stored = replace(stored, new DatabaseGuard(stored, durable, extension));
+        stored =
+            replace(
+                stored, new GuardedStorage(stored, durable, extension.getClass().getSimpleName()));
       }
     }
     NodeOptions options = options(managed); // First: an extension may configure the engine by them.

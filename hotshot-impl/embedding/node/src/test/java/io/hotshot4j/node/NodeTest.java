@@ -17,11 +17,15 @@ import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.DurableApplication;
+import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.node.members.Members;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.InboundHandler;
@@ -111,6 +115,30 @@ class NodeTest {
 
   private static void decide(Node node, String text) {
     node.engine().submitForReceipt(Transaction.ofUtf8(text)).toCompletableFuture().join();
+  }
+
+  @Test
+  void extensionsWithStateOfTheirOwnRefuseADatabaseThatIsAheadOfTheLog() {
+    class Ahead extends AcceptAll implements DurableApplication {
+      @Override
+      public Optional<DurableState> durableState() {
+        return Optional.of(new DurableState(new BlockHeight(7), genesis.hash()));
+      }
+    }
+    class Indexer implements NodeExtension {
+      @Override
+      public boolean keepsChainState() {
+        return true;
+      }
+    }
+    for (NodeExtension extension : List.of(new Indexer(), Members.create())) {
+      Node.Builder builder =
+          builder().genesis(genesis).application(run -> new Ahead()).with(extension);
+      String message =
+          String.valueOf(assertThrows(RuntimeException.class, builder::start).getMessage());
+      String name = extension.getClass().getSimpleName();
+      assertTrue(message.contains(name + " keeps state of its own"), message);
+    }
   }
 
   @Test

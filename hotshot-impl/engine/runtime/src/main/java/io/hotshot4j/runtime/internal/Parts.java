@@ -272,7 +272,7 @@ final class Parts {
               base.startup.snapshots(),
               base.loop,
               mode.holdings().apply(base.guard, applied::get),
-              base.startup.hasBegunAtSnapshot() || base.isRestoredPruned());
+              base.startup.hasSkippedBlocks() || base.isRestoredPruned());
       readiness.require(history);
       own.epochSettings().checkpoint().ifPresent(each -> readiness.require(each.height()));
       readiness.onLatestEpoch(node.epochs().history().latest());

@@ -96,6 +96,7 @@ public final class PayloadHandover {
     /** The kind of its last answer. */
     @Nullable Kind kind;
 
+    boolean hasConnected;
     boolean skipping;
     long askNanos;
     final Backoff pauses = new Backoff(TICK_NANOS, MAX_PAUSE_NANOS);
@@ -111,7 +112,10 @@ public final class PayloadHandover {
         return key + " has not answered, so it is down or needs an upgrade";
       }
       return kind == Kind.FETCHING
-          ? key + " is fetching the blocks below height " + fetchedFrom
+          ? key
+              + " is fetching the blocks below height "
+              + fetchedFrom
+              + ", or its log says why it cannot"
           : key + " is at height " + next;
     }
   }
@@ -274,6 +278,10 @@ public final class PayloadHandover {
         successor.next = firstKept;
         successor.prunedBelow = 0;
       }
+      if (successor.kind == null && !successor.hasConnected) {
+        successor.graceNanos = node.nanoTime() + FIRST_GRACE_NANOS;
+      }
+      successor.hasConnected = true;
       askSoon(successor);
     }
   }

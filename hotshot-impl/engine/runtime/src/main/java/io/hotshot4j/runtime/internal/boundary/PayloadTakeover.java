@@ -57,7 +57,10 @@ public final class PayloadTakeover {
 
   /** Each request costs reads, a sync and a signature, so only progress is served at once. */
   private static final class Throttle {
-    /** A request from this height or a higher one is progress. None is while blocks are missing. */
+    /**
+     * A request from this height or a higher one is progress. The maximum while this node lacks
+     * blocks.
+     */
     long next;
 
     long repeatNanos;

@@ -4,6 +4,7 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
+import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.TokenBucket;
@@ -125,14 +126,25 @@ public final class RequestServer {
       return 0;
     }
     long untilMembers = ofMembers.nanosUntilNext(member -> memberLimit.nanosUntilOpen());
+    if (untilMembers != Turn.IDLE && window.nanosUntilOpen() == 0) {
+      // While members leave nothing to spare, ranges still get the non-members' own rate.
+      ofRanges
+          .next(nonMembers::nanosUntilAnswer)
+          .ifPresent(
+              next -> {
+                long bytes = send(next, NON_MEMBER_RANGE_BYTES);
+                nonMembers.onAnswered(next.account(), bytes);
+                ofRanges.onAnswered(next.account(), bytes);
+              });
+    }
     if (untilMembers == 0) {
       ofMembers.next(member -> 0).ifPresent(next -> answer(next, MEMBER_RANGE_BYTES));
       return 0;
     }
     long untilSpare = Math.max(memberLimit.nanosUntilOpen(), streamLimit.nanosUntilOpen());
     long untilStreams = ofStreams.nanosUntilNext(account -> untilSpare);
-    long untilWindow = window.nanosUntilOpen();
-    long untilRanges = ofRanges.nanosUntilNext(account -> Math.max(untilSpare, untilWindow));
+    long untilRanges =
+        ofRanges.nanosUntilNext(account -> Math.max(untilSpare, window.nanosUntilOpen()));
     if (untilStreams == 0 || untilRanges == 0) {
       wasStream = untilStreams == 0 && (untilRanges != 0 || !wasStream);
       answerFromSpare(wasStream ? ofStreams : ofRanges);
@@ -187,7 +199,7 @@ public final class RequestServer {
 
   private void answer(FairRequestQueue.Request request, int rangeBytes) {
     PeerId peer = request.from();
-    if (isInWindow(peer, request.message())) { // It has overtaken the announcement.
+    if (isInWindow(peer, request.message())) { // The peer's announcement has arrived since.
       ofRanges.add(request);
       return;
     }

@@ -4,30 +4,42 @@ import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.types.Block;
-import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.support.internal.chain.GuardedStorage;
 import io.hotshot4j.transport.PeerId;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds the block at which the application's database stands, if that is ahead of the log, and
  * verifies the database against it. It writes only the ends of epochs that it learns. On the thread
  * that starts the node.
  */
-final class DatabaseJoin implements StartupLoop.Task {
+final class DatabaseJoin extends EarlyEnds {
   private static final long ASK_NANOS = 1_000_000_000L;
+  private static final long TICK_NANOS = 100_000_000L;
 
-  private final NodeContext node;
+  /** How long a result waits for the connected peers that have not said which epochs they know. */
+  private static final long SILENCE_NANOS = 3_000_000_000L;
+
+  private static final long LIMIT_NANOS = 60_000_000_000L;
+
   private final StartupLoop loop;
   private final DurableState state;
+  private volatile long silenceNanos;
+  private volatile long limitNanos = Long.MAX_VALUE;
+
+  // On the loop.
+  private final Set<PeerId> answered = new HashSet<>();
   private long askNanos;
 
   DatabaseJoin(NodeContext node, StartupLoop loop, DurableState state) {
-    this.node = node;
+    super(node);
     this.loop = loop;
     this.state = state;
     this.askNanos = node.nanoTime();
@@ -39,6 +51,11 @@ final class DatabaseJoin implements StartupLoop.Task {
     if (own.custody().isDispersed()) {
       throw refusal(
           "a network with a DA committee keeps state beside the application's",
+          "Restore the storage, or start the node with an empty database");
+    }
+    if (own.storage() instanceof GuardedStorage guarded) {
+      throw refusal(
+          guarded.extension() + " keeps state of its own, which would lack the blocks in between",
           "Restore the storage, or start the node with an empty database");
     }
     if (own.forcesRejoin() || own.recovery().isPresent()) {
@@ -61,21 +78,23 @@ final class DatabaseJoin implements StartupLoop.Task {
     node.announce(
         "asking the members for the block at height %s, where the application's database stands"
             .formatted(state.height()));
-    EarlyEnds ends = new EarlyEnds(node);
-    loop.add(ends);
-    loop.add(this);
+    limitNanos = node.nanoTime() + LIMIT_NANOS;
     Optional<BlockLog.Decided> found;
-    Epoch known;
-    do { // The search must be repeated with the members of a later epoch.
-      known = node.epochs().latest();
-      var search = new StartupBlockSearch(node, log, state.height(), loop::wake);
+    boolean isOutdated;
+    do { // A block of an ended epoch needs confirmation from the members of the latest one.
+      Epoch known = node.epochs().latest();
+      var search = new StartupBlockSearch(node, log, state.height(), true, loop::wake);
       loop.add(search);
       found = search.awaitUnlessPruned(loop);
       loop.remove(search);
       search.close();
-    } while (!loop.await(ends.settle(), "Cannot fetch the ends of past epochs").equals(known));
-    loop.remove(this);
-    loop.remove(ends);
+      silenceNanos = node.nanoTime() + SILENCE_NANOS;
+      boolean isOfKnown =
+          found.filter(it -> it.proof().subject().epoch().equals(known)).isPresent();
+      isOutdated =
+          !loop.await(settle(), "Cannot fetch the ends of past epochs").equals(known)
+              && (isOfKnown || node.nanoTime() < limitNanos);
+    } while (isOutdated);
     BlockLog.Decided decided =
         found.orElseThrow(
             () ->
@@ -89,7 +108,7 @@ final class DatabaseJoin implements StartupLoop.Task {
 
   private void verify(BlockLog.Decided decided) {
     Block block = decided.record().block();
-    if (!decided.proof().fits(block) || !node.epochs().mayBeginAt(decided.proof())) {
+    if (!node.epochs().mayBeginAt(decided.proof())) {
       throw refusal(
           "the chain cannot begin at the block that the members have supplied",
           "Check this node's checkpoint, and that its storage keeps the ends of epochs");
@@ -114,17 +133,28 @@ final class DatabaseJoin implements StartupLoop.Task {
   }
 
   @Override
-  public boolean offer(PeerId from, Bytes frame) {
-    return false;
+  void onAnswer(PeerId peer, Epoch latest) {
+    if (node.net().peers().isPresent(peer)) {
+      answered.add(peer);
+    }
   }
 
-  /** Asks all peers for the ends of epochs, because the block may be of any epoch. */
+  /**
+   * Asks all peers for the ends of epochs, because the block may be of any epoch. A node that knows
+   * no other member can only wait for a peer that proves a later committee.
+   */
   @Override
-  public long turn() {
-    if (node.nanoTime() >= askNanos) {
-      askNanos = node.nanoTime() + ASK_NANOS;
-      node.net().peers().present().forEach(node.net().ends()::ask);
+  long awaitClaimedEnds(boolean progressed) {
+    long now = node.nanoTime();
+    Set<PeerId> present = node.net().peers().present();
+    answered.retainAll(present);
+    if (now >= askNanos) {
+      askNanos = now + ASK_NANOS;
+      present.forEach(node.net().ends()::ask);
     }
-    return Math.max(0, askNanos - node.nanoTime());
+    boolean isWaiting =
+        answered.size() < present.size() && now < silenceNanos
+            || node.sources().members().isEmpty() && now < limitNanos;
+    return isWaiting ? TICK_NANOS : Math.min(TICK_NANOS, super.awaitClaimedEnds(progressed));
   }
 }

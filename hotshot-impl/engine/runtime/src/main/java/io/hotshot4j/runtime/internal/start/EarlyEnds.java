@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
  * Exchanges the ends of past epochs before the replica exists. A starting node needs them to verify
  * a snapshot, and for an {@link Inquiry}.
  */
-sealed class EarlyEnds implements StartupLoop.Task permits Inquiry {
+sealed class EarlyEnds implements StartupLoop.Task permits Inquiry, DatabaseJoin {
   /** How long the node waits for an end that a peer has hinted at. */
   private static final long TIMEOUT_NANOS = 3_000_000_000L;
 

@@ -108,13 +108,22 @@ public final class Recovery {
   }
 
   /**
-   * The storage has lost blocks that the application has applied, so its safety record may have
-   * lost votes. The record is therefore given up, before the chain hides that loss.
+   * Begins the chain at the application's database. The storage has lost blocks, so its safety
+   * record may have lost votes. The record is given up before the log is extended, or else a
+   * restart would find the log complete and trust the old record.
    */
   private Resume resumeAtDatabase(RecoveredState state, DurableState database)
       throws DecodeException {
-    if (state.safetyRecord().isPresent() && !discardsRecord()) {
-      check(StoredSafety.decode(state.safetyRecord().get()));
+    if (state.safetyRecord().isPresent()) {
+      try {
+        check(StoredSafety.decode(state.safetyRecord().get()));
+      } catch (DecodeException e) {
+        if (!discardsRecord()) {
+          throw e;
+        }
+      }
+    } else if (state.lastDecided().isEmpty() && state.undecided().isEmpty()) {
+      store(Optional.empty(), discardsRecord()); // Ties the ends that it learns to this genesis.
     }
     startup.beginAtDatabase(
         database,

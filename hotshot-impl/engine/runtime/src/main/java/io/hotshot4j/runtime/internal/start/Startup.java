@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.start;
 import io.hotshot4j.api.ForkEvidence;
 import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
@@ -23,6 +24,7 @@ import io.hotshot4j.runtime.internal.snapshot.Snapshots;
 import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshots;
 import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
+import io.hotshot4j.support.internal.chain.GuardedStorage;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.transport.InboundHandler;
@@ -118,7 +120,11 @@ public final class Startup {
    * @throws DivergenceException if it claims to be the state of the genesis, but is another
    */
   Optional<DurableState> databaseAbove(BlockHeight last) {
-    if (!(components.application() instanceof DurableApplication durable)) {
+    Application application =
+        components.storage() instanceof GuardedStorage it
+            ? it.application()
+            : components.application();
+    if (!(application instanceof DurableApplication durable)) {
       return Optional.empty();
     }
     node.lifecycle().waitFor("waiting for the application to report its state");
@@ -129,11 +135,13 @@ public final class Startup {
     state
         .filter(it -> it.height().equals(BlockHeight.GENESIS))
         .ifPresent(it -> StartupCheck.requireInitialState(components.genesis(), it.commitment()));
-    return state
-        .filter(it -> it.height().isAfter(last))
-        .filter(
-            it ->
-                snapshots.load().filter(own -> own.block().height().equals(it.height())).isEmpty());
+    return state.filter(it -> it.height().isAfter(last) && !mayBeRestoredUpTo(it.height()));
+  }
+
+  /** Returns whether the node may have stopped while it restored a snapshot that far. */
+  private boolean mayBeRestoredUpTo(BlockHeight height) {
+    return snapshots.load().filter(own -> !height.isAfter(own.block().height())).isPresent()
+        || snapshots.isUnreadable();
   }
 
   /**
@@ -144,12 +152,11 @@ public final class Startup {
   void beginAtDatabase(DurableState state, BlockHeight last, Runnable beforeWrite) {
     var join = new DatabaseJoin(node, loop, state);
     join.requireSupport(last.isAfter(BlockHeight.GENESIS));
+    loop.add(join);
     listenEarly(false);
-    if (node.sources().members().isEmpty()) {
-      inquire(); // The members may have changed since this node was the only one.
-    }
     BlockLog.Decided found =
         join.verifiedBlock(new BlockLog(components.storage(), components.genesis().block()));
+    loop.remove(join);
     snapshotJoin(last).requireNoFork(found.record().block());
     beforeWrite.run();
     snapshotJoin(last).install(found.beginning());
@@ -158,7 +165,7 @@ public final class Startup {
   }
 
   /** Returns whether this start has begun the chain at a snapshot, or at the database. */
-  public boolean hasBegunAtSnapshot() {
+  public boolean hasSkippedBlocks() {
     return begunAt.isAfter(BlockHeight.GENESIS);
   }
 
@@ -271,7 +278,7 @@ public final class Startup {
                 + Problems.describe(why)
                 + ". Check the disk, and verify the stored chain with "
                 + Setting.CHECK);
-    StartupBlockSearch repair = new StartupBlockSearch(node, log, last, loop::wake);
+    StartupBlockSearch repair = new StartupBlockSearch(node, log, last, false, loop::wake);
     loop.add(repair);
     listenEarly(false);
     node.lifecycle().waitFor("asking the members for the unreadable block at height " + last);

@@ -41,9 +41,12 @@ final class StartupBlockSearch implements StartupLoop.Task {
   private final BlockLog log;
   private final BlockSearch search;
   private final Confirmation confirmation;
+  private final boolean needsOwnProof;
   private long readNanos;
 
-  StartupBlockSearch(NodeContext node, BlockLog log, BlockHeight height, Runnable wake) {
+  StartupBlockSearch(
+      NodeContext node, BlockLog log, BlockHeight height, boolean needsOwnProof, Runnable wake) {
+    this.needsOwnProof = needsOwnProof;
     this.node = node;
     this.log = log;
     this.confirmation = Confirmation.of(node, log);
@@ -109,6 +112,7 @@ final class StartupBlockSearch implements StartupLoop.Task {
     RangeResponse.Entry first = range.blocks().get(0);
     BlockRecord record = new BlockRecord(first.block(), Optional.empty(), first.payload());
     RangeProofs.of(range, 0)
+        .filter(proof -> !needsOwnProof || proof.fits(first.block()))
         .filter(any -> confirmation.count(from, range) > 0)
         .ifPresent(proof -> ended.complete(Optional.of(new BlockLog.Decided(record, proof))));
   }
