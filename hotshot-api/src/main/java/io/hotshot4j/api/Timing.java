@@ -90,6 +90,27 @@ public record Timing(
         viewTimeout, timeoutRatio, minProposeTime, maxProposeTime, minTransactions, delay);
   }
 
+  /**
+   * Returns a copy with which leaders propose one block per period, whether the network is idle or
+   * under load. Give it to every member. The time to build and certify a block adds to the period.
+   * With commit votes a block is final before the next one is proposed, otherwise one period later.
+   *
+   * <p>This sets the round start delay to the period, and both propose times to zero. It raises the
+   * view timeout to twice the period if it is shorter, because a leader waits for at most half of
+   * it. Setting a shorter view timeout afterwards therefore shortens the period.
+   *
+   * @throws IllegalArgumentException unless the period is 1 ms to 30 min
+   */
+  public Timing withBlockPeriod(Duration period) {
+    if (period.compareTo(Duration.ofMillis(1)) < 0 || period.compareTo(Duration.ofMinutes(30)) > 0) {
+      throw new IllegalArgumentException(
+          "block period " + period + " is not between PT0.001S and PT30M");
+    }
+    Duration least = period.multipliedBy(2);
+    Duration timeout = viewTimeout.compareTo(least) < 0 ? least : viewTimeout;
+    return new Timing(timeout, timeoutRatio, Duration.ZERO, Duration.ZERO, minTransactions, period);
+  }
+
   private static void check(String what, Duration value, Duration least) {
     if (value.compareTo(least) < 0 || value.compareTo(Duration.ofHours(1)) > 0) {
       throw new IllegalArgumentException(

@@ -51,6 +51,8 @@ class SettingsTest {
         "min propose time",
         () -> TIMING.withProposeTimes(Duration.ofSeconds(-1), Duration.ofSeconds(1)));
     refused("max propose time", () -> TIMING.withProposeTimes(Duration.ZERO, Duration.ofHours(2)));
+    refused("block period PT0S", () -> TIMING.withBlockPeriod(Duration.ZERO));
+    refused("block period PT31M", () -> TIMING.withBlockPeriod(Duration.ofMinutes(31)));
     refused("min transactions must be at least 1: 0", () -> TIMING.withMinTransactions(0));
   }
 
