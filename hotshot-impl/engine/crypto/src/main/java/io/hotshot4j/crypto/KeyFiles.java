@@ -60,19 +60,19 @@ public final class KeyFiles {
    * @throws KeyFileException if the key cannot be read; the message gives the reason
    */
   public static KeyPair read(Path file, Optional<char[]> password) throws KeyFileException {
-    return read(file, password, Pkcs8::decode);
+    return read(file, password, Pem::parse, Pkcs8::decode);
   }
 
-  /** Decodes the PKCS#8 encoding of one algorithm. */
+  /** Decodes a file's content, or the PKCS#8 encoding of one algorithm. */
   interface Decoder<K> {
-    K decode(byte[] der) throws Pkcs8Exception;
+    K decode(byte[] encoded) throws Pkcs8Exception;
   }
 
-  static <K> K read(Path file, Optional<char[]> password, Decoder<K> decoder)
+  static <K> K read(Path file, Optional<char[]> password, Decoder<Pem> format, Decoder<K> decoder)
       throws KeyFileException {
     byte[] content = content(file);
     try {
-      Pem pem = Pem.parse(content);
+      Pem pem = format.decode(content);
       byte[] der = decrypt(pem, password);
       try {
         return decoder.decode(der);

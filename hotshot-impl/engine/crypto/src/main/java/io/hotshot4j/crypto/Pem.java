@@ -3,6 +3,7 @@ package io.hotshot4j.crypto;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 
 /**
  * One PEM block (RFC 7468).
@@ -13,6 +14,7 @@ import java.util.Base64;
 record Pem(String label, byte[] content) {
   static final String PLAIN = "PRIVATE KEY";
   static final String ENCRYPTED = "ENCRYPTED PRIVATE KEY";
+  static final String SEC1 = "EC PRIVATE KEY";
 
   private static final String BEGIN = "-----BEGIN ";
   private static final String END = "-----END ";
@@ -38,15 +40,23 @@ record Pem(String label, byte[] content) {
 
   /** The first block of a file, whose label must be one of the two. */
   static Pem parse(byte[] file) throws Pkcs8Exception {
-    String text = new String(file, charset(file));
+    return parse(text(file), PLAIN, ENCRYPTED);
+  }
+
+  /** Like {@link #parse(byte[])} for these labels. Skips the curve that OpenSSL may write first. */
+  static Pem parse(String text, String... labels) throws Pkcs8Exception {
     int begin = text.indexOf(BEGIN);
+    if (text.startsWith(BEGIN + "EC PARAMETERS", begin)) {
+      begin = Math.max(begin, text.indexOf(BEGIN, begin + 1));
+    }
     int labelEnd = begin < 0 ? -1 : text.indexOf(DASHES, begin + BEGIN.length());
     if (labelEnd < 0) {
       throw new Pkcs8Exception("it contains no PEM block" + EXPECTED);
     }
     String label = text.substring(begin + BEGIN.length(), labelEnd);
-    if (!label.equals(PLAIN) && !label.equals(ENCRYPTED)) {
-      throw new Pkcs8Exception("it contains '" + printable(label) + "'" + EXPECTED);
+    if (!List.of(labels).contains(label)) {
+      String hint = label.equals(SEC1) ? ". An embedder reads it with Secp256k1Key.read" : "";
+      throw new Pkcs8Exception("it contains '" + printable(label) + "'" + EXPECTED + hint);
     }
     int bodyStart = labelEnd + DASHES.length();
     int end = text.indexOf(END + label + DASHES, bodyStart);
@@ -55,6 +65,11 @@ record Pem(String label, byte[] content) {
           "it is truncated: the line '" + END + label + DASHES + "' is missing" + EXPECTED);
     }
     return new Pem(label, decode(text.substring(bodyStart, end)));
+  }
+
+  /** Returns the text of a file without its byte order mark. */
+  static String text(byte[] file) {
+    return new String(file, charset(file)).replaceFirst("^\u00ef\u00bb\u00bf", "");
   }
 
   /** The block is ASCII; Windows may have saved it as UTF-16 with a byte order mark. */

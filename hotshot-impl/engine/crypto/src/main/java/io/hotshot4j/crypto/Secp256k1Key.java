@@ -36,7 +36,7 @@ public final class Secp256k1Key {
   private final ECPrivateKeyParameters secret;
   private final ECPoint point;
 
-  private Secp256k1Key(BigInteger scalar) {
+  Secp256k1Key(BigInteger scalar) {
     if (scalar.signum() <= 0 || scalar.compareTo(CURVE.getN()) >= 0) {
       throw new IllegalArgumentException(
           "a secp256k1 private key must be above 0 and below the order of the curve");
@@ -66,9 +66,13 @@ public final class Secp256k1Key {
     return new Secp256k1Key(new BigInteger(1, secret));
   }
 
-  /** Like {@link KeyFiles#read}, for a PKCS#8 file with a key on the named curve secp256k1. */
+  /**
+   * Like {@link KeyFiles#read}, for a key on the named curve secp256k1. The file holds 64 hex digits
+   * with {@code 0x} (Besu) or without (geth's node key), or PEM as OpenSSL writes it: SEC1 or
+   * PKCS#8. Only PKCS#8 may be encrypted.
+   */
   public static Secp256k1Key read(Path file, Optional<char[]> password) throws KeyFileException {
-    return KeyFiles.read(file, password, Secp256k1Key::decode);
+    return KeyFiles.read(file, password, Secp256k1Formats::toPkcs8, Secp256k1Key::decode);
   }
 
   /** Like {@link KeyFiles#write}, for this key. */
