@@ -11,6 +11,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,11 +24,15 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * The metrics of the epoch, and those tagged with a member's key. The latter are removed once they
- * no longer apply, so their number does not grow with the changes of members. Thread-safe.
+ * no longer apply, so their number does not grow with the changes of members. Counts of contradictions
+ * outlast a membership, up to a limit. Thread-safe.
  */
 final class EpochMeters {
   /** The number of members that are not ready is a metric of its own. */
   private static final int MAX_UNREADY = 100;
+
+  /** The number of former members whose contradictions stay; the latest offenders are kept. */
+  private static final int MAX_FORMER_OFFENDERS = 100;
 
   private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -40,6 +45,7 @@ final class EpochMeters {
   // Guarded by this.
   private final Map<PublicKey, Set<Meter>> counters = new HashMap<>();
   private final Map<PublicKey, Set<Meter>> unready = new HashMap<>();
+  private final Map<PublicKey, Set<Meter>> contradictions = new LinkedHashMap<>(16, 0.75f, true);
   private long refreshedAt;
 
   EpochMeters(MeterRegistry registry, Supplier<Optional<EpochStatus>> status) {
@@ -101,12 +107,26 @@ final class EpochMeters {
 
   /** Increments a member's counter. */
   synchronized void count(String name, String description, String tag, PublicKey member) {
+    count(counters, name, description, tag, member);
+  }
+
+  /**
+   * Counts a conflicting statement. The count stays when the member leaves, because an application
+   * may eject a double signer before the next scrape.
+   */
+  synchronized void countContradiction(PublicKey member) {
+    String description = "Conflicting statements that a member has signed.";
+    count(contradictions, "hotshot.contradictions", description, "member", member);
+  }
+
+  private void count(
+      Map<PublicKey, Set<Meter>> meters, String name, String description, String tag, PublicKey member) {
     Counter counter =
         Counter.builder(name)
             .description(description)
             .tag(tag, member.toString())
             .register(registry);
-    counters.computeIfAbsent(member, key -> new HashSet<>()).add(counter);
+    meters.computeIfAbsent(member, key -> new HashSet<>()).add(counter);
     counter.increment();
   }
 
@@ -163,6 +183,10 @@ final class EpochMeters {
           }
         });
     keep(counters, key -> committee.indexOf(key).isPresent());
+    List<PublicKey> former =
+        contradictions.keySet().stream().filter(key -> committee.indexOf(key).isEmpty()).toList();
+    List<PublicKey> evicted = former.subList(0, Math.max(0, former.size() - MAX_FORMER_OFFENDERS));
+    keep(contradictions, key -> !evicted.contains(key));
   }
 
   private void keep(Map<PublicKey, Set<Meter>> meters, Predicate<PublicKey> applies) {

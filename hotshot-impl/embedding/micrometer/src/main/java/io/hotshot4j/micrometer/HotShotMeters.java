@@ -267,12 +267,8 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
           "Views of a leader in which this node timed out.",
           "leader",
           leader);
-    } else if (event instanceof NodeEvent.Equivocation equivocation) {
-      of(
-          "hotshot.contradictions",
-          "Conflicting statements that a member has signed.",
-          "member",
-          equivocation.culprit());
+    } else if (event instanceof NodeEvent.Equivocation equivocation && bound != null) {
+      bound.countContradiction(equivocation.culprit());
     }
   }
 

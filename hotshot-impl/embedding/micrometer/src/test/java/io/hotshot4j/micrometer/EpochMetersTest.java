@@ -92,7 +92,8 @@ class EpochMetersTest {
   @Test
   void theCountersOfAFormerMemberGoEvenIfTheEventIsLost() {
     for (PublicKey key : keys(0, 2)) {
-      meters.onNext(new NodeEvent.Equivocation(1, key, new View(1), "two votes"));
+      meters.onNext(new NodeEvent.ViewEntered(1, new View(1), key, "qc"));
+      meters.onNext(new NodeEvent.ViewTimedOut(1, new View(1)));
     }
     BlockHeader ending = FIRST.root().header().ending(NextEpoch.of(2, committee(1, 5)));
     Block last = Block.extending(FIRST.root().leaf(), new View(1), Epoch.FIRST, ending);
@@ -102,13 +103,28 @@ class EpochMetersTest {
 
     assertEquals(
         List.of(keys(1, 2).get(0).toString()),
-        registry.find("hotshot.contradictions").counters().stream()
-            .map(counter -> counter.getId().getTag("member"))
+        registry.find("hotshot.leader.failures").counters().stream()
+            .map(counter -> counter.getId().getTag("leader"))
             .toList());
     assertEquals(2, gauge("epoch"));
     assertEquals(2, gauge("protocol.version"));
     assertEquals(0, gauge("protocol.supported"));
     assertEquals(1, gauge("may.leave"));
+  }
+
+  @Test
+  void theContradictionsOfMembersAndOfTheLatest100FormerOnesStay() {
+    List<PublicKey> offenders = keys(0, 110);
+    offenders.forEach(
+        key -> meters.onNext(new NodeEvent.Equivocation(1, key, new View(1), "two votes")));
+    clock.add(Duration.ofSeconds(1));
+    meters.onNext(new NodeEvent.ViewTimedOut(9, new View(2)));
+
+    int members = FIRST.committee().size();
+    for (int i = 0; i < offenders.size(); i++) {
+      var found = registry.find("hotshot.contradictions").tag("member", offenders.get(i) + "");
+      assertEquals(i < members || i >= 10 ? 1 : 0, found.counters().size(), "offender " + i);
+    }
   }
 
   private void due(List<PublicKey> missing) {
