@@ -102,7 +102,8 @@ public record Timing(
    * @throws IllegalArgumentException unless the period is 1 ms to 30 min
    */
   public Timing withBlockPeriod(Duration period) {
-    if (period.compareTo(Duration.ofMillis(1)) < 0 || period.compareTo(Duration.ofMinutes(30)) > 0) {
+    if (period.compareTo(Duration.ofMillis(1)) < 0
+        || period.compareTo(Duration.ofMinutes(30)) > 0) {
       throw new IllegalArgumentException(
           "block period " + period + " is not between PT0.001S and PT30M");
     }
