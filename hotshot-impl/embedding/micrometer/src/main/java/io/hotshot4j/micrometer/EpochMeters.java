@@ -24,8 +24,8 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * The metrics of the epoch, and those tagged with a member's key. The latter are removed once they
- * no longer apply, so their number does not grow with the changes of members. Counts of contradictions
- * outlast a membership, up to a limit. Thread-safe.
+ * no longer apply, so their number does not grow with the changes of members. Counts of
+ * contradictions outlast a membership, up to a limit. Thread-safe.
  */
 final class EpochMeters {
   /** The number of members that are not ready is a metric of its own. */
@@ -120,7 +120,11 @@ final class EpochMeters {
   }
 
   private void count(
-      Map<PublicKey, Set<Meter>> meters, String name, String description, String tag, PublicKey member) {
+      Map<PublicKey, Set<Meter>> meters,
+      String name,
+      String description,
+      String tag,
+      PublicKey member) {
     Counter counter =
         Counter.builder(name)
             .description(description)

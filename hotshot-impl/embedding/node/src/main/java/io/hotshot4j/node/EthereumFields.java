@@ -1,11 +1,14 @@
 package io.hotshot4j.node;
 
+import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.ethereum.internal.types.EthereumCommittee;
 import io.hotshot4j.ethereum.internal.types.MemberAddress;
+import io.hotshot4j.node.internal.MemberKeys;
 import io.hotshot4j.storage.GenesisFile.Extension;
 import io.hotshot4j.support.internal.text.Setting;
 import java.util.ArrayList;
@@ -20,8 +23,25 @@ import java.util.Set;
  * addresses in {@code application}. A node reads every genesis file with this extension.
  */
 public class EthereumFields implements Extension {
-  /** Creates the extension. */
-  public EthereumFields() {}
+  private final Optional<Verifier> scheme;
+
+  /** Creates the extension, which takes keys as they are written. */
+  public EthereumFields() {
+    scheme = Optional.empty();
+  }
+
+  /**
+   * Creates the extension for a network with this verifier. If that is for secp256k1, keys of 64
+   * and 65 bytes are converted, as a node with that suite converts them.
+   */
+  public EthereumFields(Verifier verifier) {
+    scheme = Optional.of(verifier);
+  }
+
+  @Override
+  public PublicKey key(String hex) {
+    return scheme.map(it -> MemberKeys.parse(hex, it)).orElseGet(() -> PublicKey.parse(hex));
+  }
 
   @Override
   public Set<String> memberFields() {

@@ -6,9 +6,13 @@ import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.crypto.Secp256k1;
+import io.hotshot4j.node.internal.MemberKeys;
 import io.hotshot4j.node.internal.Platform;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.support.internal.lifecycle.Resources;
@@ -280,6 +284,7 @@ public final class Node implements AutoCloseable {
     private final Resources open = Run.resources();
     private Optional<NodeHome> home = Optional.empty();
     private Optional<Genesis> genesis = Optional.empty();
+    private Optional<Path> genesisFile = Optional.empty();
     private Optional<KeyPair> key = Optional.empty();
     private Optional<CryptoSuite> crypto = Optional.empty();
     private Optional<Supplier<? extends ConsensusStorage>> storage = Optional.empty();
@@ -299,14 +304,25 @@ public final class Node implements AutoCloseable {
       return this;
     }
 
-    /** Sets the network from a genesis file, which may have {@link EthereumFields}. */
+    /**
+     * Sets the network from a genesis file, which may have {@link EthereumFields}. With a secp256k1
+     * {@linkplain #crypto suite}, its keys may also have 64 or 65 bytes.
+     */
     public Builder genesis(Path file) {
-      return genesis(NodeHome.readGenesis(file));
+      // The suite may be set later, so the start reads the file again if it refuses these keys.
+      try {
+        genesis(NodeHome.readGenesis(file));
+      } catch (NodeException e) {
+        genesis(NodeHome.readGenesis(file, new EthereumFields(Secp256k1.verifier())));
+      }
+      genesisFile = Optional.of(file);
+      return this;
     }
 
     /** Sets the network. If the home has stored a genesis, this is optional and must be equal. */
     public Builder genesis(Genesis network) {
       genesis = Optional.of(network);
+      genesisFile = Optional.empty();
       return this;
     }
 
@@ -471,6 +487,11 @@ public final class Node implements AutoCloseable {
     }
 
     private Node create(Optional<NodeHome> locked) {
+      Verifier scheme = crypto.map(CryptoSuite::verifier).orElseGet(Ed25519::verifier);
+      if (genesisFile.isPresent()
+          && genesis.flatMap(it -> MemberKeys.problem(it, scheme)).isPresent()) {
+        genesis = genesisFile.map(file -> NodeHome.readGenesis(file, new EthereumFields(scheme)));
+      }
       Optional<Genesis> stored = locked.flatMap(NodeHome::genesis);
       if (stored.isPresent() && genesis.isPresent() && !stored.equals(genesis)) {
         throw new NodeException(
@@ -488,6 +509,10 @@ public final class Node implements AutoCloseable {
       }
       locked.map(NodeHome::path).ifPresent(WarmUp::removeFiles);
       boolean hadKey = locked.filter(it -> Files.notExists(it.keyFile())).isEmpty();
+      if (!hadKey && crypto.isEmpty() && key.isEmpty()) {
+        // Checked before the key is created: a start never deletes one, so it would stay for good.
+        stored.or(() -> genesis).ifPresent(network -> Run.requireScheme(network, scheme));
+      }
       Optional<KeyPair> own = crypto.isPresent() ? key : key.or(() -> locked.map(NodeHome::key));
       if (!hadKey && !own.equals(key) && options.startMode() == StartMode.EXISTING) {
         LOG.get()

@@ -300,8 +300,12 @@ public final class NodeHome implements AutoCloseable {
   }
 
   static Genesis readGenesis(Path file) {
+    return readGenesis(file, new EthereumFields());
+  }
+
+  static Genesis readGenesis(Path file, EthereumFields fields) {
     try {
-      return GenesisFile.read(file, new EthereumFields());
+      return GenesisFile.read(file, fields);
     } catch (HotShotException e) {
       throw new NodeException(String.valueOf(e.getMessage()), e);
     }

@@ -10,6 +10,7 @@ import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.ForwardingStorage;
@@ -17,8 +18,8 @@ import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.api.types.Member;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.node.internal.MemberKeys;
 import io.hotshot4j.node.internal.Platform;
 import io.hotshot4j.node.internal.ProviderWait;
 import io.hotshot4j.node.internal.TimingFile;
@@ -341,15 +342,16 @@ final class Run implements NodeRun, AutoCloseable {
           "the network was started with genesis %s, but this node belongs to the network with genesis %s"
               .formatted(network.hash(), genesis.get().hash()));
     }
-    for (Member member : network.committee().members()) {
-      if (!crypto().verifier().isValidKey(member.key())) {
-        throw new NodeException(
-            ("The genesis lists %s, which is not a valid public key; copy it again"
-                    + ". If the network has another signature scheme, give the node a suite of that scheme")
-                .formatted(member.key()));
-      }
-    }
+    requireScheme(network, crypto().verifier());
     genesis = Optional.of(network);
+  }
+
+  /** Throws unless the members' keys are of this scheme. */
+  static void requireScheme(Genesis network, Verifier scheme) {
+    Optional<String> problem = MemberKeys.problem(network, scheme);
+    if (problem.isPresent()) {
+      throw new NodeException(problem.get());
+    }
   }
 
   @Override

@@ -55,7 +55,8 @@ final class Secp256k1Formats {
   private static byte[] ofSec1(byte[] der) throws Pkcs8Exception {
     try {
       ECPrivateKey key = ECPrivateKey.getInstance(ASN1Primitive.fromByteArray(der));
-      var curve = new AlgorithmIdentifier(Pkcs8.SECP256K1.getAlgorithm(), key.getParametersObject());
+      var curve =
+          new AlgorithmIdentifier(Pkcs8.SECP256K1.getAlgorithm(), key.getParametersObject());
       return new PrivateKeyInfo(curve, key).getEncoded(ASN1Encoding.DER);
     } catch (IOException | RuntimeException e) {
       // Failure policy: the parser reports malformed input by several unchecked exceptions.

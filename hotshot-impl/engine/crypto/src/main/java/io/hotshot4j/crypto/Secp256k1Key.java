@@ -67,9 +67,9 @@ public final class Secp256k1Key {
   }
 
   /**
-   * Like {@link KeyFiles#read}, for a key on the named curve secp256k1. The file holds 64 hex digits
-   * with {@code 0x} (Besu) or without (geth's node key), or PEM as OpenSSL writes it: SEC1 or
-   * PKCS#8. Only PKCS#8 may be encrypted.
+   * Like {@link KeyFiles#read}, for a key on the named curve secp256k1. The file holds 64 hex
+   * digits with {@code 0x} (Besu) or without (geth's node key), or PEM as OpenSSL writes it: SEC1
+   * or PKCS#8. Only PKCS#8 may be encrypted.
    */
   public static Secp256k1Key read(Path file, Optional<char[]> password) throws KeyFileException {
     return KeyFiles.read(file, password, Secp256k1Formats::toPkcs8, Secp256k1Key::decode);

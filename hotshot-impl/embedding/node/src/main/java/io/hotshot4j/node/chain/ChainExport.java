@@ -67,6 +67,9 @@ final class ChainExport {
     if (member.isPresent()) {
       file.record(ChainFile.MEMBER, member.get().encoded());
     }
+    if (withKey && Files.exists(state.home.keyFile())) {
+      requireOwnKey();
+    }
     if (withKey && !copy(ChainFile.KEY, state.home.keyFile())) {
       throw new NodeException(
           "%s does not exist: if the key is elsewhere, omit it (no %s) and back up that file separately"
@@ -77,6 +80,24 @@ final class ChainExport {
       file.record(ChainFile.CERTIFIED, block);
     }
     return chain(state.first(), state.last(), StoredRecords.Kept::own);
+  }
+
+  /**
+   * Throws if {@code key.pem} is not the node's key, because a restore would present it as such.
+   */
+  private void requireOwnKey() throws IOException {
+    // Another node may take over a restored backup.
+    Optional<PublicKey> owner =
+        StoredState.signed(state.storage).filter(it -> !it.lost()).flatMap(it -> it.key());
+    Optional<PublicKey> stray =
+        HomeFiles.key(state.home)
+            .filter(key -> !settings.verifier.isValidKey(key) || !owner.orElse(key).equals(key));
+    if (stray.isPresent()) {
+      throw new NodeException(
+          ("%s holds the key %s, which is not this node's: move it out of the directory, omit the"
+                  + " key (no %s), and back up the node's key separately")
+              .formatted(state.home.keyFile(), stray.get(), Setting.BACKUP_WITH_KEY));
+    }
   }
 
   /** Writes a file of the home as a record, and returns whether the file exists. */

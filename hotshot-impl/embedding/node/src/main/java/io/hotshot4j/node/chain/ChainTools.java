@@ -129,7 +129,11 @@ public final class ChainTools {
     return write(file, export -> export.backup(false));
   }
 
-  /** Like {@link #backup}, but includes {@code key.pem} exactly as it is stored. */
+  /**
+   * Like {@link #backup}, but includes {@code key.pem} exactly as it is stored. Fails if that file
+   * is damaged or holds another key than the node's. An encrypted one is checked only if the home
+   * has its password.
+   */
   public ChainReport backupWithKey(Path file) {
     return write(file, export -> export.backup(true));
   }

@@ -12,6 +12,7 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.internal.types.MemberAddress;
+import io.hotshot4j.node.internal.MemberKeys;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonObject;
@@ -314,7 +315,7 @@ public final class ChangeFile {
 
   private static PublicKey parseKey(String text, Verifier verifier) {
     try {
-      PublicKey key = new PublicKey(Bytes.ofHex(text));
+      PublicKey key = MemberKeys.parse(text, verifier);
       if (verifier.isValidKey(key)) {
         return key;
       }

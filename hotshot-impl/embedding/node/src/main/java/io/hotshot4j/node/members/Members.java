@@ -24,6 +24,7 @@ import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
+import io.hotshot4j.node.internal.MemberKeys;
 import io.hotshot4j.node.members.MembersApplication.Applied;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -297,7 +298,7 @@ public final class Members implements NodeExtension {
    * Returns a change of the current members, without approvals. It replaces any change that is due.
    * If it changes nothing, it withdraws all earlier changes, including those that are approved and
    * not submitted yet. Waits up to 10 s if the node is {@linkplain ChangeStatus#staleReason out of
-   * date}.
+   * date}. In a secp256k1 network, keys of 64 bytes are converted.
    *
    * @param lifetime the time for approving and submitting it
    * @throws ChangeException if the network would refuse the members, or the node stays out of date
@@ -306,8 +307,10 @@ public final class Members implements NodeExtension {
   public Change propose(Duration lifetime, Consumer<Proposal> edit) {
     ChangeStatus now = upToDateStatus();
     Membership in = now.membership();
-    Proposal proposal = new Proposal(in.genesis(), now.roster());
+    Proposal proposal =
+        new Proposal(in.genesis(), now.roster(), key -> MemberKeys.parse(key.toString(), verifier));
     edit.accept(proposal);
+    now.roster().verifyNew(proposal.roster().seats(), verifier);
     requireAddresses(now.roster(), proposal.roster());
     long number = proposal.number(now.lastNumber(), now.held().map(Change::number).orElse(0L));
     return new Change(

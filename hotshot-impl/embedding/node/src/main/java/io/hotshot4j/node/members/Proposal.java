@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -23,10 +24,17 @@ import java.util.stream.IntStream;
 public final class Proposal {
   private final Genesis genesis;
   private final Roster current;
+  private final UnaryOperator<PublicKey> convert;
   private final Map<PublicKey, Seat> next = new LinkedHashMap<>();
 
   /** Starts with the current members of a network. */
   public Proposal(Genesis genesis, Roster current) {
+    this(genesis, current, UnaryOperator.identity());
+  }
+
+  /** Converts each given key to the form that the network's scheme uses. */
+  Proposal(Genesis genesis, Roster current, UnaryOperator<PublicKey> convert) {
+    this.convert = convert;
     this.genesis = genesis;
     this.current = current;
     current.seats().forEach(seat -> next.put(seat.key(), seat));
@@ -34,6 +42,10 @@ public final class Proposal {
 
   /** Removes a member. */
   public Proposal remove(PublicKey key) {
+    return removeConverted(convert.apply(key));
+  }
+
+  private Proposal removeConverted(PublicKey key) {
     if (current.committee().indexOf(key).isEmpty()) {
       throw ChangeException.invalid("cannot remove %s: it is not a member".formatted(key));
     }
@@ -45,6 +57,10 @@ public final class Proposal {
 
   /** Adds a member after the others. */
   public Proposal add(Seat seat) {
+    return addConverted(new Seat(converted(seat.member()), seat.ethereum()));
+  }
+
+  private Proposal addConverted(Seat seat) {
     if (next.putIfAbsent(seat.key(), seat) != null) {
       throw ChangeException.invalid(
           current.committee().indexOf(seat.key()).isPresent()
@@ -56,13 +72,18 @@ public final class Proposal {
 
   /** Sets the stake of a member that stays or is added. */
   public Proposal stake(Member member) {
-    Seat seat = next.get(member.key());
+    Member converted = converted(member);
+    Seat seat = next.get(converted.key());
     if (seat == null) {
       throw ChangeException.invalid(
           "cannot set the stake of %s: it is not in the next committee".formatted(member.key()));
     }
-    next.put(member.key(), new Seat(member, seat.ethereum()));
+    next.put(converted.key(), new Seat(converted, seat.ethereum()));
     return this;
+  }
+
+  private Member converted(Member member) {
+    return new Member(convert.apply(member.key()), member.stake());
   }
 
   /** Returns the next members, unless the network would refuse them. */

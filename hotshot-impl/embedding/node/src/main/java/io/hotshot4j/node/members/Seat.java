@@ -58,7 +58,8 @@ public record Seat(Member member, Optional<Bytes> ethereum) {
   /** Verifies the key and the address's proof, which takes about a millisecond. */
   void verify(Verifier keys) {
     if (!keys.isValidKey(key())) {
-      throw ChangeException.invalid(key() + " is not a valid public key");
+      throw ChangeException.invalid(
+          key() + " is not a valid public key in the network's signature scheme");
     }
     if (ethereum.isPresent() && !isProven(ethereum.get())) {
       throw ChangeException.invalid(

@@ -4,6 +4,7 @@ import io.hotshot4j.api.crypto.QuorumScheme;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.transport.cdn.internal.server.FrameMemory;
@@ -11,6 +12,7 @@ import io.hotshot4j.transport.cdn.internal.server.RelayServer;
 import io.hotshot4j.transport.cdn.internal.server.ServerStatus;
 import io.hotshot4j.transport.cdn.internal.server.Trust;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -33,6 +35,7 @@ public final class CdnServer implements AutoCloseable {
    *
    * @param verifier the verifier for the network's signature scheme
    * @throws IOException if the port cannot be bound; the message names the port and the cause
+   * @throws IllegalArgumentException if the verifier refuses a key of the genesis
    */
   public static CdnServer start(CdnServerOptions options, Verifier verifier) throws IOException {
     return builder(options, verifier).start();
@@ -99,8 +102,22 @@ public final class CdnServer implements AutoCloseable {
      * Starts the server and returns once clients can connect.
      *
      * @throws IOException if the port cannot be bound; the message names the port and the cause
+     * @throws IllegalArgumentException if the verifier refuses a key of the genesis
      */
     public CdnServer start() throws IOException {
+      for (Member member :
+          options.genesis().map(it -> it.committee().members()).orElse(List.of())) {
+        if (!trust.verifier().isValidKey(member.key())) {
+          throw new IllegalArgumentException(
+              ("the genesis lists %s, which is not a valid key for this verifier: pass the verifier"
+                      + " of the members' signature scheme%s")
+                  .formatted(
+                      member.key(),
+                      member.key().encoded().length() == 64
+                          ? ", and convert keys of 64 bytes with Secp256k1.publicKey"
+                          : ", or copy the key again"));
+        }
+      }
       long frameBytes = FRAME_BYTES + options.nodes() * FrameMemory.BYTES_PER_MEMBER;
       return new CdnServer(RelayServer.start(options.settings(protocolVersion), trust, frameBytes));
     }
