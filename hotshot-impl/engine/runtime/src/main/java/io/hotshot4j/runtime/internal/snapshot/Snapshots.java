@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -81,6 +82,8 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
 
   /** The height at which a failed one is tried again. On the application lane. */
   private long retry = Long.MAX_VALUE;
+
+  private final AtomicBoolean isStorageChecked = new AtomicBoolean();
 
   /** The distance of the next retry, or 0 before a due height's first failure. On that lane. */
   private long retryDistance;
@@ -244,6 +247,22 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
       DiskReserve.require(disk.get(), encoded.length(), encoded.length());
     }
     keep(record, encoded);
+    if (disk.isEmpty() && !isStorageChecked.getAndSet(true)) {
+      reportIfDiscarded();
+    }
+  }
+
+  /** Reports a storage that has dropped the snapshot, as the default methods silently do. */
+  private void reportIfDiscarded() {
+    try {
+      if (storage.snapshot().isEmpty()) {
+        trouble.accept(
+            "the storage does not keep snapshots, so this node cannot serve or restore one. Implement"
+                + " ConsensusStorage.keepSnapshot and snapshot, or set NodeOptions.withSnapshotEvery to 0");
+      }
+    } catch (IOException e) {
+      // The storage supports snapshots, and the next load reports the error.
+    }
   }
 
   /** Stores a snapshot without a check of free space. Any thread. */
