@@ -1,6 +1,7 @@
 package io.hotshot4j.testkit;
 
 import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import java.time.Duration;
@@ -19,6 +20,11 @@ public abstract class ApplicationFixture {
    */
   protected Hash initialState() {
     return Hash.ZERO;
+  }
+
+  /** Returns the committee of the kit's genesis, for an initial state that depends on it. */
+  protected static Committee genesisCommittee() {
+    return ApplicationDriver.GENESIS.committee();
   }
 
   /**
