@@ -1,6 +1,6 @@
 /**
- * The replica: a pure state machine without threads, clocks or I/O. The runtime and the simulator
- * use it; a program that embeds a node does not use it directly.
+ * Not meant for embedders: the replica, a pure state machine without threads, clocks or I/O. The
+ * runtime and the simulator use it. Its exported types stay compatible, and new ones are internal.
  */
 @SuppressWarnings("module") // The runtime and the simulator are compiled later.
 module io.hotshot4j.core {

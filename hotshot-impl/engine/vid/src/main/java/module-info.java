@@ -1,4 +1,7 @@
-/** Verifiable information dispersal: Reed-Solomon shares under a Merkle commitment. */
+/**
+ * Not meant for embedders: verifiable information dispersal, as Reed-Solomon shares under a Merkle
+ * commitment. Its exported types stay compatible, and new ones are internal.
+ */
 module io.hotshot4j.vid {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
