@@ -28,6 +28,9 @@ final class Secp256k1Formats {
   }
 
   private static byte[] ofHex(String text) throws Pkcs8Exception {
+    if (text.isEmpty()) {
+      throw new Pkcs8Exception("it is empty");
+    }
     if (text.startsWith("{")) {
       throw new Pkcs8Exception(
           "it is JSON, such as an account's keystore; use the node key, which is Besu's file 'key'"

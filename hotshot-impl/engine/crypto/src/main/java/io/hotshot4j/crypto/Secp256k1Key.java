@@ -108,7 +108,8 @@ public final class Secp256k1Key {
     PrivateKeyInfo info = Pkcs8.parse(der);
     if (!info.getPrivateKeyAlgorithm().equals(Pkcs8.SECP256K1)) {
       throw new Pkcs8Exception(
-          "its key is of another scheme; only the named curve secp256k1 is allowed");
+          "its key is of another scheme, or does not name its curve; only the named curve secp256k1"
+              + " is allowed");
     }
     try {
       ECPrivateKey stored = ECPrivateKey.getInstance(info.parsePrivateKey());

@@ -63,6 +63,8 @@ class Secp256k1FormatsTest {
     Map.of(
             SECRET.substring(1),
             "63 hex digits",
+            "\n",
+            "it is empty",
             X + Y,
             "may be a public key",
             SECRET + "\n" + SECRET,
