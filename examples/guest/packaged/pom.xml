@@ -3,7 +3,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- The proof-of-stake example as one jar, on the README's one dependency. The script "check" adds its sources. -->
+  <!-- The proof-of-stake example as one jar, on the README's one dependency and SQLite. The script "check" adds its sources. -->
   <groupId>org.example</groupId>
   <artifactId>stake</artifactId>
   <version>1</version>
@@ -25,6 +25,11 @@
       <groupId>io.hotshot4j</groupId>
       <artifactId>hotshot4j</artifactId>
       <version>0.1.0-SNAPSHOT</version>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <version>3.54.1.0</version>
     </dependency>
   </dependencies>
 

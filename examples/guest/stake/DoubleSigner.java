@@ -9,7 +9,6 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.crypto.Secp256k1;
-import io.hotshot4j.crypto.Secp256k1Key;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.transport.ForwardingTransport;
@@ -19,7 +18,6 @@ import io.hotshot4j.transport.Transport;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
@@ -38,12 +36,12 @@ final class DoubleSigner implements Signer, NodeExtension {
   }
 
   public static void main(String[] args) throws Exception {
-    var signer =
-        new DoubleSigner(Secp256k1.signer(Secp256k1Key.read(Path.of(args[2]), Optional.empty())));
+    var signer = new DoubleSigner(Secp256k1.signer(Validator.key(args[2])));
     Validator.run(
         Validator.builder(args)
             .with(signer)
-            .crypto(new CryptoSuite(signer, Secp256k1.verifier(), Secp256k1.quorumScheme())));
+            .crypto(new CryptoSuite(signer, Secp256k1.verifier(), Secp256k1.quorumScheme())),
+        args[1] + ".db");
   }
 
   @Override

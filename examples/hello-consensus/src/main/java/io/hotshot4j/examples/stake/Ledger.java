@@ -1,93 +1,61 @@
 package io.hotshot4j.examples.stake;
 
-import io.hotshot4j.api.crypto.*;
 import io.hotshot4j.api.types.*;
 import java.util.*;
 
-/** The stakes and rewards after a block. Only a fresh copy is changed. */
+/** The whole state after a block. Only a fresh copy is changed. */
 final class Ledger {
-  final Map<PublicKey, Long> stakes = new LinkedHashMap<>();
-  final Map<PublicKey, Long> rewards = new TreeMap<>();
-  Leaf last;
-  private final EpochHistory epochs;
-  private final Verifier verifier;
-  private long rewardedView;
-  private long pardonedView;
+  record Account(long balance, long nonce, long reward) {}
 
-  Ledger(EpochHistory epochs, Verifier verifier) {
-    this.epochs = epochs;
-    this.verifier = verifier;
-    last = epochs.latest().genesis().block().leaf();
-  }
+  private static final Account NONE = new Account(0, 0, 0);
+  final Map<PublicKey, Account> accounts = new TreeMap<>();
+  final Map<PublicKey, Long> stakes = new LinkedHashMap<>(); // An ejected member stays, with 0.
+  Hash hash = Hash.ZERO;
+  long number;
+  long height;
+  long view;
+  long rewardedView;
+  long pardonedView;
 
-  /** Returns a copy for executing the block of a view. */
-  Ledger copy(View view) {
-    Ledger copy = new Ledger(epochs, verifier);
-    copy.stakes.putAll(stakes);
-    copy.rewards.putAll(rewards);
-    copy.last = last;
-    copy.rewardedView = rewardedView;
-    // Views jump at a recovery from backups, in which honest members may have voted twice.
-    copy.pardonedView = view.value() - last.view().value() > 1_000 ? view.value() : pardonedView;
-    return copy;
-  }
-
-  Ledger after(Block block, Payload payload) throws DecodeException {
-    Ledger next = copy(block.view());
-    next.last = block.leaf();
-    var header = new CanonicalReader(block.header().application());
-    // snippet:rewards
-    var votes = Optional.ofNullable(header.remaining() > 0 ? QuorumCertificate.read(header) : null);
-    if (votes.flatMap(certificate -> epochs.objectionTo(certificate, block.leaf())).isPresent()
-        || !payload.transactions().stream().allMatch(next::execute)) {
-      throw new DecodeException("the block has an invalid certificate or invalid evidence");
-    }
-    next.reward(epochs.missedLeaders(block.leaf()), votes);
-    // end:rewards
+  Ledger withNextNumber() {
+    Ledger next = new Ledger();
+    next.accounts.putAll(accounts);
+    next.stakes.putAll(stakes);
+    next.hash = hash;
+    next.number = number + 1;
+    next.rewardedView = rewardedView;
     return next;
   }
 
-  void reward(List<Proposer> missed, Optional<QuorumCertificate> votes) {
-    missed.forEach(leader -> rewards.merge(leader.key(), -5L, Long::sum));
-    if (votes.isPresent() && votes.get().view().value() > rewardedView) {
-      rewardedView = votes.get().view().value(); // Two blocks may have votes of the same view.
-      Committee members = epochs.membership(votes.get().epoch()).orElseThrow().committee();
-      for (int signer : votes.get().signers().indices()) {
-        rewards.merge(members.member(signer).key(), 1L, Long::sum);
-      }
-    }
+  void add(PublicKey key, long balance, long nonce, long reward) {
+    var old = accounts.getOrDefault(key, NONE);
+    accounts.put(key, new Account(old.balance + balance, old.nonce + nonce, old.reward + reward));
   }
 
-  Hash commitment(View view) {
-    return Sha256.hash(Bytes.ofUtf8(view + " " + this));
+  /** Returns whether the sender has the amount, and the nonce is among its next few. */
+  boolean covers(Order order, int nonces) {
+    var from = accounts.getOrDefault(order.from(), NONE);
+    long ahead = order.nonce() - from.nonce;
+    return order.amount() <= from.balance && ahead >= 0 && ahead < nonces;
   }
 
-  boolean admits(Transaction transaction) {
-    return copy(last.view()).execute(transaction);
+  List<Member> members() {
+    var seated = stakes.entrySet().stream().filter(it -> it.getValue() > 0);
+    return seated.map(it -> new Member(it.getKey(), it.getValue())).toList();
   }
 
-  /** Returns false if it is invalid. Evidence starts with a zero, and the rest are notes. */
-  boolean execute(Transaction transaction) {
-    if (transaction.bytes().isEmpty() || transaction.bytes().get(0) != 0) {
-      return true;
-    }
-    try {
-      // snippet:evidence
-      var proof = EquivocationProof.decode(transaction.bytes());
-      var epoch = epochs.membership(proof.epoch());
-      return proof.view().value() > pardonedView
-          && proof.epoch().compareTo(last.epoch()) <= 0 // Only some nodes know later epochs.
-          && proof.objectionTo(epoch.orElseThrow(), verifier).isEmpty()
-          && stakes.size() > 1
-          && stakes.remove(proof.culprit()) != null; // A second proof finds no stake.
-      // end:evidence
-    } catch (DecodeException e) {
-      return false;
-    }
+  /** Sets the block's own hash, which links it to all earlier blocks, old and new. */
+  Ledger seal(Payload payload) {
+    hash = new CanonicalWriter(72).hash(hash).i64(number).hash(payload.merkleRoot()).sha256();
+    return this;
   }
 
-  @Override
-  public String toString() {
-    return "stakes %s rewards %s %s %s".formatted(stakes, rewards, rewardedView, pardonedView);
+  Hash commitment() {
+    var out = new CanonicalWriter(1_024).hash(hash).i64(number).i64(height);
+    out.i64(view).i64(rewardedView).i64(pardonedView).i32(stakes.size());
+    stakes.forEach((key, stake) -> out.bytes(key.encoded()).i64(stake));
+    accounts.forEach(
+        (key, it) -> out.bytes(key.encoded()).i64(it.balance).i64(it.nonce).i64(it.reward));
+    return out.sha256();
   }
 }

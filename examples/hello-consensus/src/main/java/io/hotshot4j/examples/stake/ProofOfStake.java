@@ -6,38 +6,41 @@ import io.hotshot4j.api.*;
 import io.hotshot4j.api.app.*;
 import io.hotshot4j.api.crypto.*;
 import io.hotshot4j.api.types.*;
+import java.sql.SQLException;
 import java.util.*;
 import java.util.concurrent.*;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Orders the notes of its own pool, rewards voters, and removes a member that signs twice. */
-public final class ProofOfStake implements ManagedApplication {
+/** Connects the ledger, its database and its own pool to the engine. */
+public final class ProofOfStake implements DurableApplication, ManagedApplication {
+  volatile Ledger ledger = new Ledger();
   private final Verifier verifier;
   private final Consumer<String> output;
-  private final Set<Transaction> pool = new LinkedHashSet<>();
-  private final Set<Transaction> decided = new HashSet<>();
-  private @Nullable Ledger ledger;
+  private final Map<String, Transaction> pool = new LinkedHashMap<>();
+  private @Nullable Database database;
+  private @Nullable Rules rules;
   private @Nullable HotShotNode engine;
   private Consumer<Bytes> gossip = message -> {};
-
-  /** Whether this member's next block may take a transaction from its pool. */
   private boolean mayHaveWork;
 
+  /** Starts an empty chain that is kept only in memory. */
   ProofOfStake(Verifier verifier, Consumer<String> output) {
     this.verifier = verifier;
     this.output = output;
   }
 
-  @Override
-  public synchronized void setEpochHistory(EpochHistory epochs) {
-    ledger = new Ledger(epochs, verifier);
-    var members = epochs.latest().genesis().committee().members();
-    members.forEach(member -> ledger().stakes.put(member.key(), member.stake()));
+  ProofOfStake(Verifier verifier, Consumer<String> output, Database database) throws SQLException {
+    this(verifier, output);
+    this.database = database;
+    ledger = database.load();
   }
 
-  // snippet:channel
+  @Override
+  public void setEpochHistory(EpochHistory epochs) {
+    rules = new Rules(epochs, verifier);
+  }
+
   @Override
   public synchronized void attach(HotShotNode node) {
     engine = node;
@@ -50,84 +53,97 @@ public final class ProofOfStake implements ManagedApplication {
     }
   }
 
-  // end:channel
+  /** Returns a transaction's place in the pool. Each sender has 64, so none can fill it alone. */
+  private Optional<String> slot(Transaction transaction) {
+    return Order.of(transaction)
+        .filter(order -> ledger.covers(order, 64))
+        .map(order -> order.from() + " " + order.nonce())
+        .or(() -> rules().culprit(ledger, transaction).map(PublicKey::toString));
+  }
 
-  // snippet:pool
   private synchronized boolean add(Transaction transaction) {
-    boolean fits = pool.size() < 10_000 && transaction.bytes().length() <= 1_024;
-    boolean isWanted = fits && !decided.contains(transaction) && ledger().admits(transaction);
-    if (isWanted && pool.add(transaction) && engine != null) {
+    Optional<String> slot = slot(transaction);
+    if (slot.isEmpty() || pool.size() >= 10_000 || !rules().isAuthentic(transaction)) {
+      return false;
+    }
+    if (!transaction.equals(pool.put(slot.get(), transaction)) && engine != null) {
       mayHaveWork = true;
       engine.requestBlock();
     }
-    return isWanted;
+    return true;
   }
 
   @Override
   public synchronized CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
-    Ledger next = ledger(context.parentState()).copy(context.view());
-    var fresh = context.fit(stamp.withoutUndecided(pool));
-    var payload = Payload.of(fresh.stream().filter(next::execute).toList());
+    Ledger next = rules().begin(ledger(context.parentState()), context.view());
+    var fresh = context.fit(stamp.withoutUndecided(pool.values()));
+    var payload = Payload.of(fresh.stream().filter(each -> rules().execute(next, each)).toList());
     // An undecided block may be abandoned, so its transactions count too.
-    var payloads = Stream.concat(Stream.of(payload), stamp.undecided().orElse(List.of()).stream());
-    mayHaveWork = payloads.anyMatch(each -> !each.transactions().isEmpty());
+    var undecided = stamp.undecided().orElse(List.of()).stream().map(Payload::transactions);
+    mayHaveWork = !payload.transactions().isEmpty() || !undecided.allMatch(List::isEmpty);
     var votes = stamp.certificate().map(it -> it.write(new CanonicalWriter(0)).toBytes());
-    next.reward(stamp.missedLeaders(), stamp.certificate());
-    Hash state = next.commitment(context.view());
+    rules().reward(next, stamp.missedLeaders(), stamp.certificate());
+    Hash state = next.seal(payload).commitment();
     return completedStage(new BlockDraft(payload, state, votes.orElse(Bytes.EMPTY)));
   }
-
-  // end:pool
 
   @Override
   public CompletionStage<Verdict> validate(ProposedBlock block) {
     try {
-      Ledger next = ledger(block.parentState()).after(block.block(), block.payload());
-      var commitment = next.commitment(block.block().view());
-      return completedStage(Verdict.accept(new StateRef(commitment, next)));
+      Ledger next = rules().after(ledger(block.parentState()), block.block(), block.payload());
+      return completedStage(Verdict.accept(new StateRef(next.commitment(), next)));
     } catch (DecodeException e) {
       return completedStage(Verdict.reject(e.toString()));
     }
   }
 
+  private Ledger ledger(StateRef state) {
+    return state.reference() instanceof Ledger undecided ? undecided : ledger;
+  }
+
+  @Override
+  public Optional<DurableState> durableState() {
+    return Optional.of(new DurableState(new BlockHeight(ledger.height), ledger.commitment()));
+  }
+
+  private void apply(DecidedBlock block) throws DecodeException, SQLException {
+    if (block.height().value() > ledger.height) { // After a crash, a block may be repeated.
+      Ledger next = rules().after(ledger, block.block(), block.payload());
+      if (database != null) {
+        database.write(ledger, next);
+        database.sql().commit(); // One transaction has the block's effects and its height.
+      }
+      ledger = next;
+      block.transactions().forEach(each -> output.accept("decided " + each.hash()));
+      output.accept("block " + next.number + " in epoch " + block.block().leaf().epoch());
+    }
+  }
+
   @Override
   public synchronized CompletionStage<Void> onDecide(DecidedBlock block) {
-    if (block.height().isAfter(ledger().last.height())) {
-      try {
-        ledger = ledger().after(block.block(), block.payload());
-      } catch (DecodeException e) {
-        return CompletableFuture.failedStage(e);
-      }
-      block.transactions().forEach(each -> output.accept("decided " + each.hash()));
-      output.accept(block.height() + " in epoch " + block.block().leaf().epoch() + ": " + ledger);
+    try {
+      apply(block);
+    } catch (DecodeException | SQLException e) {
+      return CompletableFuture.failedStage(e);
     }
-    decided.addAll(block.transactions());
-    pool.removeIf(each -> decided.contains(each) || !ledger().admits(each));
+    pool.values().removeIf(each -> slot(each).isEmpty());
     if (engine != null) {
       engine.equivocations().forEach(proof -> submit(Transaction.of(proof.encoded())));
-      // snippet:request
       mayHaveWork |= !block.transactions().isEmpty(); // They may have unblocked others.
       if (mayHaveWork && !pool.isEmpty()) {
         engine.requestBlock();
       }
-      // end:request
     }
     return completedStage(null);
   }
 
   @Override
   public Optional<Committee> committee(StateRef after) {
-    var stakes = ledger(after).stakes.entrySet().stream();
-    return Optional.of(
-        Committee.of(stakes.map(it -> new Member(it.getKey(), it.getValue())).toList()));
+    return Optional.of(ledger(after).members()).filter(all -> !all.isEmpty()).map(Committee::of);
   }
 
-  private Ledger ledger(StateRef state) {
-    return state.reference() instanceof Ledger undecided ? undecided : ledger();
-  }
-
-  synchronized Ledger ledger() {
-    return Objects.requireNonNull(ledger);
+  private Rules rules() {
+    return Objects.requireNonNull(rules);
   }
 
   @Override

@@ -1,59 +1,67 @@
 package io.hotshot4j.examples.stake;
 
+import io.hotshot4j.api.*;
 import io.hotshot4j.api.types.*;
 import io.hotshot4j.crypto.*;
 import io.hotshot4j.node.*;
-import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.transport.cdn.*;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.*;
 
-/** The program. Each line of a running member's input is a note. */
+/** The program. Each input line of a member, "KEY_FILE TO NONCE AMOUNT", submits an order. */
 final class Validator {
-
   public static void main(String[] args) throws Exception {
+    var keys = Arrays.stream(args).skip(3).map(PublicKey::parse);
     switch (args.length < 2 ? "" : args[0]) {
-      case "key" -> {
-        var key = Secp256k1Key.generate();
-        key.write(Path.of(args[1]), Optional.empty());
-        System.out.println(key.publicKey());
-      }
+      case "key" -> System.out.println(key(args[1]).publicKey());
+      case "old" -> Database.open(args[1]).writeOldChain(Integer.parseInt(args[2]), keys.toList());
+      case "genesis" -> GenesisFile.write(Path.of(args[1]), genesis(args[2], keys.toList()));
       case "cdn" -> {
         var genesis = GenesisFile.read(Path.of(args[1]));
         var options = CdnServerOptions.of(Integer.parseInt(args[2]), genesis.committee().size());
         CdnServer.start(options.withGenesis(genesis), Secp256k1.verifier());
         Thread.currentThread().join();
       }
-      case "run" -> run(builder(args));
-      case "backup" -> tools(args[1]).backup(Path.of(args[2]));
-      case "restore" -> tools(args[1]).restore(Path.of(args[2]));
-      default ->
-          System.out.println(
-              "key KEY | cdn GENESIS PORT | run HOME KEY GENESIS URL | backup|restore HOME FILE");
+      case "run" -> run(builder(args), args[1] + ".db");
+      default -> System.out.println("See doc/embedding/existing-node.md for the commands");
     }
   }
 
-  // snippet:scheme
+  static Genesis genesis(String database, List<PublicKey> members) throws Exception {
+    var genesis = Genesis.of(Committee.ofEqualStake(members)).withChainId(7).withProtocolVersion(2);
+    return genesis.withInitialState(Database.open(database).load().commitment());
+  }
+
+  /** The arguments are: run HOME KEY_FILE GENESIS MODE URL. */
   static Node.Builder builder(String... args) throws Exception {
+    Timing timing = Timing.defaults().withBlockPeriod(Duration.ofSeconds(1));
     return Node.builder(NodeHome.of(Path.of(args[1])))
-        .crypto(Secp256k1.suite(Secp256k1Key.read(Path.of(args[2]), Optional.empty())))
+        .crypto(Secp256k1.suite(key(args[2])))
         .genesis(Path.of(args[3]))
-        .transport(run -> CdnClient.connect(run, args[4]));
+        .options(options -> options.withStartMode(StartMode.valueOf(args[4])).withTiming(timing))
+        .engine(engine -> engine.commitVotes(true))
+        .transport(run -> CdnClient.connect(run, args[5]));
   }
 
-  private static ChainTools tools(String home) {
-    return ChainTools.of(NodeHome.of(Path.of(home)))
-        .crypto(Secp256k1.verifier(), Secp256k1.quorumScheme());
+  static Secp256k1Key key(String file) throws KeyFileException {
+    return Secp256k1Key.read(Path.of(file), Optional.empty());
   }
 
-  // end:scheme
-
-  static void run(Node.Builder builder) {
-    var application = new ProofOfStake(Secp256k1.verifier(), System.out::println);
-    try (Node node = builder.application(run -> application).start()) {
-      var lines = new Scanner(System.in, "UTF-8").useDelimiter("\n");
-      lines.forEachRemaining(line -> application.submit(Transaction.ofUtf8(line)));
+  static void run(Node.Builder builder, String file) throws Exception {
+    var ledger = new ProofOfStake(Secp256k1.verifier(), System.out::println, Database.open(file));
+    try (Node node = builder.application(run -> ledger).start()) {
+      for (var lines = new Scanner(System.in, "UTF-8"); lines.hasNextLine(); ) {
+        try (var in = new Scanner(lines.nextLine())) {
+          var signer = Secp256k1.signer(key(in.next()));
+          PublicKey to = PublicKey.parse(in.next());
+          var order = new Order(signer.publicKey(), to, in.nextLong(), in.nextLong(), Bytes.EMPTY);
+          ledger.submit(order.signedBy(signer, 7));
+        } catch (KeyFileException | NoSuchElementException | IllegalArgumentException e) {
+          System.out.println("expected KEY_FILE TO NONCE AMOUNT: " + e);
+        }
+      }
       node.ended().toCompletableFuture().join();
     }
   }

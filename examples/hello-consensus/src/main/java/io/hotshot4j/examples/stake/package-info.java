@@ -1,4 +1,4 @@
-/** A proof-of-stake chain of notes, with secp256k1 keys and its own pool. */
+/** A proof-of-stake ledger in SQLite, which continues an old chain with its keys and own pool. */
 @NullMarked
 package io.hotshot4j.examples.stake;
 

@@ -41,8 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class RequestedBlocksTest {
   private static final int MAX_BLOCK_BYTES = 1_024;
-  private static final Transaction TOO_LARGE = Transaction.ofUtf8("x".repeat(MAX_BLOCK_BYTES));
-  private static final Transaction WITHHELD = Transaction.ofUtf8("withheld by the engine");
+  private static final Transaction TOO_LARGE = Wallets.payment(0, "x".repeat(MAX_BLOCK_BYTES));
+  private static final Transaction WITHHELD = Wallets.payment(1, "withheld by the engine");
 
   /** Enough for every member to lead, and well below the 30 s that an idle network waits. */
   private static final Duration PROMPTLY = Duration.ofSeconds(5);
@@ -56,6 +56,8 @@ class RequestedBlocksTest {
   /** The first member's next build sees these payloads as undecided, but they are never decided. */
   private List<Payload> abandoned = List.of();
 
+  private int payments = 2;
+
   @BeforeEach
   void start() {
     universe.faults.only(List.of(), dice);
@@ -67,7 +69,8 @@ class RequestedBlocksTest {
       var clock = new NodeClock(universe, dice.split());
       var process = new SimProcess(universe, dice.split(), net, i, clock, new Platter(), () -> {});
       var suite = new CryptoSuite(new FakeSigner(crypto, keys.get(i)), crypto, crypto);
-      var member = new ProofOfStake(crypto, output::add);
+      var member = new ProofOfStake(Wallets.verifier(crypto), output::add);
+      member.ledger = Wallets.funded();
       processes.add(process);
       members.add(member);
       process.scheduling.onHostThread(
@@ -110,7 +113,7 @@ class RequestedBlocksTest {
   @Test
   void worksOffABacklog() {
     List<Transaction> backlog =
-        IntStream.range(0, 10).mapToObj(i -> Transaction.ofUtf8(i + "x".repeat(600))).toList();
+        IntStream.range(0, 10).mapToObj(i -> payment(i + "x".repeat(600))).toList();
     backlog.forEach(members.get(0)::submit);
     run(PROMPTLY.multipliedBy(4));
     backlog.forEach(this::assertDecided);
@@ -118,7 +121,7 @@ class RequestedBlocksTest {
 
   @Test
   void keepsAskingForATransactionOfAnAbandonedBlock() {
-    Transaction transaction = Transaction.ofUtf8("abandoned");
+    Transaction transaction = payment("abandoned");
     abandoned = List.of(Payload.of(List.of(transaction)));
     members.get(0).submit(transaction);
     run(PROMPTLY);
@@ -126,8 +129,13 @@ class RequestedBlocksTest {
     assertDecided(transaction);
   }
 
+  /** Each has a sender of its own, so that none waits for another's nonce. */
+  private Transaction payment(String memo) {
+    return Wallets.payment(payments++, memo);
+  }
+
   private void decidePromptly(int member, String text) {
-    Transaction transaction = Transaction.ofUtf8(text);
+    Transaction transaction = payment(text);
     members.get(member).submit(transaction);
     run(PROMPTLY);
     assertDecided(transaction);
@@ -146,7 +154,7 @@ class RequestedBlocksTest {
   }
 
   private long height() {
-    return members.get(0).ledger().last.height().value();
+    return members.get(0).ledger.height;
   }
 
   private void run(Duration duration) {
