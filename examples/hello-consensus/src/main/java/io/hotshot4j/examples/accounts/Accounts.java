@@ -49,7 +49,7 @@ public final class Accounts implements SnapshotApplication {
   // snippet:start
   @Override
   public BlockHeight onStart(BlockHeight lastDecided) {
-    return new BlockHeight(Math.min(height, lastDecided.value()));
+    return new BlockHeight(height);
   }
 
   // end:start

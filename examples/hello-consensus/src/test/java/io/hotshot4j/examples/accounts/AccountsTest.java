@@ -135,10 +135,10 @@ class AccountsTest {
 
   @Test
   void afterAReceiptTheTransferCounts() throws Exception {
-    HotShotNode node = nodes.get(0);
+    HotShotNode engine = nodes.get(0);
     // snippet:receipt
     Transaction transfer = Transaction.ofUtf8("alice 1 bob 70");
-    Receipt receipt = node.submitForReceipt(transfer).toCompletableFuture().get(30, SECONDS);
+    Receipt receipt = engine.submitForReceipt(transfer).toCompletableFuture().get(30, SECONDS);
     // end:receipt
     assertTrue(receipt.isDecided());
     assertEquals(70, accounts.get(0).balance("bob"));

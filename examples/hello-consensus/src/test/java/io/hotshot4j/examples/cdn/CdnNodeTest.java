@@ -109,10 +109,10 @@ class CdnNodeTest {
 
   @Test
   void metersFollowTheNodeAndAreInTheGuide() throws IOException {
-    HotShotNode node = network.node(0);
+    HotShotNode engine = network.node(0);
     MeterRegistry registry = new SimpleMeterRegistry();
     // snippet:meters
-    HotShotMeters.of(node).bindTo(registry);
+    HotShotMeters.of(engine).bindTo(registry);
     double height = registry.get("hotshot.height.decided").gauge().value();
     // end:meters
     network.transfer();

@@ -112,7 +112,7 @@ class StateStartTest {
     exercise(
         (builder, index) -> {
           // snippet:memory
-          builder.transport(node -> network.endpoint(node.id()));
+          builder.transport(run -> network.endpoint(run.id()));
           // end:memory
         });
   }
@@ -128,7 +128,7 @@ class StateStartTest {
           int port = isNew ? ports[index] : 0;
           String[] peers = isNew ? new String[] {"127.0.0.1:" + ports[1]} : new String[0];
           // snippet:mesh
-          builder.transport(node -> MeshTransport.open(node, port, peers));
+          builder.transport(run -> MeshTransport.open(run, port, peers));
           // end:mesh
         });
   }
@@ -141,7 +141,7 @@ class StateStartTest {
       exercise(
           (builder, index) -> {
             // snippet:cdn
-            builder.transport(node -> CdnClient.connect(node, url));
+            builder.transport(run -> CdnClient.connect(run, url));
             // end:cdn
           });
     }
@@ -198,7 +198,7 @@ class StateStartTest {
       exercise(
           (builder, index) -> {
             // snippet:nats
-            builder.transport(node -> NatsTransport.open(node, url));
+            builder.transport(run -> NatsTransport.open(run, url));
             // end:nats
           });
     } finally {
