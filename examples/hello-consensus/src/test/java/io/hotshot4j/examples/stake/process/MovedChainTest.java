@@ -53,6 +53,7 @@ class MovedChainTest {
     first.await("the first new block", () -> !blocks(first).isEmpty());
     assertEquals(1_001, blocks(first).get(0));
     submit(0, NEWCOMER, 10);
+    first.await("a block that is not pruned", () -> blocks(first).contains(1_005L));
     refusesOtherStates();
 
     for (Program member : members) {
@@ -86,20 +87,24 @@ class MovedChainTest {
     }
     String founders = String.join(" ", keys.subList(0, 4));
     launch("old", VALIDATOR, "old home0.db 1000 " + founders).awaitSuccess();
-    launch("other", VALIDATOR, "old home6.db 999 " + founders).awaitSuccess();
     launch("genesis", VALIDATOR, "genesis genesis.json home0.db " + founders).awaitSuccess();
     launch("cdn", VALIDATOR, "cdn genesis.json " + port);
-    List.of(1, 2, 3).forEach(this::copyDatabase);
+    List.of(1, 2, 3, OTHER_BLOCK).forEach(this::copyDatabase);
+    // This copy has stopped one block early.
+    text(OTHER_BLOCK, "DELETE FROM blocks WHERE number = 1000");
+    text(OTHER_BLOCK, "UPDATE accounts SET balance = 999");
     return Stream.of(0, 1, 2, 3).map(node -> start(node, "FOUNDING")).toList();
   }
 
   private void refusesOtherStates() {
     long copied = copyDatabase(TAMPERED);
     text(TAMPERED, "UPDATE accounts SET balance = 5000 WHERE key = '" + keys.get(1) + "'");
-    assertRefused(start(TAMPERED, "EXISTING"), "database does not belong to this chain");
+    Program tampered = start(TAMPERED, "EXISTING");
+    Program otherBlock = start(OTHER_BLOCK, "EXISTING");
+    assertRefused(tampered, "database does not belong to this chain");
     assertEquals(copied, select(TAMPERED, LAST_BLOCK));
 
-    assertRefused(start(OTHER_BLOCK, "EXISTING"), "the state after the last old block");
+    assertRefused(otherBlock, "the state after the last old block");
     assertEquals(999, select(OTHER_BLOCK, LAST_BLOCK));
   }
 
