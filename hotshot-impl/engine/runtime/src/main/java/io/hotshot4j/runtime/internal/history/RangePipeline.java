@@ -88,9 +88,10 @@ final class RangePipeline {
             first, answer, (one, other) -> pathLength(other) < pathLength(one) ? other : one);
       }
     }
-    for (long first : List.copyOf(padded.keySet())) {
+    for (Answer best : List.copyOf(padded.values())) {
+      long first = RangeProofs.first(best.range());
       if (search.isExhausted(first) || node.sources().includeHonest(search.suppliersOf(first))) {
-        keep(padded.get(first));
+        keep(best);
       }
     }
   }
