@@ -376,7 +376,9 @@ public final class RangeFetcher {
 
   /** Returns the replica's requests to a peer that may still get an empty answer. */
   private List<Asked> recentOfReplica(PeerId peer, long now) {
-    return allOfReplica(peer).filter(it -> now - ofReplica.getOrDefault(it, now) < LATENCY_NANOS).toList();
+    return allOfReplica(peer)
+        .filter(it -> now - ofReplica.getOrDefault(it, now) < LATENCY_NANOS)
+        .toList();
   }
 
   private Supplier supplier(PeerId peer) {

@@ -116,7 +116,7 @@ class RangeFetcherTest {
     askForReplica(900);
     want(100, 200);
     asked.clear();
-    assertFalse(deny() || deny() || deny());
+    LongStream.range(0, 3).forEach(any -> assertFalse(deny()));
     poll();
     assertEquals(List.of(900L), asked);
     assertTrue(deny());
