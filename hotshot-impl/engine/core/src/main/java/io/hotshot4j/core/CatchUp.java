@@ -77,13 +77,13 @@ final class CatchUp {
     this.state = state;
     this.suppliers = suppliers;
     this.ahead = new RangesAhead(state, suppliers);
-    this.rotation = newRotation(state.committee, state.self.orElse(-1));
+    this.rotation = newRotation(state.committee, state.self.orElse(0));
   }
 
   /** Starts an observer at a member that depends on its key, so that observers spread out. */
   private Rotation newRotation(Committee committee, int self) {
-    if (self >= 0) {
-      return new Rotation(committee, self);
+    if (committee.indexOf(state.config.self()).isPresent()) {
+      return new Rotation(committee, Math.max(0, self));
     }
     int first = Math.floorMod(state.config.self().encoded().hashCode(), committee.size());
     var turns = new Rotation(committee, first);

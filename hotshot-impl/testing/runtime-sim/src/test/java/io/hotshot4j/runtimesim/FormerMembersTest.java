@@ -348,6 +348,7 @@ class FormerMembersTest {
     network.start(4);
     changeTo(1, 2, 3, 4);
     network.kill(0, 3);
+    network.run(Duration.ofSeconds(1)); // The answers to node 0's own requests do not count.
     List<Liar> askers = List.of(new Liar(0, 0), new Liar(3, 3));
     for (int i = 0; i < 200; i++) {
       network.run(Duration.ofMillis(20));

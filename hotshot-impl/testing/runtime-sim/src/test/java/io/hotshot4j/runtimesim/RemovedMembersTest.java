@@ -58,7 +58,7 @@ class RemovedMembersTest {
 
   private void removeWhileOffline() {
     network.start(0, 1, 2, LEAVER);
-    network.decide(0);
+    network.decide(LEAVER); // Without a block of its own, it would take the network for a new one.
     network.kill(LEAVER);
     changeTo(0, 1, 2);
   }

@@ -56,6 +56,8 @@ class MessagesTest {
           "canPrepend",
           "SnapshotApplication",
           "DispersedApplication",
+          "implement DurableApplication",
+          "Secp256k1.publicKey",
           "ConsensusStorage.snapshotStore",
           "openSnapshot returned null",
           "objectionToPending for",
