@@ -8,9 +8,11 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.storage.RecoveredState;
 import io.hotshot4j.api.storage.StoredBlock;
+import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -197,11 +199,12 @@ class UnreadableBlockTest {
     ConsensusStorage storage =
         new ForwardingStorage(unreadable(filled(MemoryStorage.create()), h -> h == 5)) {
           @Override
-          public Optional<Bytes> block(Hash leaf) {
-            if (leaf.equals(history.block(5).commitment())) {
+          public CompletionStage<Void> append(WriteBatch batch, Durability durability) {
+            Hash fifth = history.block(5).commitment();
+            if (batch.blocks().stream().anyMatch(block -> block.leaf().equals(fifth))) {
               answersUpTo = Integer.MAX_VALUE; // The block has arrived, and is being stored.
             }
-            return super.block(leaf);
+            return super.append(batch, durability);
           }
         };
     answersUpTo = STORED; // The node catches up only after the fetch in the background.
