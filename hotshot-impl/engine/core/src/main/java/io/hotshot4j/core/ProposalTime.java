@@ -119,9 +119,9 @@ final class ProposalTime {
   }
 
   /**
-   * Returns when the proposal is due, if its leader has failed, transactions wait here, or another
-   * member expects it. The last counts only if nothing else does, or a member that times out at
-   * once could shorten the wait that the timing settings give a leader.
+   * Returns when the proposal is due, if its leader has failed, transactions wait here, blocks have
+   * a period, or another member expects it. The last counts only if nothing else does, or a member
+   * that times out at once could shorten the wait that the timing settings give a leader.
    */
   OptionalLong dueNanos() {
     long entered = state.pacemaker.enteredNanos();
@@ -134,6 +134,8 @@ final class ProposalTime {
       due = spaced(Math.max(timing.dueNanos(entered, pending, false), pendingSinceNanos));
     } else if (needsTrailingBlock()) {
       due = spaced(entered + SHORTEST_IDLE_NANOS);
+    } else if (timing.hasBlockPeriod()) {
+      due = spaced(entered);
     } else if (demandedNanos.isPresent()) {
       due = demandedNanos.getAsLong();
     } else {

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.runtimesim.QuietNetwork.Ledger;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -91,11 +92,15 @@ class BlockPeriodTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1", "2"})
-  void aFailedMemberDoesNotCostTheWholeViewTimeout(int version) {
+  @CsvSource({"1, false", "2, false", "1, true", "2, true"})
+  void aFailedMemberDoesNotCostTheWholeViewTimeout(int version, boolean staysConnected) {
     try (QuietNetwork network = start(version, 60_000)) {
       Ledger ledger = network.machine(0).ledger;
-      network.kill(3);
+      if (staysConnected) {
+        network.net.tap = (from, to, frame) -> from == 3 ? Optional.empty() : Optional.of(frame);
+      } else {
+        network.kill(3);
+      }
       int before = ledger.blocks.size();
       network.run(Duration.ofSeconds(40));
       assertTrue(ledger.blocks.size() - before >= 20, ledger.decidedMillis.toString());
