@@ -165,7 +165,7 @@ class FormerMembersTest {
     found(10);
     restart(NO_RETRIEVAL, SUCCESSORS);
     changeTo(SUCCESSORS);
-    assertMustStay("members with a stake of 1 have taken over its payloads");
+    assertMustStay("members with a stake of 1 have taken over its blocks");
     restart(NodeOptions.defaults(), 0);
     assertMustStay("retrieval on");
     network.kill(7);
