@@ -134,7 +134,7 @@ final class ProposalTime {
       due = spaced(Math.max(timing.dueNanos(entered, pending, false), pendingSinceNanos));
     } else if (needsTrailingBlock()) {
       due = spaced(entered + SHORTEST_IDLE_NANOS);
-    } else if (timing.hasBlockPeriod()) {
+    } else if (hasBlockPeriod()) {
       due = spaced(entered);
     } else if (demandedNanos.isPresent()) {
       due = demandedNanos.getAsLong();
@@ -155,6 +155,12 @@ final class ProposalTime {
             && state.commitNanos < rule.overdueNanos()
             && state.view().follows(state.record.highQc().view());
     return awaitsCommitVotes ? due + rule.overdueNanos() : due;
+  }
+
+  /** Returns whether only the round start delay spaces blocks, so that a leader is never idle. */
+  private boolean hasBlockPeriod() {
+    return state.config.timing().maxProposeTime().isZero()
+        && !state.config.timing().roundStartDelay().isZero();
   }
 
   private boolean hasEnough() {

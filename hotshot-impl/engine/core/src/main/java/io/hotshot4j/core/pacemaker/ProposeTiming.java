@@ -24,11 +24,6 @@ public final class ProposeTiming {
     delayNanos = timing.roundStartDelay().toNanos();
   }
 
-  /** Returns whether only the round start delay spaces blocks, so that a leader is never idle. */
-  public boolean hasBlockPeriod() {
-    return mostNanos == 0 && delayNanos > 0;
-  }
-
   /**
    * Returns the time at which to propose, which may be in the past.
    *
