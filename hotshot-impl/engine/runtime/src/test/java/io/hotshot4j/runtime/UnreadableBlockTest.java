@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +18,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.message.BlockRequest;
@@ -44,8 +46,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
@@ -191,6 +195,25 @@ class UnreadableBlockTest {
   void membersSupplyThemAtTheStart(int from, int to, int applied) throws IOException {
     start(unreadable(filled(MemoryStorage.create()), h -> h >= from && h <= to), applied);
     assertCatchesUp(0);
+  }
+
+  @Test
+  void aSuppliedBlockIsNotVerifiedOnTheReplicaThread() throws IOException {
+    Set<String> threads = ConcurrentHashMap.newKeySet();
+    tally =
+        new Tally() {
+          @Override
+          public Hash commit(Payload payload) {
+            if (payload.equals(Payload.of(List.of(Transaction.ofUtf8("true transaction 5"))))) {
+              threads.add(Thread.currentThread().getName());
+            }
+            return super.commit(payload);
+          }
+        };
+    start(unreadable(filled(MemoryStorage.create()), h -> h == 5), 2);
+    assertCatchesUp(0);
+    assertFalse(threads.isEmpty());
+    assertTrue(threads.stream().noneMatch(it -> it.contains("replica")), threads.toString());
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.range.RangeProofs;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gets decided blocks that the storage cannot read from other members, or has a snapshot take their
- * place if the members have pruned them. On the replica thread.
+ * place if the members have pruned them. Runs on the replica thread. The answers are verified on
+ * another lane, so that a supplier cannot delay this node's votes.
  */
 public final class PeerRepair {
   /** The storage is tried again every so many ticks, because its error may pass. */
@@ -36,6 +38,7 @@ public final class PeerRepair {
   private final List<Request> requests = new ArrayList<>();
   private final SnapshotSync sync;
   private final Decisions decisions;
+  private final Lane verifying;
 
   /** The last range that was supplied, because damage often covers consecutive blocks. */
   private @Nullable RangeResponse latest;
@@ -50,7 +53,13 @@ public final class PeerRepair {
       LoopEvent.BlockUnreadable wanted, BlockSearch search, Confirmation confirmation) {}
 
   public PeerRepair(
-      NodeContext node, ReplicaLoop loop, BlockLog log, SnapshotSync sync, Decisions decisions) {
+      NodeContext node,
+      ReplicaLoop loop,
+      Lane verifying,
+      BlockLog log,
+      SnapshotSync sync,
+      Decisions decisions) {
+    this.verifying = verifying;
     this.log = log;
     this.sync = sync;
     this.decisions = decisions;
@@ -100,17 +109,25 @@ public final class PeerRepair {
 
   private void poll(Request request) {
     if (isOpen(request) && !completeFromLatest(request)) {
-      for (RangeSearch.Answer answer : request.search().poll(node.nanoTime())) {
-        int count = request.confirmation().count(answer.supplier(), answer.range());
-        if (count > 0) {
-          latest = answer.range();
-          confirmed = count;
-          proofs.clear();
-          completeFromLatest(request);
-          return;
-        }
-      }
+      verifying.execute(
+          () -> {
+            for (RangeSearch.Answer answer : request.search().poll(node.nanoTime())) {
+              loop.execute(() -> onVerified(request, answer));
+            }
+          });
     }
+  }
+
+  private void onVerified(Request request, RangeSearch.Answer answer) {
+    int count =
+        isOpen(request) ? request.confirmation().count(answer.supplier(), answer.range()) : 0;
+    if (count > 0) {
+      latest = answer.range();
+      confirmed = count;
+      proofs.clear();
+      completeFromLatest(request);
+    }
+    List.copyOf(requests).forEach(this::poll);
   }
 
   private boolean completeFromLatest(Request request) {
@@ -126,7 +143,7 @@ public final class PeerRepair {
 
   private void end(Request request) {
     requests.remove(request);
-    request.search().close();
+    verifying.execute(request.search()::close);
   }
 
   private static Optional<FinalBlock> read(Request request) {

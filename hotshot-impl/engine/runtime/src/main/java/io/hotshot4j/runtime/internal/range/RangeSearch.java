@@ -259,9 +259,9 @@ public final class RangeSearch {
     }
   }
 
-  /** Lets every supplier be asked again, whatever it has answered. */
+  /** Lets every supplier be asked again, unless it has sent an invalid range. */
   public void forgetAnswers() {
-    accounts.clear();
+    accounts.values().removeIf(account -> !account.isFalse);
     wanted.values().forEach(range -> range.supplied.clear());
   }
 

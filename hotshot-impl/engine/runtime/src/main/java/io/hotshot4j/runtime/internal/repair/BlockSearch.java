@@ -7,14 +7,15 @@ import io.hotshot4j.runtime.internal.range.RangeSearch;
 import io.hotshot4j.runtime.internal.snapshot.Sources;
 import io.hotshot4j.support.internal.text.Problems;
 import io.hotshot4j.transport.PeerId;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
  * Asks the members for one decided block that the storage cannot read, and decides when to look for
- * a snapshot instead, or to give up. One thread at a time.
+ * a snapshot instead, or to give up. One thread calls {@link #poll} and {@link #close}, and the
+ * same or another one calls the remaining methods.
  */
 public final class BlockSearch {
   private static final long FIRST_ROUND_NANOS = 500_000_000L;
@@ -32,7 +33,7 @@ public final class BlockSearch {
   private final Supplier<Sources> sources;
   private final RangeSearch search;
   private final long sinceNanos;
-  private final Set<PeerId> lacking = new HashSet<>();
+  private final Set<PeerId> lacking = ConcurrentHashMap.newKeySet();
   private long repeatNanos;
   private long snapshotNanos;
 
@@ -48,6 +49,12 @@ public final class BlockSearch {
     this.sinceNanos = now;
     this.repeatNanos = now + REPEAT_NANOS;
     this.search = new RangeSearch(fetcher, this::others, true, wake);
+    restart();
+  }
+
+  /** Asks every member again, also those whose answers could not be verified. */
+  public void restart() {
+    search.clear();
     search.want(height.value(), height.value() + 1, FIRST_ROUND_NANOS);
   }
 

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.start;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Turn;
@@ -43,11 +44,13 @@ final class StartupBlockSearch implements StartupLoop.Task {
   private final Confirmation confirmation;
   private final boolean needsOwnProof;
   private long readNanos;
+  private Epoch epoch;
 
   StartupBlockSearch(
       NodeContext node, BlockLog log, BlockHeight height, boolean needsOwnProof, Runnable wake) {
     this.needsOwnProof = needsOwnProof;
     this.node = node;
+    this.epoch = node.epochs().latest();
     this.log = log;
     this.confirmation = Confirmation.of(node, log);
     this.readNanos = node.nanoTime();
@@ -89,6 +92,10 @@ final class StartupBlockSearch implements StartupLoop.Task {
   @Override
   public long turn() {
     long now = node.nanoTime();
+    if (!epoch.equals(node.epochs().latest())) {
+      epoch = node.epochs().latest();
+      search.restart(); // An answer from that epoch could not be verified before.
+    }
     if (!ended.isDone()) {
       search.poll(now).forEach(answer -> take(answer.supplier(), answer.range()));
     }

@@ -4,16 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.range.RangeFetcher;
 import io.hotshot4j.runtime.internal.range.RangeSearch;
 import io.hotshot4j.runtime.internal.snapshot.Sources;
+import io.hotshot4j.runtime.internal.wire.Samples;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +40,7 @@ class BlockSearchTest {
   private final RangeFetcher fetcher =
       new RangeFetcher(
           (to, any) -> asked.add(to),
-          (from, range) -> Optional.of(range),
+          (from, range) -> Optional.empty(),
           peer -> !absent.contains(peer),
           1 << 20,
           () -> now);
@@ -71,6 +75,24 @@ class BlockSearchTest {
   @Test
   void aFaultyThirdIsPassedWithinEightSeconds() {
     assertTrue(pollUntil(33) <= 8 * SECOND);
+  }
+
+  @Test
+  void aMemberThatHasSentAnInvalidRangeIsNotAskedAgain() {
+    search.poll(0);
+    PeerId liar = asked.get(0);
+    Leaf like = Samples.BLOCK.leaf();
+    var leaf = new Leaf(like.view(), like.epoch(), HEIGHT, like.parent(), like.header());
+    var entry = new RangeResponse.Entry(new Block(leaf, Samples.BLOCK.header()), Bytes.EMPTY);
+    fetcher.onAnswer(liar, new RangeResponse(HEIGHT, List.of(entry), Optional.empty()), 10);
+    while (now < 60 * SECOND) {
+      assertEquals(List.of(), search.poll(now));
+      now += RangeSearch.TICK_NANOS;
+    }
+    assertEquals(1, Collections.frequency(asked, liar));
+    search.restart();
+    asked.clear();
+    assertTrue(pollUntil(0) <= 76 * SECOND);
   }
 
   @Test
