@@ -14,6 +14,9 @@ final class ProposalTime {
    */
   private static final long SHORTEST_IDLE_NANOS = 250_000_000L;
 
+  /** A leader whose clock is slow may be late by one part in this many of a block period. */
+  private static final int DRIFT_DIVISOR = 20;
+
   private final ReplicaState state;
   private final TimeoutRule rule;
   private final ProposeTiming timing;
@@ -141,7 +144,8 @@ final class ProposalTime {
     } else {
       return OptionalLong.empty();
     }
-    return OptionalLong.of(Math.max(due, timing.delayedUntilNanos(entered, due)));
+    long delayed = Math.max(due, timing.delayedUntilNanos(entered, due));
+    return OptionalLong.of(delayed + (hasBlockPeriod() ? (delayed - entered) / DRIFT_DIVISOR : 0));
   }
 
   /**

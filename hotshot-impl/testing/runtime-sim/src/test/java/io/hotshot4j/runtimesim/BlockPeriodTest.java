@@ -84,6 +84,21 @@ class BlockPeriodTest {
     }
   }
 
+  /** The simulated clocks differ by up to 4 %, which is more than a timeout in such a period. */
+  @ParameterizedTest
+  @CsvSource({"1, 45", "2, 45", "3, 45", "4, 1800"})
+  void aLeaderWithASlowClockKeepsItsViewInALongPeriod(long seed, long seconds) {
+    System.out.println("seed " + seed);
+    try (QuietNetwork network = new QuietNetwork(seed, 4, 4, Availability.ALL, 2)) {
+      Duration period = Duration.ofSeconds(seconds);
+      network.options = network.options.withTiming(Timing.defaults().withBlockPeriod(period));
+      network.start(0, 1, 2, 3);
+      network.run(period.multipliedBy(6));
+      assertTrue(network.machine(0).ledger.blocks.size() >= 5, network.toString());
+      assertEquals(0, network.node(0).status().viewsTimedOut());
+    }
+  }
+
   /** Waits until the next block is certified, and returns the time. */
   private static long nextCertificate(QuietNetwork network) {
     long before = network.node(0).status().certifiedHeight().value();
