@@ -151,6 +151,30 @@ class DatabaseAheadTest {
     assertVotes(SELF, 1);
   }
 
+  /** With one of four members down, the network needs a member that has never run. */
+  @ParameterizedTest(name = "the database is opened with {0}")
+  @EnumSource(StartMode.class)
+  void aLateFirstStartCountsOnlyIfItIsDeclaredAfterTheDatabaseWasOpened(StartMode first) {
+    begin(3);
+    DurableState state = stateOf(0);
+    network.kill(2);
+    network.options = network.options.withStartMode(first);
+    startOn(SELF, new Platter(), state);
+    network.require("the start", () -> network.machine(SELF).node != null);
+    network.run(Duration.ofSeconds(5));
+    assertTrue(network.node(SELF).status().rejoining().isPresent());
+
+    network.kill(SELF);
+    network.options = network.options.withStartMode(StartMode.FOUNDING);
+    network.start(SELF);
+    if (first == StartMode.FOUNDING || first == StartMode.REJOINING) {
+      network.run(Duration.ofSeconds(20));
+      assertTrue(network.node(SELF).status().rejoining().isPresent());
+    } else {
+      assertContinuesFrom(state, SELF);
+    }
+  }
+
   @Test
   void anOldCopyOfTheLogLosesItsSafetyRecord() {
     begin(4);
@@ -161,6 +185,7 @@ class DatabaseAheadTest {
     startOn(SELF, old, state);
     network.require("the start", () -> network.machine(SELF).node != null);
     network.kill(SELF);
+    network.options = network.options.withStartMode(StartMode.FOUNDING);
     network.start(SELF);
     assertTrue(network.node(SELF).status().rejoining().isPresent());
     network.start(2);

@@ -111,24 +111,33 @@ public final class Recovery {
    * Begins the chain at the application's database. The storage has lost blocks, so its safety
    * record may have lost votes. The record is given up before the log is extended, or else a
    * restart would find the log complete and trust the old record.
+   *
+   * <p>A storage that was empty is left as after a start from a snapshot, so that the operator of a
+   * new member can still declare a late first start. A declaration that is already there may be a
+   * forgotten setting, and counts neither now nor after a restart.
    */
   private Resume resumeAtDatabase(RecoveredState state, DurableState database)
       throws DecodeException {
+    boolean isEmpty = state.lastDecided().isEmpty() && state.undecided().isEmpty();
     if (state.safetyRecord().isPresent()) {
       try {
-        check(StoredSafety.decode(state.safetyRecord().get()));
+        StoredSafety stored = StoredSafety.decode(state.safetyRecord().get());
+        check(stored);
+        isEmpty &= stored.record().isEmpty() && !stored.lost();
       } catch (DecodeException e) {
         if (!discardsRecord()) {
           throw e;
         }
       }
-    } else if (state.lastDecided().isEmpty() && state.undecided().isEmpty()) {
+    } else if (isEmpty) {
       store(Optional.empty(), discardsRecord()); // Ties the ends that it learns to this genesis.
     }
+    boolean staysLost =
+        !isEmpty || discardsRecord() || components.options().startMode() == StartMode.FOUNDING;
     startup.beginAtDatabase(
         database,
         state.lastDecided().orElse(BlockHeight.GENESIS),
-        () -> store(Optional.empty(), true));
+        () -> store(Optional.empty(), staysLost));
     var lost = new StoredSafety(genesis.hash(), components.self(), Optional.empty(), true);
     var begun =
         new RecoveredState(
