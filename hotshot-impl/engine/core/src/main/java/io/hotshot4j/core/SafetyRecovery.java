@@ -1,5 +1,6 @@
 package io.hotshot4j.core;
 
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
@@ -37,7 +38,9 @@ final class SafetyRecovery {
   private final Optional<Hash> nonce;
   private final int self;
 
-  /** Whether the network may be new: not for a member that is known to have lost its record. */
+  /**
+   * Whether the network may be new: not if this member has a decided block, or has lost a record.
+   */
   private final boolean mayFound;
 
   /** The latest report of each member that has a record. */
@@ -56,7 +59,10 @@ final class SafetyRecovery {
     this.routing = routing;
     this.reporter = new Reporter(state, nonce.isPresent());
     this.self = state.memberIndex.orElse(-1);
-    this.mayFound = state.epoch().equals(Epoch.FIRST) && state.record.floor().equals(View.GENESIS);
+    this.mayFound =
+        state.epoch().equals(Epoch.FIRST)
+            && state.tree.decided().height().equals(BlockHeight.GENESIS)
+            && state.record.floor().equals(View.GENESIS);
     this.nonce = nonce;
   }
 

@@ -106,6 +106,25 @@ class FirstStartTest {
     new Spoken(cluster).assertConsistent();
   }
 
+  /** The others answer as faulty members might: they have records, and know of no start. */
+  @Test
+  void aMemberWithDecidedBlocksAndNoRecordDoesNotBootstrap() {
+    Cluster cluster = blank(4);
+    cluster.nodes.forEach(Cluster.Node::restart);
+    decide(cluster);
+    cluster.nodes.forEach(Cluster.Node::loseRecord);
+    for (Cluster.Node liar : cluster.nodes.subList(0, 2)) {
+      liar.wipe();
+      liar.recordLost = false;
+      liar.restart();
+    }
+    cluster.node(3).restart();
+    cluster.run(MINUTE);
+    assertEquals(
+        List.of(0, 1), cluster.node(3).replica.status().homecoming().orElseThrow().reported());
+    assertEquals(Optional.empty(), floorAwaitedBy(cluster.node(3)));
+  }
+
   /** The others have to pass its floor without it, and one of them dies before they have. */
   @Test
   void aLateMemberThatIsRestartedBelowItsFloorStillSaysThatItIsNotBack() {
