@@ -91,7 +91,6 @@ final class Parts {
 
   /** The stored chain, with the replica and the pool that resume from it. */
   static final class Base {
-    final Lane io;
     final Lane applicationLane;
     final Startup startup;
     final EpochHistory history;
@@ -113,7 +112,7 @@ final class Parts {
       application.setProposerSchedule(node.epochs().history());
       history = node.epochs().history(node.parents()::of);
       application.setEpochHistory(history);
-      io = node.lane("io");
+      Lane io = node.lane("io");
       applicationLane = node.lane("app");
       startup = new Startup(node, io, applicationLane);
       Recovery.Resume resume = new Recovery(node, startup).resume();
@@ -334,7 +333,7 @@ final class Parts {
               epochSwitch,
               applying.history);
       node.onClose(snapshotSync::close);
-      repair = new PeerRepair(node, loop, base.io, base.log, snapshotSync, decisions);
+      repair = new PeerRepair(node, loop, base.log, snapshotSync, decisions);
       effects =
           new EffectRunner(
               node,

@@ -38,7 +38,7 @@ public final class PeerRepair {
   private final List<Request> requests = new ArrayList<>();
   private final SnapshotSync sync;
   private final Decisions decisions;
-  private final Lane verifying;
+  private @Nullable Lane lane;
 
   /** The last range that was supplied, because damage often covers consecutive blocks. */
   private @Nullable RangeResponse latest;
@@ -53,13 +53,7 @@ public final class PeerRepair {
       LoopEvent.BlockUnreadable wanted, BlockSearch search, Confirmation confirmation) {}
 
   public PeerRepair(
-      NodeContext node,
-      ReplicaLoop loop,
-      Lane verifying,
-      BlockLog log,
-      SnapshotSync sync,
-      Decisions decisions) {
-    this.verifying = verifying;
+      NodeContext node, ReplicaLoop loop, BlockLog log, SnapshotSync sync, Decisions decisions) {
     this.log = log;
     this.sync = sync;
     this.decisions = decisions;
@@ -109,7 +103,7 @@ public final class PeerRepair {
 
   private void poll(Request request) {
     if (isOpen(request) && !completeFromLatest(request)) {
-      verifying.execute(
+      onLane(
           () -> {
             for (RangeSearch.Answer answer : request.search().poll(node.nanoTime())) {
               loop.execute(() -> onVerified(request, answer));
@@ -143,7 +137,13 @@ public final class PeerRepair {
 
   private void end(Request request) {
     requests.remove(request);
-    verifying.execute(request.search()::close);
+    onLane(request.search()::close);
+  }
+
+  /** Runs a task on the lane of the searches, which most nodes never need to start. */
+  private void onLane(Runnable task) {
+    lane = lane == null ? node.lane("repair") : lane;
+    lane.execute(task);
   }
 
   private static Optional<FinalBlock> read(Request request) {

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 
 /**
  * Asks the members for one decided block that the storage cannot read, and decides when to look for
- * a snapshot instead, or to give up. One thread calls {@link #poll} and {@link #close}, and the
- * same or another one calls the remaining methods.
+ * a snapshot instead, or to give up. One thread calls {@link #poll}, {@link #restart} and {@link
+ * #close}. The same or another thread calls the remaining methods.
  */
 public final class BlockSearch {
   private static final long FIRST_ROUND_NANOS = 500_000_000L;
