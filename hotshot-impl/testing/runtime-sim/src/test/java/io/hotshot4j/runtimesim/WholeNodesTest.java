@@ -88,7 +88,9 @@ class WholeNodesTest {
           // A new disk seemed caught up in an old epoch, of which it was the only member.
           8_201_364L,
           // A new member lacked payloads of the only founder, whose disk was then replaced.
-          8_300_098L);
+          8_300_098L,
+          // A share fitted the sender's limit on frames, but not the receiver's limit on shares.
+          104_000_353L);
 
   @Test
   @Tag("slow")

@@ -19,7 +19,6 @@ public record WireLimits(int payloadBytes, int controlBytes) {
   /** The bytes that a node forwards per view, and the minimum payload capacity of a frame. */
   public static final int FORWARD_BYTES = 64 * 1024;
 
-  private static final int SHARE_HEAD_BYTES = 256;
   private static final int MIN_CONTROL_BYTES = 64 * 1024;
   private static final int MAX_CONTROL_BYTES = 8 << 20;
 
@@ -66,7 +65,7 @@ public record WireLimits(int payloadBytes, int controlBytes) {
       return chunkBytes();
     }
     if (kind == FrameKind.VID_SHARE) {
-      return frameBytes() - SHARE_HEAD_BYTES; // A share may be the whole payload, and its proof.
+      return frameBytes(); // A member with much stake has more bytes of shares than the payload.
     }
     return kind.hasTail ? payloadBytes : 0;
   }
