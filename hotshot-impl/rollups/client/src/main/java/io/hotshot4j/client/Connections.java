@@ -3,6 +3,7 @@ package io.hotshot4j.client;
 import io.hotshot4j.ethereum.internal.http.BoundedBody;
 import io.hotshot4j.ethereum.internal.http.ClientThreads;
 import io.hotshot4j.ethereum.internal.http.ContainerHosts;
+import io.hotshot4j.support.internal.thread.Deadlines;
 import io.hotshot4j.support.internal.thread.Futures;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -20,16 +21,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP to all nodes, bounded in bytes and time, until it is closed. Any thread. */
 final class Connections implements AutoCloseable {
   private final ClientThreads own = new ClientThreads("hotshot-client");
   private final ExecutorService threads = Executors.newCachedThreadPool(own);
+  final Deadlines deadlines = new Deadlines(own);
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
 
@@ -85,16 +87,15 @@ final class Connections implements AutoCloseable {
     if (open == null) {
       return CompletableFuture.failedFuture(new CancellationException("the client is closed"));
     }
-    CompletableFuture<HttpResponse<byte[]>> sent =
-        afterLookup(request, it -> open.sendAsync(it, BoundedBody.atMost(maxBytes, NodeFault::of)));
+    CompletableFuture<HttpResponse<byte[]>> sent = exchange(open, request, maxBytes);
     underWay.add(sent);
     if (isClosed()) {
       sent.cancel(true);
     }
     return linked(
         sent,
-        sent.thenApply(response -> new Answer(response.statusCode(), response.body()))
-            .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+        deadlines
+            .orTimeout(sent.thenApply(it -> new Answer(it.statusCode(), it.body())), timeout)
             .whenComplete(
                 (answer, failure) -> {
                   underWay.remove(sent);
@@ -108,24 +109,31 @@ final class Connections implements AutoCloseable {
                 }));
   }
 
-  private <T> CompletableFuture<T> afterLookup(
-      HttpRequest request, Function<HttpRequest, CompletableFuture<T>> send) {
-    if (!ContainerHosts.needsLookup(request)) {
-      return send.apply(request);
-    }
-    var resolved = new CompletableFuture<HttpRequest>();
-    CompletableFuture<CompletableFuture<T>> sent = resolved.thenApply(send);
-    CompletableFuture<T> result = linked(resolved, sent.thenCompose(it -> it));
-    var unused = sent.thenCompose(it -> linked(it, result));
-    execute(
+  /**
+   * Sends on a thread of this client, because {@code sendAsync} waits for the JVM's common pool.
+   */
+  private CompletableFuture<HttpResponse<byte[]>> exchange(
+      HttpClient open, HttpRequest request, int maxBytes) {
+    var sent = new CompletableFuture<HttpResponse<byte[]>>();
+    var body = BoundedBody.atMost(maxBytes, NodeFault::of);
+    Runnable send =
         () -> {
           try {
-            resolved.complete(ContainerHosts.resolve(request));
+            sent.complete(open.send(ContainerHosts.resolve(request), body));
           } catch (UnknownHostException e) {
-            resolved.completeExceptionally(new ConnectException(e.getMessage()));
+            sent.completeExceptionally(new ConnectException(e.getMessage()));
+          } catch (IOException | InterruptedException | RuntimeException e) {
+            sent.completeExceptionally(e.getCause() instanceof NodeFault fault ? fault : e);
           }
-        });
-    return result;
+        };
+    var task = new FutureTask<>(send, null);
+    sent.whenComplete((response, failure) -> task.cancel(sent.isCancelled()));
+    try {
+      threads.execute(task);
+    } catch (RejectedExecutionException closing) {
+      sent.cancel(false);
+    }
+    return sent;
   }
 
   /** Has what a result is made of cancelled together with it. */
@@ -169,6 +177,7 @@ final class Connections implements AutoCloseable {
     closed.countDown();
     http = null;
     underWay.forEach(request -> request.cancel(true));
+    deadlines.close();
     own.end(threads);
   }
 }

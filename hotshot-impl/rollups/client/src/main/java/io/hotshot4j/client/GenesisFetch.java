@@ -6,7 +6,6 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Gets the genesis with a given hash from any node. Blocks. */
 final class GenesisFetch {
@@ -29,9 +28,7 @@ final class GenesisFetch {
                   });
       answers.add(answer);
       HotShotClient.await(
-          uri,
-          either(found, answer)
-              .completeOnTimeout(true, timeouts.lag().toNanos(), TimeUnit.NANOSECONDS));
+          uri, connections.deadlines.orElse(either(found, answer), true, timeouts.lag()));
       if (found.isDone()) {
         return found.join();
       }

@@ -69,7 +69,7 @@ public final class HotShotClient implements AutoCloseable {
             System::nanoTime);
     this.overdue =
         new OverdueWatch(failover, connections, timeouts, System::nanoTime, connections::execute);
-    this.heights = new ProvenHeight(failover, timeouts, System::nanoTime);
+    this.heights = new ProvenHeight(failover, timeouts, connections.deadlines, System::nanoTime);
     this.submissions = new AsyncSubmissions(failover, connections, timeouts, overdue);
   }
 

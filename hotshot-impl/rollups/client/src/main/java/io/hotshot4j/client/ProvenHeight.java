@@ -1,12 +1,12 @@
 package io.hotshot4j.client;
 
+import io.hotshot4j.support.internal.thread.Deadlines;
 import io.hotshot4j.support.internal.thread.Futures;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -20,6 +20,7 @@ final class ProvenHeight {
 
   private final FailoverList failover;
   private final ClientTimeouts timeouts;
+  private final Deadlines deadlines;
   private final LongSupplier nanos;
 
   // Guarded by this.
@@ -39,7 +40,9 @@ final class ProvenHeight {
   private boolean hasAskedOthers;
   private long askedOthersAt;
 
-  ProvenHeight(FailoverList failover, ClientTimeouts timeouts, LongSupplier nanos) {
+  ProvenHeight(
+      FailoverList failover, ClientTimeouts timeouts, Deadlines deadlines, LongSupplier nanos) {
+    this.deadlines = deadlines;
     this.failover = failover;
     this.timeouts = timeouts;
     this.nanos = nanos;
@@ -87,9 +90,8 @@ final class ProvenHeight {
             .map(other -> other.height().thenCompose(claim -> verify(other, claim)))
             .toArray(CompletableFuture<?>[]::new);
     return isFirst
-        ? CompletableFuture.allOf(answers)
-            .handle((all, failure) -> true)
-            .completeOnTimeout(true, timeouts.lag().toNanos(), TimeUnit.NANOSECONDS)
+        ? deadlines.orElse(
+            CompletableFuture.allOf(answers).handle((all, failure) -> true), true, timeouts.lag())
         : CompletableFuture.completedFuture(true);
   }
 

@@ -51,7 +51,7 @@ class WithholdingNodesTest {
   private final OverdueWatch watch =
       new OverdueWatch(failover, connections, ClientTimeouts.DEFAULT, nanos::get, task -> {});
   private final ProvenHeight heights =
-      new ProvenHeight(failover, ClientTimeouts.DEFAULT, nanos::get);
+      new ProvenHeight(failover, ClientTimeouts.DEFAULT, connections.deadlines, nanos::get);
 
   @AfterEach
   void close() {

@@ -74,6 +74,7 @@ class ArchitectureTest {
             LayerRules.packagesHaveNoCycles(ROOT),
             LayerRules.sealedTypesStayInOnePackage(ROOT),
             HostRules.hostIsLeftAlone(ROOT),
+            HostRules.noSharedThreadIsUsed(ROOT),
             HostRules.throwawayNodesAreSilent(ROOT),
             HostRules.nothingIsDeserialized(ROOT),
             HostRules.nothingStaticChanges(ROOT),

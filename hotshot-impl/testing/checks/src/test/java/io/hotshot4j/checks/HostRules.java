@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -56,6 +57,26 @@ final class HostRules {
                     "java.util.TimeZone.setDefault",
                     "java.util.ServiceLoader.load")))
         .because("an embedded engine must not surprise the process it is a guest in");
+  }
+
+  /** The host may keep the JVM's common pool busy, or block the thread of its timeouts. */
+  static ArchRule noSharedThreadIsUsed(String root) {
+    return noClasses()
+        .that()
+        .resideInAPackage(root + "..")
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe("uses a shared thread", HostRules::usesSharedThread))
+        .because("the library must not wait for the host: use Deadlines, Parallel or an executor");
+  }
+
+  private static boolean usesSharedThread(JavaAccess<?> access) {
+    String call = access.getTarget().getFullName();
+    return call.startsWith("java.")
+        && (call.matches(".*Async\\(.*") && !call.endsWith("Executor)")
+            || access
+                .getName()
+                .matches("orTimeout|completeOnTimeout|delayedExecutor|commonPool|parallel.*"));
   }
 
   /** The modules that a warm-up runs in the host's JVM log through {@code NodeLog}. */

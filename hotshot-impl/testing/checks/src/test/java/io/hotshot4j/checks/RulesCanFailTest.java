@@ -97,6 +97,13 @@ class RulesCanFailTest {
   }
 
   @Test
+  void sharedThreads() {
+    for (String member : List.of("runAsync", "orTimeout", "parallelStream")) {
+      reports(HostRules.noSharedThreadIsUsed(ROOT), "crypto.Guest", member);
+    }
+  }
+
+  @Test
   void javaSerialization() {
     reports(HostRules.nothingIsDeserialized(ROOT), "storage.Serialized", "ObjectInputStream");
   }

@@ -23,6 +23,7 @@ import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.StorageView;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.thread.Parallel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -176,7 +177,7 @@ final class ChainImport {
     }
     long height = file.first;
     for (List<ChainBlock> blocks = read(height); !blocks.isEmpty(); blocks = read(height)) {
-      List<Optional<String>> objections = blocks.parallelStream().map(check::objection).toList();
+      List<Optional<String>> objections = Parallel.map("hotshot-import", blocks, check::objection);
       for (int i = 0; i < blocks.size(); i++, height++) {
         require(height, objections.get(i));
         take(height, blocks.get(i));

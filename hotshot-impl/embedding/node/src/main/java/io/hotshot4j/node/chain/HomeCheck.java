@@ -2,7 +2,9 @@ package io.hotshot4j.node.chain;
 
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.support.internal.thread.Parallel;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -38,9 +40,10 @@ final class HomeCheck {
     ChainCheck check = state.check(settings, first, state.snapshot);
     long bytes = 0;
     for (long height = first; height <= last; ) {
-      LongStream heights = LongStream.range(height, Math.min(height + AT_ONCE, last + 1));
+      List<Long> heights =
+          LongStream.range(height, Math.min(height + AT_ONCE, last + 1)).boxed().toList();
       for (Supplier<ChainBlock> result :
-          heights.parallel().mapToObj(each -> verify(state, check, each)).toList()) {
+          Parallel.map("hotshot-check", heights, each -> verify(state, check, each))) {
         ChainBlock block = result.get();
         state.require(height, check.follow(height, block));
         bytes += block.bytes();

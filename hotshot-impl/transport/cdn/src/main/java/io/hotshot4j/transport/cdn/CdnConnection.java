@@ -16,7 +16,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
 /**
@@ -77,12 +79,9 @@ final class CdnConnection implements CdnClientListener {
     boolean hasRun = options.hasRun() && options.genesis().isPresent();
     if (hasRun) {
       // A server that answers within the client's timeouts has its say before the node signs.
-      cleared
-          .copy()
-          .completeOnTimeout(null, FIRST_ATTEMPT.toMillis(), TimeUnit.MILLISECONDS)
-          .thenRunAsync(
-              this::stopWaiting,
-              CompletableFuture.delayedExecutor(GRACE.toMillis(), TimeUnit.MILLISECONDS));
+      awaitAtMost(CompletableFuture.anyOf(cleared, start), FIRST_ATTEMPT);
+      awaitAtMost(start, GRACE);
+      stopWaiting();
     }
     Optional<NetworkConfig> network = start.get();
     network.map(NetworkConfig::timing).or(() -> stored).ifPresent(node::suggestTiming);
@@ -129,6 +128,15 @@ final class CdnConnection implements CdnClientListener {
             .thenCompose(any -> started);
       }
     };
+  }
+
+  private static void awaitAtMost(Future<?> event, Duration time)
+      throws ExecutionException, InterruptedException {
+    try {
+      event.get(time.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      // The start continues without the event.
+    }
   }
 
   private synchronized void stopWaiting() {

@@ -3,13 +3,15 @@ package io.hotshot4j.server.internal.program;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.ethereum.internal.types.Mnemonic;
 import io.hotshot4j.program.internal.ProgramException;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
+import io.hotshot4j.support.internal.thread.Deadlines;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** An anvil process on loopback, which mines each second and finalizes within a few. */
 record DevL1(Process process, URI url, Path log, boolean isKept) implements AutoCloseable {
@@ -77,7 +79,9 @@ record DevL1(Process process, URI url, Path log, boolean isKept) implements Auto
       ProcessHandle server =
           children.isEmpty() ? process.toHandle() : children.get(children.size() - 1);
       server.destroy(); // It saves its chain as it exits.
-      server.onExit().completeOnTimeout(server, SAVING_SECONDS, TimeUnit.SECONDS).join();
+      try (var deadlines = new Deadlines(DaemonThreads.named("hotshot-l1-stop"))) {
+        deadlines.orElse(server.onExit(), server, Duration.ofSeconds(SAVING_SECONDS)).join();
+      }
     }
     children.forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly().onExit().join();

@@ -2,13 +2,14 @@ package io.hotshot4j.query.internal.db;
 
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.query.ChainReader;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
+import io.hotshot4j.support.internal.thread.Deadlines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** The callers that wait for future blocks. Thread-safe. */
@@ -19,6 +20,8 @@ final class Arrivals {
 
   private final List<ChainReader.Listener> payloadListeners = new CopyOnWriteArrayList<>();
 
+  final Deadlines deadlines = new Deadlines(DaemonThreads.named("hotshot-query-timeouts"));
+
   private record Waiting(long height, CompletableFuture<Void> arrival) {}
 
   /** Completes when there is a block at a height, or fails after a time. */
@@ -27,9 +30,7 @@ final class Arrivals {
     Waiting waiting = new Waiting(height, arrival);
     all.add(waiting);
     CompletableFuture<Void> result =
-        arrival
-            .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-            .whenComplete((done, failure) -> all.remove(waiting));
+        deadlines.orTimeout(arrival, timeout).whenComplete((done, failure) -> all.remove(waiting));
     // Looked at after it is known here, or a block could come between the two.
     if (latest.getAsLong() >= height) {
       arrival.complete(null);

@@ -244,6 +244,7 @@ final class DatabaseFile implements Pool {
     // Commits survive a crash of the process. Those lost in a power failure are replayed from the
     // chain.
     config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
+    config.enableFullSync(true); // On macOS, a plain sync does not flush the drive's cache.
     config.setTransactionMode(SQLiteConfig.TransactionMode.IMMEDIATE);
     config.setBusyTimeout(10_000);
     config.setJournalSizeLimit(16 << 20);

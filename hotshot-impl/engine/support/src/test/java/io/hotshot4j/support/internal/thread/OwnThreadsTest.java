@@ -1,0 +1,44 @@
+package io.hotshot4j.support.internal.thread;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** {@link Deadlines} and {@link Parallel}, which replace the threads that the JVM shares. */
+@Timeout(60)
+class OwnThreadsTest {
+  private static final Duration LONG = Duration.ofDays(1);
+
+  @Test
+  void aDeadlineEndsOnlyAFutureThatIsLate() {
+    var threads = new DaemonThreads();
+    var deadlines = new Deadlines(task -> threads.add(new Thread(task)));
+    var late = deadlines.orTimeout(new CompletableFuture<>(), Duration.ZERO);
+    assertInstanceOf(
+        TimeoutException.class, assertThrows(CompletionException.class, late::join).getCause());
+    var prompt = deadlines.orElse(new CompletableFuture<>(), "late", LONG);
+    prompt.complete("prompt");
+    assertEquals("prompt", prompt.join());
+
+    deadlines.close();
+    threads.joinAll(LONG.toNanos());
+    assertEquals("closed", deadlines.orElse(new CompletableFuture<>(), "closed", LONG).join());
+  }
+
+  @Test
+  void aParallelMapKeepsTheOrderAndTheException() {
+    assertEquals(
+        List.of("own 1", "own 2", "own 3"),
+        Parallel.map("own", List.of(1, 2, 3), it -> Thread.currentThread().getName() + " " + it));
+    assertThrows(
+        NumberFormatException.class, () -> Parallel.map("own", List.of("1", "x"), Long::valueOf));
+  }
+}
