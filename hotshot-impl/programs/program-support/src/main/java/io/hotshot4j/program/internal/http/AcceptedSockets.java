@@ -3,20 +3,31 @@ package io.hotshot4j.program.internal.http;
 import java.nio.channels.SelectableChannel;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import org.eclipse.jetty.io.SelectorManager;
 import org.eclipse.jetty.util.IO;
 import org.eclipse.jetty.util.component.LifeCycle;
 
 /**
- * Closes a connector's sockets when it stops. Jetty misses those that it has only just accepted,
- * whose clients would wait for a response until the process ends. Thread-safe.
+ * Tracks a connector's sockets from the moment when they are accepted. It holds up the accepting
+ * thread while too many are open, because a burst would outrun {@link ConnectionBounds}. It also
+ * closes them when the connector stops. Jetty misses those that it has only just accepted, whose
+ * clients would wait for a response until the process ends. Thread-safe.
  */
 final class AcceptedSockets implements SelectorManager.AcceptListener, LifeCycle.Listener {
   private final Set<SelectableChannel> open = ConcurrentHashMap.newKeySet();
+  private final int limit;
   private volatile boolean isStopped;
+
+  AcceptedSockets(int limit) {
+    this.limit = limit;
+  }
 
   @Override
   public void onAccepting(SelectableChannel socket) {
+    while (open.size() >= limit && !isStopped && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(1_000_000);
+    }
     open.add(socket);
     if (isStopped) {
       IO.close(socket);

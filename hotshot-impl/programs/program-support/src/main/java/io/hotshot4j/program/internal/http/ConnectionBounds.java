@@ -15,10 +15,9 @@ import org.eclipse.jetty.websocket.core.WebSocketConnection;
 
 /**
  * Limits the connections, in total and by client. At the limit a new connection replaces the one
- * that has been idle longest, and never one with an admitted request or an open stream. There
- * always is an idle one, because {@link HttpBounds} allows more connections than all of those
- * together. Trusted proxies have the connections of many clients, so only the total limits them.
- * Thread-safe.
+ * that has been idle longest, and never one with an admitted request or an open stream. If there is
+ * no other idle one, the new connection itself is refused. Trusted proxies have the connections of
+ * many clients, so only the total limits them. Thread-safe.
  */
 final class ConnectionBounds implements Connection.Listener {
   /** The response to a request that may be on its way when its connection is closed. */

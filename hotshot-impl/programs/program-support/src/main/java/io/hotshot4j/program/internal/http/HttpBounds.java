@@ -1,5 +1,6 @@
 package io.hotshot4j.program.internal.http;
 
+import io.hotshot4j.support.internal.file.OpenFiles;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -16,14 +17,22 @@ import org.eclipse.jetty.session.NullSessionCache;
 import org.eclipse.jetty.session.NullSessionDataStore;
 import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.websocket.core.server.WebSocketServerComponents;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The limits of a public HTTP server, and errors that tell no more than they should.
  *
  * <p>Each kind of request and stream has a quota, beyond which it is refused with a response. The
- * limits on connections and threads are computed from those quotas, so they cannot contradict them.
+ * limits on connections and threads are computed from those quotas. Only a low limit on open files
+ * allows fewer connections than the quotas add up to.
  */
 public final class HttpBounds {
+  private static final Logger LOG = LoggerFactory.getLogger(HttpBounds.class);
+
+  /** Accepted sockets beyond the limit, each of which is about to replace an idle connection. */
+  private static final int ACCEPTING = 8;
+
   /** The default for {@code POST} requests in progress. */
   public static final Quota POSTS = new Quota(1_024, 256);
 
@@ -66,6 +75,21 @@ public final class HttpBounds {
     return RequestBounds.PROBES.stream()
         .map(path -> RequestBounds.OF_PROBE)
         .reduce(sum, Quota::plus);
+  }
+
+  /** Reduces a limit on connections to what the limit on open files allows. */
+  static Quota within(OpenFiles files, Quota wanted) {
+    int total = files.forHttp() - ACCEPTING;
+    if (total >= wanted.total()) {
+      return wanted;
+    }
+    LOG.info(
+        "the limit of {} open files (ulimit -n) allows {} HTTP connections instead of {}",
+        files.limit(),
+        total,
+        wanted.total());
+    return new Quota(
+        total, Math.max(1, (int) ((long) wanted.perClient() * total / wanted.total())));
   }
 
   /** Sets the limits of a server without streams; the caller chooses address, port and routes. */
@@ -142,14 +166,15 @@ public final class HttpBounds {
     return new LifeCycle.Listener() {
       @Override
       public void lifeCycleStarting(LifeCycle starting) {
-        ConnectionBounds bounds = new ConnectionBounds(connections, proxies);
+        OpenFiles files = OpenFiles.ofProcess();
+        ConnectionBounds bounds = new ConnectionBounds(within(files, connections), proxies);
         jetty.insertHandler(new RequestBounds(posts, READS, bounds, proxies));
         for (Connector connector : jetty.getConnectors()) {
           ((AbstractConnector) connector).addBean(bounds);
           if (connector instanceof ServerConnector listening) {
             // Clients may open all of their connections at once.
             listening.setAcceptQueueSize(connections.total());
-            listening.getSelectorManager().addEventListener(new AcceptedSockets());
+            listening.getSelectorManager().addEventListener(new AcceptedSockets(files.forHttp()));
           }
         }
       }

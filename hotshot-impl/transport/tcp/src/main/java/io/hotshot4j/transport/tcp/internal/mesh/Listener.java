@@ -1,5 +1,6 @@
 package io.hotshot4j.transport.tcp.internal.mesh;
 
+import io.hotshot4j.support.internal.file.OpenFiles;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.time.WaitLog;
@@ -40,11 +41,16 @@ final class Listener {
   /** Names that resolve so quickly spare the node a move. The start waits for no others. */
   private static final long LOOKUP_NANOS = 250_000_000L;
 
-  /** Identified peers are bounded by the committee and the number of observers. */
-  private static final Admissions.Limits LIMITS =
-      new Admissions.Limits(Integer.MAX_VALUE, Integer.MAX_VALUE, 512, 128);
+  private static final int MAX_HANDSHAKES = 512;
 
-  final Admissions admissions = new Admissions(LIMITS);
+  private final int maxHandshakes = Math.min(MAX_HANDSHAKES, OpenFiles.ofProcess().forHandshakes());
+
+  /** Identified peers are bounded by the committee and the number of observers. */
+  final Admissions admissions =
+      new Admissions(
+          new Admissions.Limits(
+              Integer.MAX_VALUE, Integer.MAX_VALUE, maxHandshakes, maxHandshakes / 4));
+
   private final Settings settings;
   private final EventLoop loop;
   private final Sockets sockets;
