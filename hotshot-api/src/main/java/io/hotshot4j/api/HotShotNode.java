@@ -122,6 +122,11 @@ public interface HotShotNode extends AutoCloseable {
     return false;
   }
 
+  /** Returns the other members of the current epoch that the transport reports as absent. */
+  default Set<PublicKey> unreachableMembers() {
+    return Set.of();
+  }
+
   /**
    * Returns the decided block at a height, or empty if it is undecided or pruned. If payloads are
    * dispersed, the result is also empty unless this node has the payload. From protocol version 3

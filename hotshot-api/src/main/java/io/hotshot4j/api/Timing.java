@@ -11,6 +11,9 @@ import java.time.Duration;
  * validated. An idle leader is given the full upper limit. Validation can extend a view by up to
  * twice the configured view timeout.
  *
+ * <p>A leader waits for at most half of {@code viewTimeout} before it proposes. A node logs a
+ * warning if the propose times and the round start delay ask for more.
+ *
  * @param viewTimeout the upper limit of the adaptive view timeout, 1 ms to 1 h
  * @param timeoutRatio the factor by which that limit grows for each failed view since the last
  *     decide, up to {@link #MAX_BACKOFF} in total

@@ -84,6 +84,16 @@ final class EpochMeters {
     refresh();
   }
 
+  /** Registers the number of members, and of those that this node reaches. */
+  void bindPresence(Supplier<Set<PublicKey>> unreachable) {
+    ToDoubleFunction<EpochStatus> size = s -> s.membership().committee().size();
+    gauge("members", "Number of members in the current epoch.", size);
+    gauge(
+        "members.present",
+        "Number of reachable members, including this node if it is a member.",
+        s -> size.applyAsDouble(s) - unreachable.get().size());
+  }
+
   private double secondsDue(EpochStatus.Change change) {
     long millis = registry.config().clock().wallTime() - change.dueSince().toEpochMilli();
     return Math.max(0, millis) / 1000.0;
@@ -105,9 +115,9 @@ final class EpochMeters {
         .register(registry);
   }
 
-  /** Increments a member's counter. */
-  synchronized void count(String name, String description, String tag, PublicKey member) {
-    count(counters, name, description, tag, member);
+  synchronized void countLeaderFailure(PublicKey leader) {
+    String description = "Views of a leader in which this node timed out.";
+    count(counters, "hotshot.leader.failures", description, "leader", leader);
   }
 
   /**

@@ -17,6 +17,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -36,9 +37,11 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   private final Supplier<Optional<NodeStatus>> status;
   private final Optional<BooleanSupplier> ready;
   private final Optional<Supplier<Optional<EpochStatus>>> epoch;
-  private volatile @Nullable MeterRegistry registry;
-  private volatile @Nullable EpochMeters members;
-  private volatile StepListener steps = (step, nanos) -> {};
+  private final Map<MeterRegistry, EpochMeters> members = new ConcurrentHashMap<>();
+  private final Map<MeterRegistry, StepListener> steps = new ConcurrentHashMap<>();
+
+  /** The latest engine, unless these metrics were made by a constructor. */
+  private volatile Optional<Supplier<HotShotNode>> engine = Optional.empty();
 
   // On the thread that tells events, one at a time.
   private View view = View.GENESIS;
@@ -112,6 +115,7 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
             () -> Optional.of(engine.get().status()),
             () -> engine.get().readiness().isReady(),
             () -> epochOf(engine.get())));
+    Objects.requireNonNull(meters.get()).engine = Optional.of(engine);
     engine.get();
     return Objects.requireNonNull(meters.get());
   }
@@ -143,22 +147,22 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
         new StepListener() {
           @Override
           public void onStep(Step step, long nanos) {
-            steps.onStep(step, nanos);
+            steps.values().forEach(each -> each.onStep(step, nanos));
           }
 
           @Override
           public void onVote(PublicKey member) {
-            steps.onVote(member);
+            steps.values().forEach(each -> each.onVote(member));
           }
 
           @Override
           public void onSkipped(Hash transaction) {
-            steps.onSkipped(transaction);
+            steps.values().forEach(each -> each.onSkipped(transaction));
           }
 
           @Override
           public void onStoodBack(Step cause) {
-            steps.onStoodBack(cause);
+            steps.values().forEach(each -> each.onStoodBack(cause));
           }
         });
   }
@@ -171,45 +175,71 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
     }
   }
 
+  /** Registers the metrics. They may be bound to several registries, and update all of them. */
   @Override
   public void bindTo(MeterRegistry target) {
-    registry = target;
     EpochMeters perEpoch = new EpochMeters(target, epoch.orElse(Optional::empty));
     if (epoch.isPresent()) {
       perEpoch.bind();
     }
-    members = perEpoch;
-    steps = new StepMeters(target, perEpoch);
-    gauge("height.decided", "Height of the last decided block.", s -> s.decidedHeight().value());
-    gauge("height.applied", "Height of the last applied block.", s -> s.appliedHeight().value());
+    engine.ifPresent(node -> perEpoch.bindPresence(() -> node.get().unreachableMembers()));
+    members.put(target, perEpoch);
+    steps.put(target, new StepMeters(target, perEpoch));
     gauge(
+        target,
+        "height.decided",
+        "Height of the last decided block.",
+        s -> s.decidedHeight().value());
+    gauge(
+        target,
+        "height.applied",
+        "Height of the last applied block.",
+        s -> s.appliedHeight().value());
+    gauge(
+        target,
         "height.certified",
         "Height of the highest known certified block; a lower bound for the network's progress.",
         s -> s.certifiedHeight().value());
-    gauge("view", "The node's current view.", s -> s.view().value());
+    gauge(target, "view", "The node's current view.", s -> s.view().value());
     gauge(
+        target,
         "views.failed.consecutively",
         "Views that timed out since the last decided block.",
         NodeStatus::consecutiveTimeouts);
-    gauge("running", "1 while the node is running.", s -> flag(s.state() == NodeState.RUNNING));
     gauge(
-        "member", "1 for a voting member, 0 for an observer.", s -> flag(s.role() == Role.MEMBER));
-    gauge("connected", "1 while a quorum of members is reachable.", s -> flag(s.connected()));
+        target,
+        "running",
+        "1 while the node is running.",
+        s -> flag(s.state() == NodeState.RUNNING));
+    gauge(
+        target,
+        "member",
+        "1 for a voting member, 0 for an observer.",
+        s -> flag(s.role() == Role.MEMBER));
+    gauge(
+        target, "connected", "1 while a quorum of members is reachable.", s -> flag(s.connected()));
     ready.ifPresent(
         isReady ->
             Gauge.builder("hotshot.ready", isReady, each -> flag(each.getAsBoolean()))
                 .description("1 if the node is ready to serve clients, otherwise 0.")
                 .strongReference(true)
                 .register(target));
-    gauge("peers", "Number of reachable peers.", NodeStatus::peersPresent);
-    gauge("pool.transactions", "Transactions in the pool.", NodeStatus::poolTransactions);
+    gauge(target, "peers", "Number of reachable peers.", NodeStatus::peersPresent);
+    gauge(target, "pool.transactions", "Transactions in the pool.", NodeStatus::poolTransactions);
     gauge(
+        target,
         "pool.waiting",
         "Transactions in the pool that are waiting to be decided.",
         NodeStatus::waitingTransactions);
-    gauge("pool.bytes", "Total size of the pool's transactions, in bytes.", NodeStatus::poolBytes);
-    count("views.given.up", "Views in which this node timed out.", NodeStatus::viewsTimedOut);
+    gauge(
+        target,
+        "pool.bytes",
+        "Total size of the pool's transactions, in bytes.",
+        NodeStatus::poolBytes);
     count(
+        target, "views.given.up", "Views in which this node timed out.", NodeStatus::viewsTimedOut);
+    count(
+        target,
         "frames.rejected",
         "Inbound frames rejected as malformed, invalid or over a limit.",
         NodeStatus::framesRejected);
@@ -219,30 +249,24 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
     return value ? 1 : 0;
   }
 
-  private void gauge(String name, String what, ToDoubleFunction<NodeStatus> value) {
+  private void gauge(
+      MeterRegistry target, String name, String what, ToDoubleFunction<NodeStatus> value) {
     Gauge.builder("hotshot." + name, status, now -> valueOf(now, value, Double.NaN))
         .description(what)
         .strongReference(true)
-        .register(registered());
+        .register(target);
   }
 
-  private void count(String name, String what, ToDoubleFunction<NodeStatus> value) {
+  private void count(
+      MeterRegistry target, String name, String what, ToDoubleFunction<NodeStatus> value) {
     FunctionCounter.builder("hotshot." + name, status, now -> valueOf(now, value, 0))
         .description(what)
-        .register(registered());
+        .register(target);
   }
 
   private static double valueOf(
       Supplier<Optional<NodeStatus>> status, ToDoubleFunction<NodeStatus> value, double otherwise) {
     return status.get().map(value::applyAsDouble).orElse(otherwise);
-  }
-
-  private MeterRegistry registered() {
-    MeterRegistry target = registry;
-    if (target == null) {
-      throw new IllegalStateException("bindTo must be called first");
-    }
-    return target;
   }
 
   // ---------------------------------------------------------------- the node's events
@@ -254,29 +278,15 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
 
   @Override
   public void onNext(NodeEvent event) {
-    EpochMeters bound = members;
-    if (bound != null) {
-      bound.onEvent(event);
-    }
+    members.values().forEach(each -> each.onEvent(event));
     if (event instanceof NodeEvent.ViewEntered entered) {
       view = entered.view();
       leader = entered.leader();
     } else if (event instanceof NodeEvent.ViewTimedOut timedOut && timedOut.view().equals(view)) {
-      of(
-          "hotshot.leader.failures",
-          "Views of a leader in which this node timed out.",
-          "leader",
-          leader);
-    } else if (event instanceof NodeEvent.Equivocation equivocation && bound != null) {
-      bound.countContradiction(equivocation.culprit());
-    }
-  }
-
-  /** There are as many of them as members, so no stranger makes meters. */
-  private void of(String name, String description, String tag, @Nullable PublicKey key) {
-    EpochMeters bound = members;
-    if (bound != null && key != null) {
-      bound.count(name, description, tag, key);
+      Optional.ofNullable(leader)
+          .ifPresent(key -> members.values().forEach(each -> each.countLeaderFailure(key)));
+    } else if (event instanceof NodeEvent.Equivocation equivocation) {
+      members.values().forEach(each -> each.countContradiction(equivocation.culprit()));
     }
   }
 

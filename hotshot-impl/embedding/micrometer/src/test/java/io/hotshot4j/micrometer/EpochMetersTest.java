@@ -3,6 +3,7 @@ package io.hotshot4j.micrometer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.EpochStatus;
+import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
@@ -17,10 +18,14 @@ import io.hotshot4j.crypto.Ed25519;
 import io.micrometer.core.instrument.MockClock;
 import io.micrometer.core.instrument.simple.SimpleConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Flow;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +65,24 @@ class EpochMetersTest {
   @Test
   void blocksDecidedByCommitVotesAreCounted() {
     assertEquals(7, registry.get("hotshot.decided.by.commit.votes").functionCounter().count());
+  }
+
+  @Test
+  void aFollowedNodeReportsHowManyMembersItReaches() {
+    Flow.Publisher<NodeEvent> events = subscriber -> {};
+    InvocationHandler answers =
+        (proxy, method, arguments) ->
+            switch (method.getName()) {
+              case "epochStatus" -> status;
+              case "events" -> events;
+              case "unreachableMembers" -> Set.copyOf(keys(1, 2));
+              default -> null;
+            };
+    Class<?>[] types = {HotShotNode.class};
+    var node = (HotShotNode) Proxy.newProxyInstance(getClass().getClassLoader(), types, answers);
+    HotShotMeters.of(node).bindTo(registry);
+    assertEquals(4, gauge("members"));
+    assertEquals(3, gauge("members.present"));
   }
 
   @Test

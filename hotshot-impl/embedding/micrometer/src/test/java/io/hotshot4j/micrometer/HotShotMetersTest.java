@@ -114,6 +114,21 @@ class HotShotMetersTest {
   }
 
   @Test
+  void everyRegistryIsUpdated() {
+    var second = new SimpleMeterRegistry();
+    meters.measure(engine(1, new ArrayList<>()));
+    List.of(registry, second, second).forEach(meters::bindTo);
+    listeners.get(0).onStep(StepListener.Step.SIGN, 1);
+    listeners.get(0).onVote(LEADER);
+    meters.onNext(new NodeEvent.Equivocation(1, LEADER, new View(3), "two votes"));
+    for (SimpleMeterRegistry each : List.of(registry, second)) {
+      assertEquals(1, each.get("hotshot.step").tag("step", "sign").timer().count());
+      assertEquals(1, each.get("hotshot.votes").counter().count());
+      assertEquals(1, each.get("hotshot.contradictions").counter().count());
+    }
+  }
+
+  @Test
   void readinessIsAGauge() {
     new HotShotMeters(() -> Optional.ofNullable(status), () -> status != null).bindTo(registry);
     assertEquals(0, gauge("hotshot.ready"));

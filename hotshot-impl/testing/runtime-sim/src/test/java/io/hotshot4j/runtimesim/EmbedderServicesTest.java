@@ -37,6 +37,7 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.NodeClock;
 import io.hotshot4j.runtimesim.kit.Universe;
@@ -45,6 +46,7 @@ import io.hotshot4j.runtimesim.node.SimProcess;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FakeCrypto;
 import io.hotshot4j.sim.kit.VirtualTime;
+import io.hotshot4j.support.internal.warmup.WarmUpThreads;
 import io.hotshot4j.transport.SendResult;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -350,6 +352,28 @@ class EmbedderServicesTest {
         found.containsAll(
             Stream.concat(Stream.of(Step.values()), keys.stream()).map(Object::toString).toList()),
         found::toString);
+  }
+
+  @Test
+  @Tag("slow")
+  void aFlightRecordingHasNoThrowawayMember(@TempDir Path directory) throws Exception {
+    Path file = directory.resolve("node.jfr");
+    StepTimer throwaway = WarmUpThreads.call(() -> new StepTimer("throwaway", () -> 0));
+    try (Recording recording = new Recording()) {
+      recording.start();
+      for (StepTimer timer : List.of(throwaway, new StepTimer("real", () -> 0))) {
+        timer.begin(Step.SIGN).end();
+        timer.onVote(keys.get(0), View.GENESIS);
+      }
+      recording.dump(file);
+    }
+    assertEquals(
+        List.of("real", "real"),
+        RecordingFile.readAllEvents(file).stream()
+            .filter(event -> event.getEventType().getName().startsWith("io.hotshot4j"))
+            .map(event -> event.getString("node"))
+            .filter(Set.of("real", "throwaway")::contains)
+            .toList());
   }
 
   /**

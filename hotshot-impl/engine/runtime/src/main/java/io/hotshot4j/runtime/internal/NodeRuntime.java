@@ -24,6 +24,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
@@ -46,6 +47,7 @@ import io.hotshot4j.runtime.internal.pool.Receipts;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.verify.EpochParts;
 import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.time.ProposeLimit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -58,6 +60,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** A node as its host sees it. Any thread. */
 public final class NodeRuntime implements HotShotNode {
@@ -90,6 +93,7 @@ public final class NodeRuntime implements HotShotNode {
             .withApplication(WatchedApplication.of(given.application(), callbacks, steps))
             .withTransport(channels.wrap(given.transport()));
     node = NodeContext.open(watched, scheduling, lifecycle, steps);
+    ProposeLimit.warning(given.options().timing()).ifPresent(node.reports()::warn);
     node.onClose(callbacks::close); // After all loops, and before the storage.
     node.onClose(receipts::close);
     node.onClose(channels::close);
@@ -265,6 +269,15 @@ public final class NodeRuntime implements HotShotNode {
         replica.certifiedHeight(),
         base.pool.waiting(),
         replica.gaveUp());
+  }
+
+  @Override
+  public Set<PublicKey> unreachableMembers() {
+    return node.epochs().current().membership().committee().members().stream()
+        .map(Member::key)
+        .filter(key -> !key.equals(node.components().self()))
+        .filter(key -> !node.net().peers().isPresent(key.toPeerId()))
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpThreads;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
@@ -23,6 +24,9 @@ public final class StepTimer {
           .findModule("jdk.jfr")
           .filter(StepTimer.class.getModule()::canRead)
           .isPresent();
+
+  /** False for a throwaway member of a warm-up, whose events would hide those of the real node. */
+  private final boolean mayRecord = HAS_JFR && !WarmUpThreads.isCurrent();
 
   private final String node;
   private final LongSupplier nanoTime;
@@ -69,7 +73,7 @@ public final class StepTimer {
 
   public Span begin(Step step) {
     // Loading an event's class costs time, so it waits until the JVM has a recorder.
-    boolean isRecorded = HAS_JFR && FlightRecorder.isInitialized() && StepEvent.isWanted();
+    boolean isRecorded = mayRecord && FlightRecorder.isInitialized() && StepEvent.isWanted();
     if (!isRecorded && listeners.isEmpty()) {
       return Span.NONE;
     }
@@ -89,7 +93,7 @@ public final class StepTimer {
   }
 
   public void onVote(PublicKey member, View view) {
-    if (HAS_JFR && FlightRecorder.isInitialized()) {
+    if (mayRecord && FlightRecorder.isInitialized()) {
       VoteEvent.record(node, member, view);
     }
     tell(listener -> listener.onVote(member));

@@ -15,6 +15,7 @@ public enum Setting {
   RECOVER_WITHOUT("absent members in recoverJointly"),
   CHECKPOINT("NodeBuilder.checkpoint"),
   PROTOCOL_VERSION("NodeBuilder.protocolVersion"),
+  VIEW_TIMEOUT("Timing.withViewTimeout"),
   RETENTION("NodeOptions.withRetainedBlocks"),
   GENESIS("the genesis"),
   KEY("the key"),

@@ -63,6 +63,7 @@ public record ProgramNames(
       case RECOVER_WITHOUT -> "--recover-without";
       case CHECKPOINT, IMPORT_CHECKPOINT -> "--checkpoint";
       case PROTOCOL_VERSION -> "--protocol-version";
+      case VIEW_TIMEOUT -> "--next-view-timeout";
       case RETENTION -> "--retain";
       case GENESIS -> "--genesis";
       case KEY -> "--key";

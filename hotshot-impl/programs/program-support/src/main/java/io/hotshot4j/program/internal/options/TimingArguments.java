@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
 
 /** The timing options of {@code cdn-server}, and of a {@code sequencer} that has no CDN server. */
@@ -52,8 +53,8 @@ public final class TimingArguments {
       paramLabel = "DURATION",
       converter = Converters.Wait.class,
       description =
-          "Time after which a leader proposes even with fewer than --min-transactions. [default:"
-              + " 30s]")
+          "Time after which a leader proposes even with fewer than --min-transactions. A leader"
+              + " waits at most half of --next-view-timeout. [default: 30s]")
   Duration maxProposeTime = Duration.ZERO;
 
   @Option(
@@ -113,6 +114,13 @@ public final class TimingArguments {
       throw new ProgramException(
           "--min-propose-time %s is longer than --max-propose-time %s"
               .formatted(Durations.format(least), Durations.format(maxProposeTime)));
+    }
+    if (blockSpacing != null && spacing.compareTo(maxProposeTime) > 0) {
+      LoggerFactory.getLogger(TimingArguments.class)
+          .warn(
+              "--block-spacing {} is reduced to --max-propose-time {}: raise that, or lower the spacing",
+              Durations.format(spacing),
+              Durations.format(maxProposeTime));
     }
     Timing timing =
         new Timing(

@@ -1,0 +1,29 @@
+package io.hotshot4j.support.internal.time;
+
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.support.internal.text.Setting;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Finds a wait in a {@link Timing} that cannot take effect, because the view timeout limits it. */
+public final class ProposeLimit {
+  private ProposeLimit() {}
+
+  /** Returns a warning for such a wait. The default maximum propose time is not the user's wish. */
+  public static Optional<String> warning(Timing given) {
+    Timing timing = SpacedTiming.withoutSpacing(given);
+    boolean isDefault = timing.maxProposeTime().equals(Timing.defaults().maxProposeTime());
+    Duration propose = isDefault ? timing.minProposeTime() : timing.maxProposeTime();
+    Duration wait = propose.plus(timing.roundStartDelay());
+    Duration half = timing.viewTimeout().dividedBy(2);
+    if (wait.compareTo(half) <= 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("the %s propose time and the round start delay add up to %d ms, but a leader waits at most"
+                + " %d ms, which is half of %s. Shorten the wait, or set that timeout to twice the"
+                + " wait")
+            .formatted(
+                isDefault ? "min" : "max", wait.toMillis(), half.toMillis(), Setting.VIEW_TIMEOUT));
+  }
+}
