@@ -1,11 +1,15 @@
 # Alert rules for Prometheus. Scrape /metrics of each node with job="sequencer", of each L2 adaptor
 # with job="l2-adaptor", and the --metrics-port of the CDN server with job="cdn-server". The rules
 # work at any scrape interval up to Prometheus' default of one minute.
+#
+# A rule about a whole network aggregates the nodes that differ only in "instance" and "pod". Give each
+# network a job or a label of its own, and add any other label that differs among one network's nodes.
 groups:
   - name: hotshot
     rules:
       - alert: HotShotProcessDown
-        expr: up{job=~"sequencer|cdn-server|l2-adaptor"} == 0
+        # Under any other job name, a target counts once it has been seen to be a node.
+        expr: up{job=~"sequencer|cdn-server|l2-adaptor"} == 0 or (up == 0 and on (job, instance) last_over_time(hotshot_running[1d]))
         for: 1m
         # Members work without the CDN server. Nodes that do not also raise HotShotNodeNotReady.
         labels: {severity: '{{ if eq $labels.job "cdn-server" }}warning{{ else }}critical{{ end }}'}
@@ -20,7 +24,7 @@ groups:
           summary: "{{ $labels.instance }} is not ready"
           description: "GET /readyz on that node reports the reason."
       - alert: HotShotNothingDecided
-        expr: max(hotshot_pool_waiting) > 0 and max(hotshot_height_decided) <= max(hotshot_height_decided offset 2m)
+        expr: max without (instance, pod) (hotshot_pool_waiting) > 0 and max without (instance, pod) (hotshot_height_decided) <= max without (instance, pod) (hotshot_height_decided offset 2m)
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -28,12 +32,12 @@ groups:
           description: "A third or more of the stake is offline. Check /readyz on the members."
       - alert: HotShotMemberGone
         # An observer may lose its path to members that are well, so the members' view counts first.
-        expr: (min(hotshot_members_present and hotshot_member == 1) or max(hotshot_members_present)) < max(hotshot_members)
+        expr: (min without (instance, pod) (hotshot_members_present and hotshot_member == 1) or max without (instance, pod) (hotshot_members_present)) < max without (instance, pod) (hotshot_members)
         for: 2m
         labels: {severity: warning}
         annotations:
           summary: "a member is unreachable"
-          description: "The status page at / on any node shows which one. Without a quorum, the network stops."
+          description: "A sequencer's page at / shows which one, and hotshot_votes_total of that member stands still. Without a quorum, the network stops."
       - alert: HotShotNodeLags
         expr: hotshot_height_certified - hotshot_height_applied > 100
         for: 2m
@@ -41,7 +45,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is {{ $value }} blocks behind"
       - alert: HotShotLeaderFails
-        expr: increase(hotshot_leader_failures_total[10m]) > 5
+        expr: max without (instance, pod) (increase(hotshot_leader_failures_total[10m])) > 5
         labels: {severity: warning}
         annotations:
           summary: "views led by {{ $labels.leader }} are timing out"
@@ -54,13 +58,13 @@ groups:
           summary: "{{ $labels.instance }} gives up its turns as leader, because its {{ $labels.step }} step is slow"
           description: "GET /readyz on that node reports the delay. Check its disk (sync), signer (sign) or application (validate)."
       - alert: HotShotContradiction
-        expr: hotshot_contradictions_total > 0
+        expr: max without (instance, pod) (hotshot_contradictions_total) > 0
         labels: {severity: critical}
         annotations:
           summary: "member {{ $labels.member }} has signed conflicting messages"
           description: "Two nodes are using its key, or the member is malicious. Stop it and find out who has the key."
       - alert: HotShotChangePending
-        expr: max(hotshot_change_pending_seconds) > 0
+        expr: max without (instance, pod) (hotshot_change_pending_seconds) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
@@ -74,7 +78,7 @@ groups:
           description: "Upgrade it to a newer release. Until then it does not vote, and serves only the blocks that it has."
       - alert: HotShotL1Stale
         # Ethereum's finalized block is normally 13 to 19 minutes old. A node that lags does not count.
-        expr: min(hotshot_l1_age_seconds and hotshot_l1_active == 1) > 1800
+        expr: min without (instance, pod) (hotshot_l1_age_seconds and hotshot_l1_active == 1) > 1800
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -82,7 +86,7 @@ groups:
           description: "L1 is not finalizing, or too few members can read it. Blocks continue, but messages from L1 wait."
       - alert: HotShotL1MessagesWait
         # A failed scrape must not restart the wait.
-        expr: max(last_over_time(hotshot_l1_undelivered[2m])) > 0 and max(last_over_time(hotshot_l1_delivered[2m])) <= max(last_over_time(hotshot_l1_delivered[2m] offset 2m))
+        expr: max without (instance, pod) (last_over_time(hotshot_l1_undelivered[2m])) > 0 and max without (instance, pod) (last_over_time(hotshot_l1_delivered[2m])) <= max without (instance, pod) (last_over_time(hotshot_l1_delivered[2m] offset 2m))
         for: 30m
         labels: {severity: critical}
         annotations:
@@ -96,7 +100,7 @@ groups:
           summary: "{{ $labels.instance }} cannot follow L1"
           description: "GET /v0/status/l1 on that node reports the reason."
       - alert: HotShotL1SignerMissing
-        expr: max(last_over_time(hotshot_l1_missing_signers[2m])) > 0
+        expr: max without (instance, pod) (last_over_time(hotshot_l1_missing_signers[2m])) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
@@ -133,14 +137,14 @@ groups:
           description: "Its balance does not cover a day at the current gas price. Fund the account."
       - alert: HotShotBridgeOverdue
         # Every node sees this, and one alert is enough. A new bridge is closed until its first confirmation.
-        expr: max by (cause) (last_over_time(hotshot_l1_problem{cause=~"bridge_overdue|bridge_closed"}[2m])) == 1
+        expr: max without (instance, pod) (last_over_time(hotshot_l1_problem{cause=~"bridge_overdue|bridge_closed"}[2m])) == 1
         for: 5m
         labels: {severity: critical}
         annotations:
           summary: "messages from L1 are not confirmed in time ({{ $labels.cause }})"
           description: "A bridge refuses deposits meanwhile. Check that a funded payer runs, and /v0/status/l1 on the members."
       - alert: HotShotSettlementStale
-        expr: max by (cause) (last_over_time(hotshot_l1_problem{cause=~"light_client_stale|withdrawals_unconfirmed"}[2m])) == 1
+        expr: max without (instance, pod) (last_over_time(hotshot_l1_problem{cause=~"light_client_stale|withdrawals_unconfirmed"}[2m])) == 1
         for: 5m
         labels: {severity: critical}
         annotations:

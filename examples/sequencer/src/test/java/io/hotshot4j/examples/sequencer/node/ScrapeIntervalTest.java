@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,6 +114,72 @@ class ScrapeIntervalTest {
         """;
     String firing = FIRING.formatted("");
     promtool(series, 1, List.of(check(firing, "19m", 3), check(firing, "22m", 0)));
+  }
+
+  /** Each fault of one network is raised once, although two of its nodes see it. */
+  @Test
+  void aHealthyNetworkHidesNoFaultOfAnother() throws Exception {
+    String series = ofNode("main", "a", 2) + ofNode("main", "b", 2) + ofNode("test", "c", 1);
+    List<Object> checks = new ArrayList<>(List.of(check(FIRING.formatted(",network='test'"), 0)));
+    for (String alert :
+        List.of(
+            "NothingDecided",
+            "MemberGone",
+            "LeaderFails",
+            "Contradiction",
+            "ChangePending",
+            "L1Stale",
+            "L1MessagesWait",
+            "L1SignerMissing",
+            "BridgeOverdue",
+            "SettlementStale")) {
+      checks.add(check(FIRING.formatted(",network='main',alertname='HotShot" + alert + "'"), 1));
+    }
+    String timeouts = panel("View timeouts per minute, by leader");
+    checks.add(check("round(sum(%s))".formatted(timeouts), 1));
+    promtool(series, 1, checks);
+  }
+
+  private static String ofNode(String network, String node, int column) {
+    String labels = "{network=\"%s\",instance=\"%s\",pod=\"%2$s\",".formatted(network, node);
+    return SERIES
+        .lines()
+        .map(line -> line.split(" *\\| *"))
+        .map(row -> (row[0].contains("{") ? row[0] : row[0] + "{}") + " | " + row[column] + "\n")
+        .map(row -> row.replace("{", labels))
+        .collect(Collectors.joining());
+  }
+
+  private static String panel(String title) throws IOException {
+    return JSON
+        .readTree(MONITORING.resolve("grafana-dashboard.json").toFile())
+        .path("panels")
+        .findParents("targets")
+        .stream()
+        .filter(panel -> panel.path("title").asText().equals(title))
+        .findAny()
+        .orElseThrow()
+        .findValuesAsText("expr")
+        .get(0);
+  }
+
+  /** A gauge is NaN until the node has started. */
+  @Test
+  void theBlockRateIsANumberSoonAfterAStart() throws Exception {
+    String series = "hotshot_height_decided | NaN 0+60x5";
+    promtool(
+        series, 1, List.of(check("count(%s > 0)".formatted(panel("Blocks per second")), "3m", 1)));
+  }
+
+  @Test
+  void aNodeOfAnyJobIsMissedWhenItIsDown() throws Exception {
+    String series =
+        """
+        up{job="rollup",instance="a"}              | 1x5 0x35
+        hotshot_running{job="rollup",instance="a"} | 1x5
+        up{job="database",instance="b"}            | 1x5 0x35
+        """;
+    promtool(series, 1, List.of(check(FIRING.formatted(""), 1)));
   }
 
   /** A sample counts from the start of its scrape but is visible only from its end. */
