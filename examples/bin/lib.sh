@@ -2,6 +2,7 @@
 # Runs a program of an example module from the build output in its target directory.
 
 root=$(cd "$bin/../.." && pwd -P)
+. "$bin/jvm-flags.sh"
 
 # use_module NAME: selects the module whose programs launch runs
 use_module() {
@@ -84,9 +85,10 @@ launch() {
   shift
   # The flags are split into words on purpose, but are not file patterns.
   set -f
+  choose_flags "$heap"
   # shellcheck disable=SC2086
   exec "$java" ${archive:+"-XX:SharedArchiveFile=$archive" "-Xlog:cds*=off"} \
-    $tuning "-Xmx$heap" -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError \
+    $tuning -XX:+ExitOnOutOfMemoryError \
     --enable-native-access=ALL-UNNAMED \
     ${HOTSHOT4J_JAVA_OPTS:-} "-Dhotshot4j.state=$root/.state" "-Dhotshot4j.bin=$bin" \
     -cp "$classpath" "$package.cli.$class" "$@"

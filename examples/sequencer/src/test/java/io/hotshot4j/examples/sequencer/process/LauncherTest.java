@@ -6,14 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.harness.Program;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launchers in the environments that services and cron jobs have. */
@@ -60,6 +63,34 @@ class LauncherTest {
   void theDemoShowsTheOutputOfItsBuild() {
     String output = runUnbuiltDemo("|| true");
     assertTrue(output.contains("mvn -B") && !output.contains(" -q"), output);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "HOTSHOT4J_JAVA_OPTS, -XX:MaxDirectMemorySize=1g -Xms512m, true, true",
+    "HOTSHOT4J_JAVA_OPTS, -XX:+UseGCOverheadLimit -XX:+UseMaximumCompactionOnSystemGC, true, true",
+    "HOTSHOT4J_JAVA_OPTS, -XX:+UseG1GC, false, true",
+    "JAVA_TOOL_OPTIONS, -XX:+UseZGC -XX:MaxRAMPercentage=75, false, false",
+    "JDK_JAVA_OPTIONS, @options, false, false",
+    "JAVA_TOOL_OPTIONS, -Xmx2g, true, false",
+    "_JAVA_OPTIONS, -Xms1g, true, false"
+  })
+  void theOperatorsCollectorAndHeapReplaceOurs(
+      String variable, String options, boolean hasOurCollector, boolean hasOurHeap)
+      throws IOException {
+    Path java = Files.createDirectory(directory.resolve("bin")).resolve("java");
+    Files.writeString(java, "#!/bin/sh\necho \"$@\"\n");
+    assertTrue(java.toFile().setExecutable(true));
+    Files.writeString(directory.resolve("options"), "-XX:+UseParallelGC # ours\n'-Xmx1g'\n");
+    for (String launcher : List.of("../bin/sequencer", "../deploy/image/app/bin/run")) {
+      var process = new ProcessBuilder("sh", Path.of(launcher).toAbsolutePath().toString());
+      process.environment().keySet().removeIf(name -> name.contains("JAVA_"));
+      process.environment().merge("PATH", java.getParent() + ":", (path, ours) -> ours + path);
+      process.environment().put(variable, options);
+      String flags = Program.run(process.directory(directory.toFile()));
+      assertEquals(hasOurCollector, flags.contains("-XX:+UseSerialGC"), flags);
+      assertEquals(hasOurHeap, flags.contains("-Xmx512m"), flags);
+    }
   }
 
   /** Runs a copy of the script, with a Maven that prints its arguments and fails. */
