@@ -45,6 +45,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Whether a jar has its own copy of a library, so that nobody needs to fetch it. -->
     <copied>false</copied>
+    <skip.test.jars>false</skip.test.jars>
     <!--
       For the JVMs that run tests. Most end before the optimizing compiler pays off; modules that compute for long
       omit the last flag. With its default inlining, that compiler takes more time than the simulations themselves.
@@ -229,10 +230,8 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
           <configuration>
-            <archive>
-              <!-- The pom is published beside the jar, and not as it stands here. -->
-              <addMavenDescriptor>false</addMavenDescriptor>
-            </archive>
+            <!-- Maven must find a module's test jar even if no test is compiled, as for the demo. -->
+            <skip>${skip.test.jars}</skip>
           </configuration>
         </plugin>
         <plugin>
@@ -272,6 +271,7 @@
           <configuration>
             <!-- The published pom is made by the flatten plugin, which leaves copied libraries out. -->
             <createDependencyReducedPom>false</createDependencyReducedPom>
+            <!-- The filters keep META-INF/maven, by which scanners identify the copies. -->
             <filters>
               <filter>
                 <artifact>com.google.protobuf:*</artifact>
@@ -285,14 +285,16 @@
                 <excludes>
                   <exclude>META-INF/*.MF</exclude>
                   <exclude>META-INF/LICENSE</exclude>
-                  <exclude>META-INF/*/**/*</exclude>
+                  <exclude>META-INF/services/**</exclude>
+                  <exclude>META-INF/versions/**</exclude>
                 </excludes>
               </filter>
               <filter>
                 <artifact>io.netty:*</artifact>
-                <excludes>
-                  <exclude>META-INF/**</exclude>
-                </excludes>
+                <includes>
+                  <include>io/**</include>
+                  <include>META-INF/maven/**</include>
+                </includes>
               </filter>
             </filters>
             <transformers>
@@ -541,6 +543,7 @@
       <activation><property><name>publish</name></property></activation>
       <properties>
         <copied>true</copied>
+        <skip.test.jars>true</skip.test.jars>
         <maven.test.skip>true</maven.test.skip>
         <altDeploymentRepository>staged::file://${maven.multiModuleProjectDirectory}/target/staged</altDeploymentRepository>
       </properties>
@@ -617,6 +620,20 @@
               <execution>
                 <phase>package</phase>
                 <goals><goal>makeBom</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>sbom</id>
+                <phase>pre-integration-test</phase>
+                <goals><goal>bsh-property</goal></goals>
+                <configuration>
+                  <source>this.interpreter.source(session.getRequest().getMultiModuleProjectDirectory() + "/.mvn/sbom.bsh");</source>
+                </configuration>
               </execution>
             </executions>
           </plugin>

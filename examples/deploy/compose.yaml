@@ -9,6 +9,8 @@ name: hotshot4j
 
 x-sequencer: &sequencer
   image: hotshot4j/sequencer:latest
+  # The name on Docker Hub is not ours.
+  pull_policy: never
   environment: &environment
     ESPRESSO_SEQUENCER_CDN_URL: tcp://cdn-server:20000
     ESPRESSO_SEQUENCER_API_PORT: "20001"
@@ -45,6 +47,7 @@ x-sequencer: &sequencer
 services:
   cdn-server:
     image: hotshot4j/sequencer:latest
+    pull_policy: never
     command: [cdn-server]
     environment:
       ESPRESSO_CDN_SERVER_PORT: "20000"

@@ -11,6 +11,11 @@
   <artifactId>hotshot-sequencer</artifactId>
   <description>A complete sequencer: CDN server, nodes with an HTTP API, key tool and demo.</description>
 
+  <properties>
+    <unsigned.jar>bcprov-${bouncycastle.version}-unsigned.jar</unsigned.jar>
+    <image.architecture>amd64</image.architecture>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.guava</groupId>
@@ -160,6 +165,8 @@
               <useUniqueVersions>false</useUniqueVersions>
             </manifest>
             <manifestEntries>
+              <!-- Precedes the original in lib, which is used if this copy is missing. -->
+              <Class-Path>${unsigned.jar}</Class-Path>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>
@@ -213,8 +220,7 @@
                     <zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}" excludes="META-INF/*.MF,META-INF/*.SF,META-INF/*SA"/>
                     <manifest><attribute name="Multi-Release" value="true"/></manifest>
                   </jar>
-                  <move file="${made}/unsigned.jar"
-                      tofile="${project.build.directory}/lib/bcprov-jdk18on-${bouncycastle.version}.jar"/>
+                  <move file="${made}/unsigned.jar" tofile="${project.build.directory}/${unsigned.jar}"/>
                   <java classname="io.hotshot4j.examples.sequencer.cli.SampleProgram"
                       fork="true" failonerror="false" timeout="120000" output="${made}/log">
                     <jvmarg value="-XX:DumpLoadedClassList=${made}/classes"/>
@@ -252,7 +258,12 @@
             <artifactId>jib-maven-plugin</artifactId>
             <version>3.5.2</version>
             <configuration>
-              <from><image>${jib.from.image}</image></from>
+              <from>
+                <image>${jib.from.image}</image>
+                <platforms>
+                  <platform><os>linux</os><architecture>${image.architecture}</architecture></platform>
+                </platforms>
+              </from>
               <to><image>hotshot4j/sequencer</image></to>
               <container>
                 <entrypoint><arg>/app/bin/run</arg></entrypoint>
@@ -285,6 +296,13 @@
       </build>
       <properties>
         <jib.from.image>eclipse-temurin:17-jre</jib.from.image>
+      </properties>
+    </profile>
+    <profile>
+      <id>arm64</id>
+      <activation><os><arch>aarch64</arch></os></activation>
+      <properties>
+        <image.architecture>arm64</image.architecture>
       </properties>
     </profile>
   </profiles>

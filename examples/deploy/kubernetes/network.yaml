@@ -36,7 +36,7 @@ spec:
       containers:
         - name: cdn-server
           image: hotshot4j/sequencer:latest
-          imagePullPolicy: IfNotPresent
+          imagePullPolicy: Never # The name on Docker Hub is not ours.
           args: [cdn-server]
           env:
             - {name: ESPRESSO_CDN_SERVER_PORT, value: "20000"}
@@ -130,7 +130,7 @@ spec:
       containers:
         - name: sequencer
           image: hotshot4j/sequencer:latest
-          imagePullPolicy: IfNotPresent
+          imagePullPolicy: Never # The name on Docker Hub is not ours.
           args: [sequencer]
           env:
             - {name: ESPRESSO_SEQUENCER_CDN_URL, value: "tcp://hotshot-cdn:20000"}

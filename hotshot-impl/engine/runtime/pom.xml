@@ -103,6 +103,13 @@
                       <shadedPattern>io.hotshot4j.runtime.internal.protobuf</shadedPattern>
                     </relocation>
                   </relocations>
+                  <transformers combine.children="append">
+                    <!-- Identifies the copy for scanners. Protobuf's jar has no such file. -->
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                      <resource>META-INF/maven/com.google.protobuf/protobuf-java/pom.properties</resource>
+                      <file>${project.basedir}/src/main/shaded/protobuf.properties</file>
+                    </transformer>
+                  </transformers>
                 </configuration>
               </execution>
             </executions>

@@ -66,6 +66,13 @@
                       <pattern>io.netty</pattern>
                       <shadedPattern>io.hotshot4j.transport.netty.internal.shaded</shadedPattern>
                     </relocation>
+                    <relocation>
+                      <pattern>jdk.jfr.FlightRecorder</pattern>
+                      <shadedPattern>io.hotshot4j.transport.netty.internal.NoFlightRecorder</shadedPattern>
+                      <excludes>
+                        <exclude>jdk.jfr.FlightRecorderListener</exclude>
+                      </excludes>
+                    </relocation>
                   </relocations>
                   <!-- Leaves out the compiled module descriptor; the next plugin adds another. -->
                   <transformers combine.self="override"/>

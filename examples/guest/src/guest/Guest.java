@@ -66,7 +66,8 @@ public final class Guest {
         jar(NioEventLoopGroup.class));
   }
 
-  private Void decide(String text) throws Exception {
+  /** Runs four members until each has decided this text, and closes them. */
+  public Void decide(String text) throws Exception {
     try (CdnServer server =
         CdnServer.start(
             CdnServerOptions.of(0, MEMBERS).withStartDelay(Duration.ZERO), Ed25519.verifier())) {

@@ -43,6 +43,17 @@ class ShadedNoticesTest {
         Files.exists(notices("engine/support").resolve("NOTICE")), "it would hide Jackson's");
   }
 
+  @Test
+  void scannersAreToldTheVersionOfProtobuf() {
+    String version =
+        SourceTree.text(
+                ROOT.resolve("hotshot-impl/engine/runtime/src/main/shaded/protobuf.properties"))
+            .replaceFirst("(?s).*version=", "")
+            .strip();
+    assertTrue(
+        SourceTree.text(ROOT.resolve("pom.xml")).contains("<protobuf.version>" + version + "<"));
+  }
+
   /** Netty's other modules include more third-party code. */
   @Test
   void theNoticeNamesEveryModuleOfNetty() {

@@ -76,6 +76,15 @@ class DeployFilesTest {
     return ours.size();
   }
 
+  /** The image's name on Docker Hub is not ours. */
+  @ParameterizedTest
+  @ValueSource(strings = {"compose.yaml", "kubernetes/network.yaml"})
+  void theImageIsNeverPulled(String file) throws IOException {
+    String text = Files.readString(DEPLOY.resolve(file));
+    assertEquals(2, Pattern.compile("(?m)^ *image: ").matcher(text).results().count());
+    assertEquals(2, Pattern.compile("(?i)pull_?policy: never").matcher(text).results().count());
+  }
+
   @Test
   void whatIsRunIsThere() throws Exception {
     int programs = 0;
