@@ -49,3 +49,25 @@ jobs:
           path: |
             target/tests
             **/target/*-reports
+
+  # The README's commands, in the default shell of macOS.
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 45
+    defaults:
+      run:
+        shell: zsh -e {0}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: |
+          examples/demo --background
+          examples/demo down
+      - run: mvn -B -ntp verify
+      - run: mvn -B -ntp -Dpublish install

@@ -232,7 +232,7 @@ function watch() {
 
 /** Numbers of more than 53 bits stay what they are. */
 async function ask(path) {
-  const response = await fetch('/v0/' + path)
+  const response = await fetch('v0/' + path)
   const text = (await response.text()).replace(/("namespace":)(\d+)/g, '$1"$2"')
   const answer = JSON.parse(text)
   if (!response.ok) throw new Error(answer.message)
@@ -364,4 +364,4 @@ find('search').onsubmit = event => {
 addEventListener('hashchange', route)
 route()
 watch()
-fetch('/version').then(answer => answer.json()).then(version => setText('version', `${version.name} ${version.version}`))
+fetch('version').then(answer => answer.json()).then(version => setText('version', `${version.name} ${version.version}`))

@@ -37,14 +37,17 @@ class LivePageTest {
     assertTrue(policy.startsWith("default-src 'none'"), policy);
     assertFalse(policy.contains("unsafe"), policy);
     String html = new String(page.body(), StandardCharsets.UTF_8);
-    Matcher parts = Pattern.compile("(?:href|src)=\"(/[^\"#]+)\"").matcher(html);
+    Matcher parts = Pattern.compile("(?:href|src)=\"([^\"#]+)\"").matcher(html);
     int count = 0;
     while (parts.find()) {
-      assertEquals(200, api.send(api.request(parts.group(1))).statusCode(), parts.group(1));
+      assertFalse(parts.group(1).startsWith("/"), "it would not work behind a path prefix");
+      assertEquals(200, api.send(api.request("/" + parts.group(1))).statusCode(), parts.group(1));
       count++;
     }
     assertTrue(count >= 4, html);
     assertFalse(html.contains("//"), "something from elsewhere");
+    byte[] script = api.send(api.request("/live/page.js")).body();
+    assertFalse(new String(script, StandardCharsets.UTF_8).contains("fetch('/"));
   }
 
   @Test

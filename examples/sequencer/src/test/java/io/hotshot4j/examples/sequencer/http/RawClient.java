@@ -1,5 +1,6 @@
 package io.hotshot4j.examples.sequencer.http;
 
+import io.hotshot4j.tiers.Loopback;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +23,9 @@ final class RawClient implements AutoCloseable {
 
   /** From one of this machine's addresses. */
   RawClient(int port, String from) throws IOException {
+    if (!from.equals("127.0.0.1")) {
+      Loopback.assumeSecondAddress();
+    }
     socket.bind(new InetSocketAddress(InetAddress.getByName(from), 0));
     socket.connect(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), port));
     socket.setSoTimeout(20_000);

@@ -13,6 +13,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.tiers.Loopback;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
@@ -21,7 +22,6 @@ import io.hotshot4j.transport.cdn.internal.protocol.Lane;
 import io.hotshot4j.transport.cdn.internal.protocol.RawPeer;
 import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -29,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -183,11 +182,8 @@ class EpochsTest extends CdnTestBase {
     CdnServer server =
         server(2, options -> options.withGenesis(ends.genesis()).withConnections(threeObservers));
     Socket socket = closing(new Socket());
-    try {
-      socket.bind(new InetSocketAddress("127.0.0.2", 0));
-    } catch (BindException e) {
-      Assumptions.abort("the host does not support a second loopback address");
-    }
+    Loopback.assumeSecondAddress();
+    socket.bind(new InetSocketAddress("127.0.0.2", 0));
     List<RawPeer> crowd = new ArrayList<>();
     for (int seed = 10; seed < 13; seed++) {
       crowd.add(closing(new RawPeer(server.port(), seed)).register());

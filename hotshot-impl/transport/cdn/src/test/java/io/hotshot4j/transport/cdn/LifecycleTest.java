@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.tiers.Loopback;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
@@ -50,6 +51,7 @@ class LifecycleTest extends CdnTestBase {
 
   @Test
   void aServerCanListenOnOneAddressOnly() throws IOException {
+    Loopback.assumeSecondAddress();
     InetAddress one = InetAddress.getByName("127.0.0.1");
     InetAddress other = InetAddress.getByName("127.0.0.2");
     CdnServer server = server(1, options -> options.withAddress(one));

@@ -4,6 +4,7 @@ import static io.hotshot4j.transport.tcp.Networks.peer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.tiers.Loopback;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.netty.internal.Dialer;
@@ -27,8 +28,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How members find each other, and find each other again. */
@@ -143,8 +142,8 @@ class MeshAddressesTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX) // Needs a second loopback address.
   void aNameOfSeveralNodesIsTriedAgainIfItLeadsToThisOne() throws Exception {
+    Loopback.assumeSecondAddress();
     MeshTransport other = network.open(network.options(0).withHost("127.0.0.2"));
     Inbox.of(other);
     int port = other.address().port();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.support.internal.transport.Interfaces;
 import io.hotshot4j.testkit.FreePorts;
+import io.hotshot4j.tiers.Loopback;
 import io.hotshot4j.transport.netty.internal.Dialer;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
@@ -23,8 +24,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -123,8 +122,8 @@ class MeshCausesTest {
 
   @Test
   @Tag("slow")
-  @EnabledOnOs(OS.LINUX) // Needs a second loopback address.
   void theNameToListenOnMayResolveAfterTheStart() throws Exception {
+    Loopback.assumeSecondAddress();
     AtomicBoolean isKnown = new AtomicBoolean();
     Dialer.Resolver resolver =
         host -> {

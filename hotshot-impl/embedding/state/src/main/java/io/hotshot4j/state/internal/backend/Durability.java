@@ -51,14 +51,18 @@ final class Durability {
         || Tables.value(connection, file).isEmpty()) {
       return false;
     }
+    // On macOS, a sync flushes the drive's cache only with fullfsync.
+    String flush = Tables.value(connection, "PRAGMA fullfsync");
     // The level cannot change in a transaction, and without autocommit the driver always has one.
     loan.atEnd(
         () -> {
           Tables.execute(connection, List.of("ROLLBACK", "PRAGMA synchronous = " + level));
           copyToMainFile(connection);
-          Tables.execute(connection, List.of("BEGIN"));
+          Tables.execute(connection, List.of("PRAGMA fullfsync = " + flush, "BEGIN"));
         });
-    Tables.execute(connection, List.of("ROLLBACK", "PRAGMA synchronous = EXTRA", "BEGIN"));
+    Tables.execute(
+        connection,
+        List.of("ROLLBACK", "PRAGMA synchronous = EXTRA", "PRAGMA fullfsync = ON", "BEGIN"));
     return true;
   }
 

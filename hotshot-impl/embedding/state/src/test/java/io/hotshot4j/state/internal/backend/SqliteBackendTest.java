@@ -116,6 +116,7 @@ class SqliteBackendTest extends JdbcContractTest {
       List<String> levels = new ArrayList<>();
       Executable commit =
           () -> {
+            levels.add(0, value(host, "PRAGMA fullfsync"));
             levels.add(0, value(host, "PRAGMA synchronous"));
             host.commit();
           };
@@ -124,7 +125,8 @@ class SqliteBackendTest extends JdbcContractTest {
       Tables.execute(host, List.of("PRAGMA synchronous = " + level));
       host.setAutoCommit(autoCommit);
       assertEquals(isDurable, backend.writeDurably(Updates.step(2)));
-      assertEquals(isDurable ? "3" : level, levels.get(0));
+      assertEquals(isDurable ? List.of("3", "1") : List.of(level, "0"), levels.subList(0, 2));
+      assertEquals("0", value(host, "PRAGMA fullfsync"));
       Updates.assertFails("is not the one", () -> backend.writeDurably(Updates.step(2)));
       assertEquals(level, value(host, "PRAGMA synchronous"));
       assertEquals(autoCommit, host.getAutoCommit());

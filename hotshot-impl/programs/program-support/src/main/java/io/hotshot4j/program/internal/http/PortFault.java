@@ -2,6 +2,7 @@ package io.hotshot4j.program.internal.http;
 
 import com.google.common.base.Throwables;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +24,10 @@ public final class PortFault {
   /** Returns why one of so many consecutive ports is not free. */
   public static Optional<String> inRange(int base, int count) {
     for (int port = base; port < base + count; port++) {
-      try (ServerSocket socket = new ServerSocket(port)) {
-        socket.setReuseAddress(true);
+      try {
+        // On macOS, the wildcard address can be bound while the loopback address is in use.
+        new ServerSocket(port).close();
+        new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
       } catch (IOException e) {
         return Optional.of(describe(port, e));
       }

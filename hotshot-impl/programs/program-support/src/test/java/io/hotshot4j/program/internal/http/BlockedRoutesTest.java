@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.hotshot4j.server.internal.log.LogOutput;
+import io.hotshot4j.tiers.Loopback;
 import io.javalin.Javalin;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -78,6 +79,7 @@ class BlockedRoutesTest {
   }
 
   private Socket get(int port, int client, String path) throws IOException {
+    Loopback.assumeSecondAddress();
     Socket socket = new Socket("127.0.0.1", port, InetAddress.getByName("127.0.0." + client), 0);
     sockets.add(socket);
     socket.setSoTimeout(60_000);
