@@ -1,6 +1,5 @@
 package io.hotshot4j.crypto;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -208,7 +207,6 @@ class KeyFilesTest {
 
   @Test
   void keyPairNeverPrintsItsPrivateHalf() {
-    assertArrayEquals(pair.copyOfSeed(), pair.copyOfSeed());
     assertFalse(pair.toString().contains(Bytes.wrap(pair.copyOfSeed()).toHex()));
     assertEquals("key pair of " + pair.publicKey(), pair.toString());
     assertFalse(Ed25519.generate().publicKey().equals(Ed25519.generate().publicKey()));

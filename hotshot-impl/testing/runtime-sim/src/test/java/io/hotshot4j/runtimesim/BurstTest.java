@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -134,11 +133,11 @@ class BurstTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "burst.seeds", matches = "\\d+")
+  @Tag("full")
   void freshSeeds() {
     long first = Long.getLong("burst.first", FreshSeeds.first("burst"));
     assertAll(
-        LongStream.range(first, first + Integer.getInteger("burst.seeds", 0))
+        LongStream.range(first, first + Integer.getInteger("burst.seeds", 20))
             .mapToObj(seed -> () -> run(BurstPlan.of(seed))));
   }
 

@@ -210,7 +210,8 @@ public final class AttestLane {
 
   private void store(SafetyRecord record, Optional<String> objection, boolean returns) {
     if (failed || objection.isPresent()) {
-      fail(new IllegalStateException("The safety guard refuses to rejoin: " + objection));
+      String why = objection.orElse("the node has already failed");
+      fail(new IllegalStateException("The safety guard refuses to rejoin: " + why));
       return;
     }
     rejoining = true;

@@ -174,6 +174,13 @@ class AttestLaneTest implements ConsensusStorage, Signer, AttestLane.Outcome {
     assertEquals(1, fatal.size(), "not above the floor");
   }
 
+  @Test
+  void aRefusedRejoinGivesItsReasonAsText() {
+    lane = lane(SafetyGuard.withoutRecord(initial));
+    lane.rejoin(new Effect.Return(initial.withFloor(new View(8)), List.of()));
+    assertTrue(fatal.toString().matches(".*refuses to rejoin: (?!Optional).+"), fatal::toString);
+  }
+
   /** C-12. */
   @Test
   void aMemberWithoutARecordSignsNothing() {
