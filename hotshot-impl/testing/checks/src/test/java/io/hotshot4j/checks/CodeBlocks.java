@@ -51,7 +51,8 @@ final class CodeBlocks {
     if (!fence.group().matches(" *```[a-z]+")) {
       return Optional.of("begin a block with three backticks and its language");
     }
-    if (language.equals("sh")) {
+    // TutorialTest compares the tutorial's output blocks with what its commands print.
+    if (language.equals("sh") || language.equals("output") && page.endsWith("tutorial.md")) {
       return Optional.empty();
     }
     if (language.matches("java|kotlin|xml")) {

@@ -1,6 +1,7 @@
 package io.hotshot4j.checks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +64,22 @@ class CodeBlocksTest {
     Files.writeString(tree.resolve("PageTest.java"), "block(\"page.md\", \"json\")");
     assertEquals(List.of(), CodeBlocks.uncovered(tree, page(CHECKED)));
     assertEquals(1, CodeBlocks.uncovered(tree, page(CHECKED + block)).size());
+  }
+
+  /** Unlike Bash, zsh passes a pasted comment as arguments, and lists jobs with their commands. */
+  @Test
+  void everyShellBlockCanBePastedIntoZsh() {
+    Pattern block = Pattern.compile("(?ms)^ *```sh\\R(.*?)^ *```");
+    for (Path page : SourceTree.files(ROOT, ".md")) {
+      String text = SourceTree.text(page);
+      assertFalse(text.contains("jobs -p"), page + " stops jobs in a way that only Bash has");
+      for (MatchResult each : block.matcher(text).results().toList()) {
+        String unquoted = each.group(1).replaceAll("'[^']*'|\"[^\"]*\"", "");
+        assertFalse(
+            Pattern.compile("(?m)(^|\\s)#|\\?|\\S\\[").matcher(unquoted).find(),
+            () -> page + " has a comment, or a ? or [ without quotes, in:\n" + each.group(1));
+      }
+    }
   }
 
   @Test

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,19 +19,20 @@ record Page(Map<String, String> files, List<Step> steps) {
       Pattern.compile(
           "(?m)^## (?<heading>.*)"
               + "|^Create `(?<path>.*)`:\n\n<!--.*\n```.*\n(?<content>(?s:.*?))^```"
-              + "|^```sh\n(?<commands>(?s:.*?))^```");
+              + "|^```sh\n(?<commands>(?s:.*?))^```"
+              + "(?:\n\n```output\n(?<output>(?s:.*?))^```)?");
 
-  /** A shell block, in which lines that start with {@code #>} are the expected output. */
-  record Step(String heading, String commands) {
+  /** A shell block, and the lines of the output block that may follow it. */
+  record Step(String heading, String commands, List<String> expected) {
     /** Throws unless the output has the expected lines in order. It may have others. */
     void check(List<String> output) {
       var rest = output.iterator();
-      for (String line : commands.lines().filter(it -> it.startsWith("#> ")).toList()) {
-        String quoted = Pattern.quote(line.substring(3));
+      for (String line : expected) {
+        String quoted = Pattern.quote(line);
         String form = quoted.replace("...", "\\E.+\\Q").replace("?", "\\E\\d\\Q");
         do {
           if (!rest.hasNext()) {
-            throw new IllegalStateException("expected the line '" + line.substring(3) + "'");
+            throw new IllegalStateException("expected the line '" + line + "'");
           }
         } while (!rest.next().matches(form));
       }
@@ -46,7 +48,8 @@ record Page(Map<String, String> files, List<Step> steps) {
       } else if (part.group("path") != null) {
         page.files.put(part.group("path"), part.group("content"));
       } else {
-        page.steps.add(new Step(heading, part.group("commands")));
+        String output = Objects.requireNonNullElse(part.group("output"), "");
+        page.steps.add(new Step(heading, part.group("commands"), output.lines().toList()));
       }
     }
     if (page.steps.isEmpty()) {

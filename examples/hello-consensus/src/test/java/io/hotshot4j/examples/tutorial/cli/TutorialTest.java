@@ -55,7 +55,9 @@ class TutorialTest {
     String text = Files.readString(ROOT.resolve("doc/rollups/tutorial.md"));
     Page page = Page.parse(text);
     assertEquals(
-        text.lines().filter("```"::equals).count(), page.files().size() + page.steps().size());
+        text.lines().filter("```"::equals).count(),
+        page.files().size()
+            + page.steps().stream().mapToInt(step -> step.expected().isEmpty() ? 1 : 2).sum());
     assertTrue(text.contains("```js\n" + page.files().get("trade.js")));
   }
 
@@ -75,7 +77,7 @@ class TutorialTest {
 
   @Test
   void missingAlteredAndReorderedOutputIsFound() {
-    Page.Step step = new Page.Step("", "run\n#> a 1? at ...\n#> b.\n");
+    Page.Step step = new Page.Step("", "run\n", List.of("a 1? at ...", "b."));
     step.check(List.of("noise", "a 12 at x", "b."));
     for (List<String> output :
         List.of(
