@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.util.Arrays;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class PeerIdTest {
   @Property(seed = "1")
+  @Tag("slow")
   void bytesInBytesOut(@ForAll @Size(min = 1, max = 64) byte[] bytes) {
     PeerId peer = PeerId.of(bytes);
     assertArrayEquals(bytes, peer.toByteArray());

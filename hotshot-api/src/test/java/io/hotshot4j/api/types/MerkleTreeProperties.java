@@ -50,6 +50,7 @@ class MerkleTreeProperties {
   }
 
   @Property
+  @Tag("slow")
   void orderCounts(
       @ForAll("transactions") List<Bytes> transactions, @ForAll @IntRange(max = 99) int at) {
     if (transactions.size() < 2) {

@@ -34,6 +34,7 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -152,6 +153,7 @@ class ProofOfStakeTest extends ApplicationTck {
   /** Odd seeds use commit votes. The property "seeds" sets the number of seeds. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("slow")
   void survivesLostLogsAndRemovesOnlyTheGuilty(long seed) {
     List<Signer> signers = new ArrayList<>();
     List<String> lostLogs = new ArrayList<>();

@@ -209,6 +209,7 @@ class NodeTest {
   }
 
   @Test
+  @Tag("slow")
   void leavesWhileTheDiskIsFull() throws InterruptedException {
     usable = 0;
     try (Node node = builder().genesis(genesis).start()) {

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -89,6 +90,7 @@ class OtherSchemeTest {
   }
 
   @Test
+  @Tag("slow")
   void changesItsMembersAndRestoresABackup(@TempDir Path directory) throws Exception {
     NodeHome home = NodeHome.of(directory.resolve("home"));
     Members members = Members.create();

@@ -99,6 +99,7 @@ class WarmUpTest {
   }
 
   @Test
+  @Tag("slow")
   void aFailureLeavesTheNodeRunning() throws Exception {
     CompletableFuture<Thread> closer = new CompletableFuture<>();
     Extension failing =

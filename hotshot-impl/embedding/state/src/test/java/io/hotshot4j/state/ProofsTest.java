@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +79,7 @@ class ProofsTest {
   }
 
   @Test
+  @Tag("slow")
   void pastHeightsAreProvedAfterAChangeOfMembersAndWithoutTheirBlocks() throws Exception {
     try (ReplicatedState<String> node = inMemory(0).start()) {
       assertNotRetained(node.prove(Consistency.at(BlockHeight.GENESIS), "a"), "no header");
@@ -160,6 +162,7 @@ class ProofsTest {
   }
 
   @Test
+  @Tag("slow")
   void theHistorySurvivesARestartOnADatabase(@TempDir Path directory) throws Exception {
     BlockHeight first;
     try (ReplicatedState<String> node = onDisk(directory)) {

@@ -25,6 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +107,7 @@ class UpgradeTest {
   }
 
   @Test
+  @Tag("slow")
   void consentToTheThirdRulesKeepsAnApprovalOfTheMachine() {
     startAll(StateRules.second(Driver.GENESIS), 2, 2, 2, 1);
     assertThrows(IllegalArgumentException.class, () -> nodes.get(0).approveRules(4));
@@ -125,6 +127,7 @@ class UpgradeTest {
   }
 
   @Test
+  @Tag("slow")
   void aLaterMachineFoundsOnlyAChainWhoseVersionIsNamed(@TempDir Path home) {
     Function<Genesis, ReplicatedState<Integer>> found =
         genesis ->

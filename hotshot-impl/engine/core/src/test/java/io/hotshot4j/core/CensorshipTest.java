@@ -93,6 +93,7 @@ class CensorshipTest {
 
   @ParameterizedTest
   @CsvSource({"7, 5", "7, 3", "19, 15", "31, 25"})
+  @Tag("slow")
   void withheldBlocksCostNoHonestView(int size, int victim) {
     committee(size, 1);
     cluster.payloadLost = (from, to) -> faulty.test(from) && to == victim;

@@ -155,6 +155,7 @@ class FaultyLeadersTest {
   /** Who leads the view after next collects the votes of a view if its own collector is dead. */
   @ParameterizedTest
   @ValueSource(ints = {16, 17})
+  @Tag("slow")
   void aDeadMemberIsNotWaitedFor(int members) {
     Cluster cluster = new Cluster(members, 0, Timing.defaults());
     cluster.start();

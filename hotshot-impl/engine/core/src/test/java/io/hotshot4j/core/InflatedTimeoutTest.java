@@ -51,6 +51,7 @@ class InflatedTimeoutTest {
   }
 
   @Test
+  @Tag("slow")
   void withholdingAtMostDoublesARoundAndRaisesNoTimeout() {
     assertAtMostDoubled(19, 3, 3, 0);
   }

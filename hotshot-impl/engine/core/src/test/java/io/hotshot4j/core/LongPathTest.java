@@ -47,6 +47,7 @@ class LongPathTest {
 
   /** A node that fetched block by block decides many at once, most of them directly. */
   @Test
+  @Tag("slow")
   void blocksThatAreDecidedTogetherHaveTheShortestProofs() {
     cluster.start();
     cluster.node(2).kill();

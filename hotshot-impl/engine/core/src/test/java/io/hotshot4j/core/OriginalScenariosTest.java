@@ -128,6 +128,7 @@ class OriginalScenariosTest {
 
   @Test
   @DisplayName("J-18: any number of members, any f of them down, two submitters")
+  @Tag("slow")
   void anyFOfAny() {
     for (long seed = 1; seed <= 3; seed++) {
       Random dice = new Random(seed);

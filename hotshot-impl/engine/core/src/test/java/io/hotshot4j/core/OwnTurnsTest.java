@@ -9,6 +9,7 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members that report a delay of their own, and silent leaders. A message takes 1 ms. */
@@ -135,6 +136,7 @@ class OwnTurnsTest {
   }
 
   @Test
+  @Tag("slow")
   void aboveSixteenMembersItCostsNoTimeoutEither() {
     cluster = started(19);
     decide(20);
@@ -164,6 +166,7 @@ class OwnTurnsTest {
   }
 
   @Test
+  @Tag("slow")
   void ifAllBecomeSlowAtOnceNoViewFails() {
     cluster = started(16);
     decide(16);
@@ -188,6 +191,7 @@ class OwnTurnsTest {
   }
 
   @Test
+  @Tag("slow")
   void atMostAThirdStandsBackWhateverTheMembersReport() {
     cluster = started(7);
     IntStream.range(0, 7).forEach(member -> setDelay(member, SLOW_NANOS));
@@ -213,6 +217,7 @@ class OwnTurnsTest {
   }
 
   @Test
+  @Tag("slow")
   void aDistantMemberRegainsEveryTurnAfterASilence() {
     cluster.distance = (from, to) -> from == 3 || to == 3 ? 150 : 0;
     decide(8);

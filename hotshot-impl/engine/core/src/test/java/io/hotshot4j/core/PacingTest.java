@@ -76,6 +76,7 @@ class PacingTest {
 
   @ParameterizedTest
   @CsvSource({"1, 1", "4, 1", "4, 2", "17, 1"})
+  @Tag("slow")
   void aSteadyLoadGetsOneBlockPerInterval(int members, int version) {
     Cluster cluster = start(members, Timing.defaults(), version, node -> node.pacing = USUAL);
     assertBetween(5_000 / 55, 5_000 / 55 + BlockRate.BURST + 1, load(cluster, 5));
@@ -99,6 +100,7 @@ class PacingTest {
 
   @ParameterizedTest
   @ValueSource(ints = {110, 200, 300, 5_000})
+  @Tag("slow")
   void aLoneTransactionIsAsFastAsWithoutPacing(int pauseMillis) {
     long[][] millis = new long[2][3 * BlockRate.BURST];
     for (int paced = 0; paced < 2; paced++) {
@@ -113,6 +115,7 @@ class PacingTest {
   }
 
   @Test
+  @Tag("slow")
   void aBlockWithManyTransactionsAndTheTwoAfterItDoNotWait() {
     Cluster cluster = start(4, spacing(1_000));
     load(cluster, 1);

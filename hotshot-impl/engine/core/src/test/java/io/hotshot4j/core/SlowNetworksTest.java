@@ -89,6 +89,7 @@ class SlowNetworksTest {
    * longer than those before succeeds all the same.
    */
   @Test
+  @Tag("slow")
   void whoeverGivesUpAtOnceIsAlone() {
     Cluster cluster = cluster(4);
     Client client = new Client(cluster);

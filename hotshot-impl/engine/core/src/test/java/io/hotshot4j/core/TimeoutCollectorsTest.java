@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Timeouts in a committee that sends them to collectors, of which just under a third fail. */
@@ -91,6 +92,7 @@ class TimeoutCollectorsTest {
   }
 
   @Test
+  @Tag("slow")
   void anIdleMemberThatRestoresTheQuorumTimesOutSoon() {
     start();
     List<Cluster.Node> down = cluster.nodes.subList(MEMBERS - FAULTY - 1, MEMBERS);
@@ -121,6 +123,7 @@ class TimeoutCollectorsTest {
   }
 
   @Test
+  @Tag("slow")
   void membersThatMissedATimeoutCertificateMeetTheOthers() {
     start();
     int silent = leaderIn(0);

@@ -7,6 +7,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.core.message.DaCertified;
 import io.hotshot4j.core.message.Vote;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +75,7 @@ class VoteBroadcastTest {
   /** 11 members are one short of a quorum, and 12 are a quorum. */
   @ParameterizedTest
   @CsvSource({"2, false", "11, false", "12, false", "2, true", "11, true", "12, true", "17, true"})
+  @Tag("slow")
   void noMixOfLimitsIsSlowerThanTheDefault(int configured, boolean dispersed) {
     Availability availability = dispersed ? Availability.committee(4) : Availability.ALL;
     Cluster usual = start(0, MEMBERS, availability);

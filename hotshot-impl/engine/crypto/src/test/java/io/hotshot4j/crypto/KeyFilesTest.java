@@ -47,6 +47,7 @@ class KeyFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void encryptedFileRoundTripsAndLeaksNothing() throws IOException {
     KeyFiles.write(file(), pair, PASSWORD);
     assertEquals(pair.publicKey(), KeyFiles.read(file(), PASSWORD).publicKey());

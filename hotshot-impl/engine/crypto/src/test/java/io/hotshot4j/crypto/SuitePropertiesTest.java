@@ -24,6 +24,7 @@ import java.util.Set;
 import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
@@ -57,6 +58,7 @@ class SuitePropertiesTest {
   }
 
   @Property(tries = 300)
+  @Tag("slow")
   void anyFlippedBitOfMessageFails(@ForAll @Size(min = 1, max = 80) byte[] text, @ForAll int at) {
     Bytes message = Bytes.copyOf(text);
     Bytes signature = pair.sign(message).encoded();

@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The member is key 0, then 1, then 2. Every block has a state in which "k" is "v". */
@@ -86,6 +87,7 @@ class CertifiedStateProofTest {
 
   /** A verifier that knows the ends must not skip the copies in the proof. */
   @Test
+  @Tag("slow")
   void noAlteredEncodingVerifies() throws DecodeException {
     FinalityVerifier verifier = fresh();
     for (CertifiedStateProof proof :

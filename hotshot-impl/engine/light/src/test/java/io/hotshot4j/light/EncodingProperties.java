@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Size;
 
 /** The bytes of proofs; a change of the golden file is a change of the protocol. */
@@ -47,6 +48,7 @@ class EncodingProperties {
                   transaction(-1, "e"))));
 
   @Property(tries = 2000)
+  @Tag("slow")
   void anyBytesGiveAProofOrAReason(@ForAll @Size(max = 200) byte[] bytes) {
     for (Decoder decoder : DECODERS) {
       try {

@@ -95,6 +95,7 @@ class CommitVotesTest {
   }
 
   @Test
+  @Tag("slow")
   void commitCertificatesFormOnceAQuorumHasTheOptionOn() {
     network.commitVotes = false;
     startFounders();

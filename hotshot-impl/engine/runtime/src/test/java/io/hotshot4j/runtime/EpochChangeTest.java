@@ -70,6 +70,7 @@ class EpochChangeTest {
 
   /** Members that caught up by ranges have no certificates for the blocks that they serve. */
   @Test
+  @Tag("slow")
   void payloadsOutliveAllMembersThatFirstStoredThem() {
     try (var network = new ChangingNetwork(new Availability(2))) {
       Set<String> early = replaceFoundersByLateNodes(network, true);

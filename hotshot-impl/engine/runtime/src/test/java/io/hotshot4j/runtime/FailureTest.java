@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FailureTest {
@@ -38,6 +39,7 @@ class FailureTest {
   }
 
   @Test
+  @Tag("slow")
   void aSlowApplicationHoldsUpNobodyElse() {
     // P-15.
     try (TestNetwork network = TestNetwork.of(4)) {

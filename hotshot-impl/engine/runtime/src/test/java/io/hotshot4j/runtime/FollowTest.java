@@ -78,6 +78,7 @@ class FollowTest {
   }
 
   @Test
+  @Tag("slow")
   void oneDeadMemberStopsNobody() {
     try (TestNetwork network = TestNetwork.of(4).startAll()) {
       network.submit(0, "before ", 5);

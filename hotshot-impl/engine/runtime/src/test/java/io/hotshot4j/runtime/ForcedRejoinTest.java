@@ -125,6 +125,7 @@ class ForcedRejoinTest {
 
   @ParameterizedTest
   @CsvSource({"1, 1", "3, 1", "1, 2", "3, 2"})
+  @Tag("slow")
   void allMembersContinueFromTheirBlocks(int members, int version) {
     try (TestNetwork network = running(members, version)) {
       assertFalse(CommitVotesTest.endsWithCommitCertificate(network.node(0)));
@@ -141,6 +142,7 @@ class ForcedRejoinTest {
 
   /** The second floor comes from a storage that has seen the first jump, the third from none. */
   @Test
+  @Tag("slow")
   void aWipedMemberRejoinsSoonAfterAnotherWasForcedTwice() {
     try (TestNetwork network = running(2)) {
       for (int time = 0; time < 2; time++) {

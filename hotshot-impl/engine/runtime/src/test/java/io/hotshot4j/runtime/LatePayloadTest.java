@@ -91,6 +91,7 @@ class LatePayloadTest {
 
   @Test
   @DisplayName("a leader that floods a node with payloads and then sends an old block stops nobody")
+  @Tag("slow")
   void aBlockWhosePayloadHadToMakeRoomIsFetchedWhole() {
     try (network;
         ScriptedPeer<BlockRequest> one = member(1);

@@ -207,6 +207,7 @@ class RejoinTest {
 
   /** C-12: the directory of another member is not rejoined on, and its record not harmed. */
   @Test
+  @Tag("slow")
   void rejoiningOnTheStorageOfAnotherMemberIsRefusedAndHarmsNothing() {
     try (TestNetwork network = four()) {
       network.stop(2);

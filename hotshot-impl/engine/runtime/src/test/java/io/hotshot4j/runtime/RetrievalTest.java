@@ -78,6 +78,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -389,6 +390,7 @@ class RetrievalTest {
   /** The chain grows by 50 blocks a second. 490 ms is just within a request's timeout. */
   @ParameterizedTest
   @ValueSource(longs = {5, 490, 3_900, 1_000_000})
+  @Tag("slow")
   void retrievalKeepsUpHoweverSlowTheDaCommitteeIs(long millis) throws IOException {
     Site site = start(3);
     sites.subList(0, 3).forEach(keeper -> keeper.latency = millis * MILLI);

@@ -245,6 +245,7 @@ class ServingTest {
   }
 
   @Test
+  @Tag("slow")
   void whoFollowsABusyNetworkGetsMore() {
     RequestServer server = server();
     for (int tenth = 0; tenth < 300; tenth++) {

@@ -289,6 +289,7 @@ class SnapshotJoinTest {
   }
 
   @Test
+  @Tag("slow")
   void aCrashRightAfterTheFirstRestoreNeedsNoPeer() throws IOException {
     startMember(0);
     for (int member = 1; member < 4; member++) {
@@ -307,6 +308,7 @@ class SnapshotJoinTest {
   }
 
   @Test
+  @Tag("slow")
   void aFalseSnapshotThatACrashLeftHidesNoLowerOne() throws IOException {
     startMember(0);
     for (int member = 1; member < 4; member++) {

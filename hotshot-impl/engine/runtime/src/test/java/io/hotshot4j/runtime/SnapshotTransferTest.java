@@ -88,6 +88,7 @@ class SnapshotTransferTest {
   }
 
   @Test
+  @Tag("slow")
   void aMemberThatMovesToANewerSnapshotIsFollowed() {
     SnapshotLinks links = new SnapshotLinks(100, MIB);
     Served older = links.snapshot(1, LENGTH);

@@ -255,6 +255,7 @@ class StreamedTransferTest {
   }
 
   @Test
+  @Tag("slow")
   void finishesOnSlowLinks() throws IOException {
     members(1, 1, 1);
     pieceNanos = 4 * SECOND;

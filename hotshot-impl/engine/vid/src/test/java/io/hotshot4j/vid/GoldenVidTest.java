@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -36,6 +37,7 @@ class GoldenVidTest {
   }
 
   @Test
+  @Tag("slow")
   void moreSharesThanTheSmallFieldHas() throws DecodeException {
     check(
         "large-field",

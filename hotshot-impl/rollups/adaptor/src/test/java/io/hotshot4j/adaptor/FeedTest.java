@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class FeedTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void aFaultAtAnyPointNeitherLosesNorRepeatsATransaction(Fault fault) throws Exception {
     int point = 0;
     while (survives(fault, point)) {

@@ -74,6 +74,7 @@ class ActivationTest {
   }
 
   @Test
+  @Tag("slow")
   void startsWithoutAProviderAndBeginsWhenItReturns() throws Exception {
     try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis));
         L1Wallet wallet = wallet(bridge)) {
@@ -113,6 +114,7 @@ class ActivationTest {
   }
 
   @Test
+  @Tag("slow")
   void refusesTheBridgeOfAnEvmChain() throws Exception {
     Hash committee = FakeBridge.genuine(genesis).committee();
     try (FakeBridge bridge =
@@ -124,6 +126,7 @@ class ActivationTest {
   }
 
   @Test
+  @Tag("slow")
   void refusesTheBridgeOfAnotherL1() throws Exception {
     try (FakeBridge bridge = new FakeBridge(FakeBridge.genuine(genesis))) {
       bridge.chainId = 1;

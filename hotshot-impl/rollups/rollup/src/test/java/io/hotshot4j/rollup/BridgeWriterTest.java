@@ -158,6 +158,7 @@ class BridgeWriterTest {
   }
 
   @Test
+  @Tag("slow")
   void confirmsAfterARestartWhetherOrNotTheChainHasGrown() throws Exception {
     long posted = post(writer, OneMember.WITHDRAW);
     writer = newWriter();
@@ -204,6 +205,7 @@ class BridgeWriterTest {
   }
 
   @Test
+  @Tag("slow")
   void postsStatesWhileNothingCanBeProved() throws Exception {
     AtomicBoolean isMigrating = new AtomicBoolean(true);
     BridgeAccess node = rollup.ethereum.find(BridgeAccess.class).orElseThrow();
@@ -251,6 +253,7 @@ class BridgeWriterTest {
   }
 
   @Test
+  @Tag("slow")
   void claimsFollowTheBridgeAndCauseNoRequests() {
     for (int i = 0; i < 3; i++) {
       execute(OneMember.WITHDRAW);
@@ -270,6 +273,7 @@ class BridgeWriterTest {
   }
 
   @Test
+  @Tag("slow")
   void aSettledStateThatTheNodeLacksMakesAnotherDue() throws Exception {
     post(writer, OneMember.OTHER);
     execute(OneMember.OTHER);
@@ -293,6 +297,7 @@ class BridgeWriterTest {
   }
 
   @Test
+  @Tag("slow")
   void saysWhyASettledKeyCannotBeProved() throws Exception {
     Bytes key = Bytes.ofUtf8("last");
     assertTrue(

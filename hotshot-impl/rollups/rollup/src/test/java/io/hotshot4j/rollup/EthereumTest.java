@@ -29,6 +29,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,7 @@ class EthereumTest {
   }
 
   @Test
+  @Tag("slow")
   void aStateMachineFollowsItsBridgeThroughTheSecondProvider(@TempDir Path home) throws Exception {
     Genesis genesis = OneMember.genesis(home);
     try (FakeBridge dead = new FakeBridge(FakeBridge.genuine(genesis));

@@ -298,6 +298,7 @@ class StakedMembersTest {
   }
 
   @Test
+  @Tag("slow")
   void aTableWithAnotherLightClientThanTheBridgeIsRefused() {
     deployBridge();
     table.lightClient = EthereumAddress.ZERO;
@@ -391,6 +392,7 @@ class StakedMembersTest {
   }
 
   @Test
+  @Tag("slow")
   void aNetworkWithADaCommitteeSignsNoBatchUntilItHasVersion3() {
     genesis = founders(1).withAvailability(Availability.committee(1));
     l1.deployBridge(FakeL1.INBOX, TABLE, genesis.hash().toString(), 1, FakeL1.SENDER);

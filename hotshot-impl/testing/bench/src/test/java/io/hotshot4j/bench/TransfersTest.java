@@ -46,6 +46,7 @@ class TransfersTest {
     "--database, h2",
     "--base, absent"
   })
+  @Tag("slow")
   void rejectsBadOptions(String option, String value) {
     Outcome outcome = Programs.run(new Transfers(), option, value);
     assertEquals(2, outcome.exitCode());

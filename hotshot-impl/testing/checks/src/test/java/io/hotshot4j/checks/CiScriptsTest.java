@@ -76,7 +76,7 @@ class CiScriptsTest {
     Set<String> named = new HashSet<>();
     for (Job job : jobs()) {
       assertTrue(
-          job.line().matches("(0|23|70|130) \\S+( \\+(release|full))*( \\w+(=\\S+)?)*"),
+          job.line().matches("(0|23|70|130) \\S+( \\+(release|always|full))*( \\w+(=\\S+)?)*"),
           job.line());
       for (String name : job.classes()) {
         assertTrue(job.sources().stream().anyMatch(file -> file.endsWith(name + ".java")), name);

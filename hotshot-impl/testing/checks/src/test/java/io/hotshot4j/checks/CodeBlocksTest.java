@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ class CodeBlocksTest {
   private record Outcome(int exitCode, String output) {}
 
   @Test
+  @Tag("slow")
   void everyBlockIsCovered() throws Exception {
     List<String> complaints = new ArrayList<>();
     Stream.of(

@@ -6,11 +6,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** No module has its own copy of what {@code support} does. */
+@Tag("slow")
 class SharedCodeTest {
   private static final Map<Path, String> SOURCES = SourceTree.mainSources();
 

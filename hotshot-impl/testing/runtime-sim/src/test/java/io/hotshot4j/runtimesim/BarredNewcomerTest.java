@@ -33,6 +33,7 @@ class BarredNewcomerTest {
   }
 
   @Test
+  @Tag("slow")
   void theEpochEndsOnlyOnceTheProblemIsGone() {
     network.net.membershipProblems.put(1, WHY);
     network.name(network.committee(0, 1));

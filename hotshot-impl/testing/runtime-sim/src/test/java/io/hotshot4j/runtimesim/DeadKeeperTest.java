@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Transaction;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -48,6 +49,7 @@ class DeadKeeperTest {
   /** Leaders try a large payload for longer before they propose empty blocks. */
   @ParameterizedTest(name = "seed {0}: DA committee {1}")
   @CsvSource({"1, 1", "2, 3"})
+  @Tag("slow")
   void largeTransactionsDoNotPreventTheChange(long seed, int keepers) {
     try (var network = new QuietNetwork(seed, 4, 4, new Availability(keepers), 1)) {
       loseQuorum(network, 4, 1);

@@ -382,6 +382,7 @@ class EmbedderServicesTest {
    */
   @ParameterizedTest
   @ValueSource(longs = {0, 600, 5_000})
+  @Tag("slow")
   void anOwnPoolDecidesEachTransactionOnce(long millis) {
     List<Transaction> all =
         IntStream.range(0, 90).mapToObj(i -> Transaction.ofUtf8("" + i)).toList();

@@ -149,6 +149,7 @@ class FormerMembersTest {
   }
 
   @Test
+  @Tag("slow")
   void theDaCommitteeTakesOverWithoutRetrievalAndKeepsThePayloadsFromTheApplication() {
     withDaCommittee(2);
     found(10);
@@ -285,6 +286,7 @@ class FormerMembersTest {
 
   @ParameterizedTest(name = "the change has taken place: {0}")
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void aNodeThatWasNamedWhileItWasAwayNeverSaysThatItMayLeave(boolean isMember) {
     network = new QuietNetwork(SEED, 2, 1, Availability.ALL, 1);
     network.start(0, 1);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -24,6 +25,7 @@ class RuntimeCanaryTest {
   /** Replays the seed that is known to kill the mutant, and searches only if it no longer does. */
   @ParameterizedTest
   @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+  @Tag("slow")
   void isCaught(RuntimeMutant mutant) throws IOException {
     Properties seeds = new Properties();
     seeds.load(new StringReader(Files.readString(SEEDS)));

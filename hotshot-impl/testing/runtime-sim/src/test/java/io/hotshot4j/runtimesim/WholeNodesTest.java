@@ -121,11 +121,13 @@ class WholeNodesTest {
   }
 
   @Test
+  @Tag("slow")
   void seedsThatOnceFailedDoNotFailAgain() throws InterruptedException {
     failOnViolation(Runs.inParallel(REGRESSIONS.stream().map(RunConfig::of).toList()));
   }
 
   @Test
+  @Tag("slow")
   void firstSeedsViolateNothingAndGiveTheSameTraceTwice() throws InterruptedException {
     List<RunReport> first = run(LongStream.rangeClosed(1, FAST_SEEDS));
     failOnViolation(first);

@@ -8,6 +8,7 @@ import io.hotshot4j.sim.plan.SimConfig;
 import java.util.EnumSet;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every broken replica is found out within a number of seeds, in small networks. */
@@ -16,6 +17,7 @@ class CanaryTest {
 
   @Test
   @DisplayName("M1 M2 M3 M4 M5 M6 M8 M9 M10 M11 M12 M13 M14: all mutants die")
+  @Tag("slow")
   void allMutantsDie() {
     assertAll(
         EnumSet.complementOf(EnumSet.of(Mutant.NONE)).stream()

@@ -79,12 +79,14 @@ class SimulationTest {
 
   /** Every seed that ever found something. */
   @Test
+  @Tag("slow")
   void seedsThatOnceFailedDoNotFailAgain() throws InterruptedException, IOException {
     failOnViolation(Runs.inParallel(regressions(), THREADS, report -> {}));
   }
 
   /** I-17: otherwise no failure could be looked at twice. */
   @Test
+  @Tag("slow")
   void firstSeedsViolateNothingAndGiveTheSameTraceTwice() throws InterruptedException, IOException {
     List<SimConfig> configs =
         LongStream.rangeClosed(1, FAST_SEEDS).mapToObj(SimConfig::swarm).toList();

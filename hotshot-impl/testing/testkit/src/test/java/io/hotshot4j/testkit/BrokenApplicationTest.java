@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,7 @@ class BrokenApplicationTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void defectIsFoundByTheRightChecks(AppDefect defect) {
     for (Throwable failure : Kit.expect(App.class, defect)) {
       assertTrue(failure.toString().contains(") was violated "), failure::toString);

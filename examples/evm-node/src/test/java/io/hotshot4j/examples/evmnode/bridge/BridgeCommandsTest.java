@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,7 @@ class BridgeCommandsTest extends WithWorld {
   }
 
   @Test
+  @Tag("slow")
   void theHashOfATransferIsOnStandardOutputAlsoIfNoReceiptComes() {
     world.client.put("eth_getTransactionReceipt 0x", new World.Failure("indexing is in progress"));
     Command result = run("withdraw", "1");

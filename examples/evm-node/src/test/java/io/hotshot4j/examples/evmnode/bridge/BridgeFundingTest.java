@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each check before a bridge is funded or activated. */
@@ -64,6 +65,7 @@ class BridgeFundingTest extends WithWorld {
   }
 
   @Test
+  @Tag("slow")
   void anOperatorChecksTheFundingWithoutSecretOrEther() {
     world.followed = Optional.empty();
     world.l1.put("eth_getBalance", "0x0");
@@ -180,6 +182,7 @@ class BridgeFundingTest extends WithWorld {
   }
 
   @Test
+  @Tag("slow")
   void aFundedBridgeOfAnEarlierEpochIsNotReplacedUnasked() throws Exception {
     world.followed = Optional.empty();
     assertRefused("but the chain is in epoch 1", deploy("--bridge-epoch=2"));

@@ -192,6 +192,7 @@ class SetupTest {
 
   @Test
   @Timeout(120)
+  @Tag("slow")
   void aNodeDoesNotStartOnAnotherChain() throws IOException {
     Path plain = write("{\"members\": [" + Files.readString(first.entry()) + "]}");
     Command.run(Map.of(), first.options("--genesis=" + plain))

@@ -40,6 +40,7 @@ class GuideCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void sequencerTakesItsOptions() throws Exception {
     List<List<String>> calls = new ArrayList<>(GuideCommands.of("sequencer"));
     calls.addAll(GuideCommands.of("sequencer", "contributing/testing.md"));
@@ -72,6 +73,7 @@ class GuideCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void theOtherProgramsTakeTheirOptions() throws Exception {
     GuideCommands.of("cdn-server")
         .forEach(call -> parse(CdnServerProgram.commandLine(Map.of()), call));
@@ -89,6 +91,7 @@ class GuideCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void stakeTakesItsOptions() throws Exception {
     Map<String, String> environment =
         Map.of(
@@ -152,6 +155,7 @@ class GuideCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void javaIsCalledAsTheTestOfThePublishedJarsCallsIt() throws Exception {
     List<String> executed =
         Files.readString(ROOT.resolve("examples/guest/run"))

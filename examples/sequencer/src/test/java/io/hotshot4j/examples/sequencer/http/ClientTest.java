@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The client library against the routes it was made for. */
@@ -70,6 +71,7 @@ class ClientTest {
   }
 
   @Test
+  @Tag("slow")
   void manyTransactionsArriveOnceEach() {
     List<Bytes> payloads =
         IntStream.range(0, 100)

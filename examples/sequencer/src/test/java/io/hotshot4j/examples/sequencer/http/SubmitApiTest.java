@@ -19,6 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -260,6 +261,7 @@ class SubmitApiTest {
   }
 
   @Test
+  @Tag("slow")
   void h03_theLargestTransactionFitsAndOneByteMoreDoesNot() throws Exception {
     byte[] payload = new byte[(1 << 20) - 8];
     accepted(

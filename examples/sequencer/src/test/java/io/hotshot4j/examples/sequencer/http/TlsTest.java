@@ -75,6 +75,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   void aStalledCertificateFileDelaysNoHandshake() throws Exception {
     try (ApiFixture api = start()) {
       StalledFile stalled = new StalledFile(api, files.certificate());
@@ -135,6 +136,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   void aNewCertificateIsTakenOverOnceItsKeyIsThere() throws Exception {
     try (ApiFixture api = start()) {
       assertEquals("EC", served(api, first));

@@ -22,6 +22,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What people see of members and blocks is what they have done. */
@@ -63,6 +64,7 @@ class ActivityTest {
   }
 
   @Test
+  @Tag("slow")
   void secondsAddUpAndOldOnesGo() {
     DecidedBlock first = decide(2);
     decide(1);

@@ -247,6 +247,7 @@ class AcceptedDamageTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
+  @Tag("slow")
   void theLogOfAnEarlierReleaseLosesOnlyItsDamagedRecords(int release) throws IOException {
     List<Transaction> all = transactions(BYTES + BYTES / 8);
     List<Stored> records =

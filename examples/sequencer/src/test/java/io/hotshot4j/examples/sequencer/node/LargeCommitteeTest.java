@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LargeCommitteeTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 158, 159, Committee.MAX_MEMBERS})
+  @Tag("slow")
   void aMemberStarts(int members) throws Exception {
     List<KeyPair> keys = IntStream.range(0, members).mapToObj(Ed25519::insecureKeyPair).toList();
     Genesis genesis = Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)));

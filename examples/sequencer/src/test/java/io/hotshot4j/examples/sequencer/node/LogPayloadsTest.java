@@ -12,6 +12,7 @@ import io.hotshot4j.examples.sequencer.state.SampleChains;
 import io.hotshot4j.storage.FileStorage;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ class LogPayloadsTest {
   @TempDir private Path state = Path.of(".");
 
   @Test
+  @Tag("slow")
   void payloadsAreReadBeforeDuringAndAfterTheRunOfAnEngine() throws Exception {
     SampleChains.fill(state, 12);
     DecidedBlock block =

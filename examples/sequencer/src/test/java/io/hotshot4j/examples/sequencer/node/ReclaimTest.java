@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class ReclaimTest {
 
   /** The rebuild cannot go on while the disk is full, so pruning must not wait for it. */
   @Test
+  @Tag("slow")
   void theLogIsPrunedAsFarAsARebuildHasCome() throws IOException {
     SampleChains.fill(directory, 150);
     Path query = directory.resolve(Identity.QUERY);

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -62,6 +63,7 @@ class WaitingSequencerTest {
   }
 
   @Test
+  @Tag("slow")
   void refusesWhatFitsInNoBlockOfItsNetwork(@TempDir Path directory) throws IOException {
     try (Sequencer sequencer = start(directory, GENESIS.withMaxBlockBytes(2000))) {
       assertEquals(SubmitResult.ACCEPTED, submit(sequencer, "x".repeat(1000)));

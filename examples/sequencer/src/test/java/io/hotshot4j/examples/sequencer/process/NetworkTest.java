@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * One network of four members through its life. The steps build on each other: starting processes
- * is what costs time here.
+ * is what costs time here. The fast tier leaves out the later steps, apart from one restart.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -59,6 +60,7 @@ class NetworkTest {
 
   @Test
   @Order(1)
+  @Tag("each-tier")
   void theApiServesBeforeTheCdnIsThere() {
     NodeApi node = network.start(1);
     Eventually.until("node 1 serves", () -> node.get("/healthz").isPresent());
@@ -69,6 +71,7 @@ class NetworkTest {
 
   @Test
   @Order(2)
+  @Tag("each-tier")
   void itSaysHowManyAreConnectedAndTakesTransactionsBeforeTheStart() {
     network.cdn().start();
     network.start(2);
@@ -82,6 +85,7 @@ class NetworkTest {
 
   @Test
   @Order(3)
+  @Tag("each-tier")
   void theNetworkStartsByItselfWithTheLastMember() {
     // J-19, HS-26. S-31: from outside, as a user of the demo would.
     network.start(4);
@@ -93,6 +97,7 @@ class NetworkTest {
 
   @Test
   @Order(4)
+  @Tag("each-tier")
   void whatOneNodeTakesEveryNodeAnswersAlike() {
     List<String> hashes = new ArrayList<>();
     for (int node = 1; node <= MEMBERS; node++) {
@@ -112,6 +117,7 @@ class NetworkTest {
 
   @Test
   @Order(5)
+  @Tag("slow")
   void aFurtherNodeObservesAndForwards() {
     NodeApi observer = network.start(network.add());
     for (String hash : decided) {
@@ -137,6 +143,7 @@ class NetworkTest {
   /** C-02, C-15: one of four dies and comes back. */
   @Test
   @Order(6)
+  @Tag("each-tier")
   void c15_oneMemberIsKilledAndRestarted() {
     network.sequencer(2).kill();
     String without = network.api(1).submit(1, "while node 2 is dead");
@@ -152,6 +159,7 @@ class NetworkTest {
   /** N-11: the relay dies with everything it knew. */
   @Test
   @Order(7)
+  @Tag("slow")
   void n11_theCdnServerIsKilledAndRestarted() {
     // T-9.
     network.cdn().kill();
@@ -166,6 +174,7 @@ class NetworkTest {
   /** C-14: everything ends and starts again from disk. */
   @Test
   @Order(8)
+  @Tag("slow")
   void c14_everythingIsStoppedAndStartedAgain() {
     long before = network.api(1).height().orElse(0);
     for (int node = 1; node <= OBSERVER; node++) {
@@ -187,6 +196,7 @@ class NetworkTest {
 
   @Test
   @Order(9)
+  @Tag("slow")
   void anotherNumberOfNodesIsRefusedWithTheStateDirectory() {
     network.cdn().kill();
     for (int node = 2; node <= MEMBERS; node++) {

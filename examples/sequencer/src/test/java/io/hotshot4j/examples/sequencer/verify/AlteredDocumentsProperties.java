@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Size;
 
 /** No field of a document that the verdict rests on can be altered. */
@@ -45,6 +46,7 @@ class AlteredDocumentsProperties {
           transaction(9, "e"));
 
   @Example
+  @Tag("slow")
   void everyAlteredFieldIsNoticed() throws Exception {
     everyAlteredFieldIsNoticed(
         new SampleAnswers(TRANSACTIONS), new ProofChecker(SampleChain.GENESIS), Optional.empty());

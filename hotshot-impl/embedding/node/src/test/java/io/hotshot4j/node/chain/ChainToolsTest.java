@@ -230,6 +230,7 @@ class ChainToolsTest {
   }
 
   @Test
+  @Tag("slow")
   void aBackupHasTheFilesThatCannotBeRebuiltAndNoOthers() throws IOException {
     decideABlock();
     List<String> copied =
@@ -269,6 +270,7 @@ class ChainToolsTest {
   }
 
   @Test
+  @Tag("slow")
   void noFileOfAnExtensionIsTakenForADraft() throws IOException {
     decideABlock();
     List<String> names = List.of(".state", ".d/a", "a.new", "a", "b", "b.new", "c.new/a");
@@ -316,6 +318,7 @@ class ChainToolsTest {
   }
 
   @Test
+  @Tag("slow")
   void aRestoreWritesOnlyWhatABackupMayHold() throws IOException {
     decideABlock();
     tools(home).backup(file);
@@ -344,6 +347,7 @@ class ChainToolsTest {
   }
 
   @Test
+  @Tag("slow")
   void noNodeStartsOnAnInterruptedRestore() throws IOException {
     decideABlock();
     put("exits/a/b", "proof");

@@ -183,6 +183,7 @@ class SafetyGuardProperties {
   }
 
   @Property(tries = 3000, seed = "1")
+  @Tag("slow")
   void b05NothingInconsistentIsSignedWhateverIsAsked(@ForAll long seed) {
     Random dice = new Random(seed);
     SafetyGuard guard = new SafetyGuard(INITIAL);
@@ -208,6 +209,7 @@ class SafetyGuardProperties {
   }
 
   @Property(tries = 500, seed = "1")
+  @Tag("slow")
   void whatAnHonestReplicaSaysIsNeverRefused(@ForAll long seed) {
     Random dice = new Random(seed);
     SafetyGuard guard = new SafetyGuard(INITIAL);

@@ -34,6 +34,7 @@ class CollectorProperties {
   }
 
   @Property(tries = 400, seed = "1")
+  @Tag("slow")
   void b03VotesCountOncePerMemberAndCertificatesVerify(@ForAll long seed) {
     // DA-2.
     Random dice = new Random(seed);
@@ -69,6 +70,7 @@ class CollectorProperties {
   }
 
   @Property(tries = 400, seed = "1")
+  @Tag("slow")
   void b43TimeoutsCountOncePerMemberAndJoinsNeedAnHonestOne(@ForAll long seed) {
     Random dice = new Random(seed);
     Fixture fixture = committee(dice);

@@ -48,6 +48,7 @@ class DiskStorageDamageTest {
 
   /** C-05, C-06: no byte of a segment that is not the last may change unnoticed. */
   @Test
+  @Tag("slow")
   void everyFlippedByteOfAnEarlierSegmentIsNoticed() throws IOException {
     String name = Segment.name(1);
     for (int i = 0; i < disk.content(name).length; i++) {

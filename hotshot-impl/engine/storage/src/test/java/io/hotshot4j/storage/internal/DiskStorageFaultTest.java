@@ -76,6 +76,7 @@ class DiskStorageFaultTest {
    * relies on what it reads, and then the power fails.
    */
   @Test
+  @Tag("slow")
   void whatAFailedSyncLeftBehindIsWrittenAgain() throws IOException {
     int total = operationsOfALife();
     for (int operation = 1; operation <= total; operation++) {
@@ -107,6 +108,7 @@ class DiskStorageFaultTest {
 
   /** C-02, C-04: what the killed process had not synced is all there, until the power goes. */
   @Test
+  @Tag("slow")
   void killAtEveryOperationThenPowerLossInTheNextLife() throws IOException {
     int total = operationsOfALife();
     for (int operation = 1; operation <= total; operation++) {

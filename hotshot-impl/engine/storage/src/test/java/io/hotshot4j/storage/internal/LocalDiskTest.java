@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -203,6 +204,7 @@ class LocalDiskTest {
 
   /** Blocks larger than every buffer, over several segments, some of which go. */
   @Test
+  @Tag("slow")
   void largeBlocksFillSegmentsAndPruningFreesThem() throws IOException {
     byte[] megabytes = new byte[3 << 20];
     try (FileStorage storage = FileStorage.open(directory)) {

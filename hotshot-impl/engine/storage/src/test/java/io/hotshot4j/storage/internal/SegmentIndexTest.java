@@ -248,6 +248,7 @@ class SegmentIndexTest {
 
   /** Crashes at every step of closing a segment, and of the recovery that makes indexes. */
   @Test
+  @Tag("slow")
   void aCrashWhileAnIndexIsWrittenCostsNothing() throws IOException {
     SimulatedDisk without = disk.copy();
     List<String> names = indexes(disk);
@@ -341,6 +342,7 @@ class SegmentIndexTest {
 
   /** Opening reads what is behind the last closed segment, however much is before it. */
   @Test
+  @Tag("slow")
   void openingReadsAsMuchOfALongLogAsOfAShortOne() throws IOException {
     long read = readOnOpening(disk);
     try (DiskStorage storage = open(disk)) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -144,6 +145,7 @@ class SegmentReuseTest {
 
   /** C-07: a cut whose sync failed is seen by the next life, and may not be on the disk. */
   @Test
+  @Tag("slow")
   void aCutWhoseSyncFailedIsMadeAgain() throws IOException {
     for (int operation = 1; ; operation++) {
       String context = "operation " + operation;

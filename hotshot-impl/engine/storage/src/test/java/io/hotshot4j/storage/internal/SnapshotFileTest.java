@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The snapshot is whole or not there, and never in the way of the rest. */
@@ -60,6 +61,7 @@ class SnapshotFileTest {
 
   /** C-01, C-10: whatever a crash leaves, it is one of the two, and the second once it returned. */
   @Test
+  @Tag("slow")
   void aCrashOnTheWayLeavesOneOfTheTwo() throws IOException {
     for (int operation = 1; operation <= 6; operation++) {
       for (Loss loss : Loss.values()) {

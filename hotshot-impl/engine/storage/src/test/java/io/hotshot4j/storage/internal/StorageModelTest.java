@@ -195,6 +195,7 @@ class StorageModelTest {
 
   /** A new epoch may begin below the views of the old one's closing blocks. */
   @Property(tries = 60)
+  @Tag("slow")
   void alsoIfLaterBlocksHaveLowerViews(
       @ForAll @Size(max = 60) List<@IntRange(max = 10_000) Integer> choices) throws IOException {
     play(new Pair(3), choices);
@@ -213,6 +214,7 @@ class StorageModelTest {
 
   /** Each block is stored again two heights later, and once more after it has been pruned. */
   @Test
+  @org.junit.jupiter.api.Tag("slow")
   void latePayloadsStayWithinTheRetentionAndNoLonger() throws IOException {
     SimulatedDisk disk = new SimulatedDisk();
     Bytes later = Bytes.ofUtf8("came later");

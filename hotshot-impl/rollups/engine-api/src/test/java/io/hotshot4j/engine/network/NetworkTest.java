@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 /** A network without faults. */
 class NetworkTest {
   @Test
+  @Tag("slow")
   void allMembersBuildAndATransactionReachesTheLeaderFromAnyClient() {
     try (Network network = new Network(Settings.mixed().withRelay())) {
       for (Member member : network.members) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.bench.Allocation;
 import io.hotshot4j.bench.Allocation.Operation;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +31,7 @@ class AllocationGuardTest {
 
   @ParameterizedTest
   @MethodSource("limits")
+  @Tag("slow")
   void anOperationAllocatesNoMoreThanItDid(Limit limit) throws Exception {
     limit.check();
   }

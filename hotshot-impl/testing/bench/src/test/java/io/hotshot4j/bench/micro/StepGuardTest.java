@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.bench.Allocation;
 import io.hotshot4j.core.Replica;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -51,6 +52,7 @@ class StepGuardTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void aStepCostsTheSameHoweverManyTransactions(StepKind kind) {
     long few = allocated(kind, 1);
     long many = allocated(kind, MANY);

@@ -55,6 +55,7 @@ class ApplicationSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void aDurableApplicationPassesUnderFaults() {
     for (Result result : durable(Defect.NONE).seeds(1, SEEDS).run()) {
       System.out.println(result);
@@ -167,6 +168,7 @@ class ApplicationSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void aCheckThatRefusesAGenuineSnapshotIsFound() {
     class Refusing extends Counter.WithSnapshots {
       Refusing() {
@@ -237,6 +239,7 @@ class ApplicationSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void applicationsAreClosedAlsoAfterAFailure() {
     List<Counter> open = new ArrayList<>();
     class Closing extends Counter implements AutoCloseable {

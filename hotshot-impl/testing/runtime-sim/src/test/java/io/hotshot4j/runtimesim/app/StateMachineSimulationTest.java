@@ -48,6 +48,7 @@ class StateMachineSimulationTest {
   private record Reply(byte[] bytes, Object identity, Optional<Long> number) {}
 
   @Test
+  @Tag("slow")
   void aCounterPasses() {
     // snippet:machine
     List<Result> results =
@@ -83,6 +84,7 @@ class StateMachineSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void workIsLimitedAsInANewNetwork() {
     assertBreaks(
         Rule.PROGRESS,
@@ -149,6 +151,7 @@ class StateMachineSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void aRunWithoutAValidTransactionFails() {
     assertBreaks(
         Rule.PROGRESS,
@@ -220,6 +223,7 @@ class StateMachineSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void missedLeadersAreTheSameAfterRestartsAndSnapshots() {
     Set<Integer> named = new HashSet<>();
     StateMachine<Long> penalties =

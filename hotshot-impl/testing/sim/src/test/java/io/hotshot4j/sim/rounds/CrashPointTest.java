@@ -53,6 +53,7 @@ class CrashPointTest {
 
   @Test
   @DisplayName("C-01 C-03: two crashes, of two members or of one while it comes back")
+  @Tag("slow")
   void pairs() {
     playPairs(1, 0, FAST_PAIRS * 2 / 3);
     useCommitVotes();
@@ -107,6 +108,7 @@ class CrashPointTest {
         "LOST_LOCK",
       })
   @DisplayName("M2 M3 M13: enumeration alone finds what is wrong about restarts")
+  @Tag("slow")
   void mutantsDie(Mutant mutant) {
     // Only what leaves a node counts here, not what its disk should have held.
     Optional<Violation> violation = enumerate(mutant, RoundRobin.set(3), SignaturesOnly::new);

@@ -18,6 +18,7 @@ class PlacementTest {
   @ParameterizedTest
   @ValueSource(ints = {4, 7})
   @DisplayName("B-49 B-06 I-10: f dead leaders in every placement, a block within 2n + 6 views")
+  @Tag("slow")
   void aBlockIsDecidedInTime(int members) {
     Members committee = Members.of(members);
     int dead = (members - 1) / 3;

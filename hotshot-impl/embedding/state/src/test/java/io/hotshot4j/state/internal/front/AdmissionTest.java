@@ -572,6 +572,7 @@ class AdmissionTest {
 
   /** The signatures are wrong, so each answer also shows that none was verified. */
   @Test
+  @Tag("slow")
   void aFloodOfRefusedFreshKeysDelaysNoCall() throws DecodeException {
     List<CompletableFuture<?>> flood = new ArrayList<>();
     engine.limit = 2;

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** Checks the light client's verifier against the trie and a sorted map. */
 class ProofProperties {
@@ -84,6 +85,7 @@ class ProofProperties {
   }
 
   @Property(tries = 200)
+  @Tag("slow")
   void aKeyHasOneProofAndItGivesTheTruth(@ForAll long seed) throws DecodeException {
     Random random = new Random(seed);
     State state = State.of(random);

@@ -67,6 +67,7 @@ class WireCodecTest {
 
   /** B-17: random bytes. */
   @Property(tries = 2000, seed = "1")
+  @Tag("slow")
   void anyBytesGiveAMessageOrADecodeException(@ForAll @Size(max = 300) byte[] bytes) {
     // I-13.
     decodeOrSayWhy(bytes);

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -55,6 +56,7 @@ class JsonTest {
   }
 
   @Test
+  @Tag("slow")
   void depthAndSizeAreLimitedExceptInSkippedFields() throws JsonException {
     String million = "[" + "0,".repeat(999_999) + "0]";
     assertEquals(1, json("[".repeat(32) + "]".repeat(32)).items().size());

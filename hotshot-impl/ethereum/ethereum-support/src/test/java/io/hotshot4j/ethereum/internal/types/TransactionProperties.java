@@ -20,6 +20,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.web3j.crypto.Credentials;
 import org.web3j.crypto.RawTransaction;
 import org.web3j.crypto.SignedRawTransaction;
@@ -92,6 +93,7 @@ class TransactionProperties {
 
   /** Another byte is another transaction, another sender or none; never the same one again. */
   @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
+  @Tag("slow")
   void nobodyChangesAByte(
       @ForAll("transactions") EthereumTransaction transaction,
       @ForAll int place,

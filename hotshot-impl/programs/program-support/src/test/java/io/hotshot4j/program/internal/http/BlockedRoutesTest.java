@@ -29,6 +29,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -100,6 +101,7 @@ class BlockedRoutesTest {
   }
 
   @Test
+  @Tag("slow")
   void healthzAnswersWhileAllThreadsAndRequestsAreTaken() throws Exception {
     int port =
         serve(

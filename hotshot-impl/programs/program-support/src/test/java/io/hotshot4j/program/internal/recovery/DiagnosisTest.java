@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -137,6 +138,7 @@ class DiagnosisTest {
   }
 
   @Test
+  @Tag("slow")
   void givesUpBlocksOnlyIfAllAreAccountedForAndTooFewSurvive() {
     List<String> kinds = List.of("I9", "W9", "I9bh", "L9", "?", "-");
     for (List<String> nodes : Lists.cartesianProduct(kinds.subList(0, 4), kinds, kinds, kinds)) {

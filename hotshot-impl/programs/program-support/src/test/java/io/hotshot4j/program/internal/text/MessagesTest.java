@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,6 +90,7 @@ class MessagesTest {
           "(?s)/\\*.*?\\*/|//[^\\n]*|'\"'|\"\"\".*?\"\"\"|\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"");
 
   @Test
+  @Tag("slow")
   void everyJavaNameInAMessageIsOnlyForEmbedders() throws IOException {
     List<String> found = new ArrayList<>();
     int files = 0;
@@ -112,6 +114,7 @@ class MessagesTest {
   }
 
   @Test
+  @Tag("slow")
   void noMessageOfTheLibraryNamesAnOptionOrCommand() throws IOException {
     List<Path> files = new ArrayList<>();
     for (String part :

@@ -59,6 +59,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -282,6 +283,7 @@ class QuestionsTest {
   }
 
   @Test
+  @Tag("slow")
   void pagesOfPastCallsMissAndRepeatNothing() throws InterruptedException {
     for (int i = 0; i < 36; i++) {
       register(i % 18 < 3 ? "eve" : "fay", "a" + i, "b" + i, "c" + i);
@@ -351,6 +353,7 @@ class QuestionsTest {
   }
 
   @Test
+  @Tag("slow")
   void endlessAndSlowQueriesLeaveCallsAndReadsRunning() throws InterruptedException {
     assertFails(Reason.THREW, "250000 units", () -> reader.query(new Costly("endless")));
     assertFails(Reason.THREW, "ask for less", () -> reader.query(new Costly("large")));

@@ -104,6 +104,7 @@ class CommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void theGuideUsesOnlyCommandsAndOptionsThatExist() throws IOException {
     String page =
         Files.readString(Path.of("../../../doc/rollups/rollup-program.md")).replace("\\\n", "");
@@ -140,6 +141,7 @@ class CommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void messagesOfTheLibraryNameTheProgramsCommands() throws IOException {
     Files.writeString(directory.resolve("b.json"), "{\"key\": \"zz\", \"stake\": 1}");
     refused(1, "that 'bank keys --member' prints", "genesis ~/b.json --out ~/other.json");
@@ -150,6 +152,7 @@ class CommandsTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "(QUERY|EVM|ENGINE|JWT|ETH)_.*")
+  @Tag("slow")
   void theLibraryAdvisesOnlyOptionsOfThisProgram(Setting setting) {
     assertNull(System.getProperty(setting.property()), "an earlier test has left its names");
     String command =
@@ -177,6 +180,7 @@ class CommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void aFailedStartAdvisesOptionsOfThisProgram() throws IOException {
     String hash = setUp("a");
     refused(
@@ -254,6 +258,7 @@ class CommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void keysUseTheProgramsVariablesAndNotThoseOfASequencer() {
     environment.put("ROLLUP_KEY_PASSWORD", SECRET);
     String entry = succeed("keys --member ~/key.pem");
@@ -264,6 +269,7 @@ class CommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeStartsNoChainAndOpensNoOperatorsRouteByDefault() throws IOException {
     setUp("a", "b", "c", "d");
     try (RollupNode node = start("--home ~/a --genesis ~/genesis.json")) {
@@ -276,6 +282,7 @@ class CommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void onlyTheNodesOwnKeyGivesConsent() throws IOException {
     environment.put("ROLLUP_KEY_PASSWORD", SECRET);
     setUp("a?b");

@@ -36,6 +36,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +127,7 @@ class FileIndexTest {
   /** A copy of the files is what a start after kill -9 finds. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
+  @Tag("slow")
   void duplicatesLatePayloadsPruningAndKills(long seed) throws IOException {
     System.out.println("seed " + seed);
     Random random = new Random(seed);

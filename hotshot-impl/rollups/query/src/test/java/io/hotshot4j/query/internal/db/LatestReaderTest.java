@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -90,6 +91,7 @@ class LatestReaderTest {
   }
 
   @Test
+  @Tag("slow")
   void pagesHoldEachTransactionOnceTheLatestFirst() {
     try (QueryDatabase database = open()) {
       grow(database);

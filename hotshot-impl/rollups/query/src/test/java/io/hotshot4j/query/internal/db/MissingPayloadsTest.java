@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -133,6 +134,7 @@ class MissingPayloadsTest {
   /** Whatever the order, the result is that of the chain read from the bottom. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
+  @Tag("slow")
   void theOrderOfPayloadsDoesNotShow(long seed) {
     Random random = new Random(seed);
     List<DecidedBlock> blocks = new ArrayList<>();

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -90,6 +91,7 @@ class RetentionTest {
   }
 
   @Test
+  @Tag("slow")
   void whatIsKeptAnswersAsBefore(@TempDir Path directory) {
     try (QueryDatabase whole = kind.fresh();
         QueryDatabase database = kind.open(directory)) {

@@ -71,6 +71,7 @@ class AgreementTest {
   }
 
   @Test
+  @Tag("slow")
   void theFoundersAreReplacedInFourChangesAndThenNothingHappens() {
     Sealed seal = net.seal(10, 20, 30, 40);
     net.start(0, 8);
@@ -82,6 +83,7 @@ class AgreementTest {
   }
 
   @Test
+  @Tag("slow")
   void aKeyThatNeverRunsBlocksNeitherTheFirstChangesNorLaterOnes() {
     net.seal(10, 10, 10, 10, 0, 1L << 55);
     net.start(1, 9);
@@ -187,6 +189,7 @@ class AgreementTest {
   }
 
   @Test
+  @Tag("slow")
   void aNewerSealReplacesTheDueChangeOrWithdrawsIt() {
     nameFirstStep(10, 10, 10, 10, 10);
     net.seal(10, 10, 10, 10);
@@ -246,6 +249,7 @@ class AgreementTest {
   }
 
   @Test
+  @Tag("slow")
   void aLeaverIsToldToStayAlsoAfterItsRemoval() {
     net.seal(10, 10, 10, 10);
     net.start(0, 8);
@@ -258,6 +262,7 @@ class AgreementTest {
   }
 
   @Test
+  @Tag("slow")
   void aNewcomerWithAWrongKeyGetsNoSeat() {
     net.seal(10, 10, 10, 10, 10);
     net.start(0, 9);

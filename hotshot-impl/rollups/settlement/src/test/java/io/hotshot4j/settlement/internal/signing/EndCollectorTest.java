@@ -270,6 +270,7 @@ class EndCollectorTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeThatMayNotSignGivesNeitherSignatureNorReceipt() throws IOException {
     withholding.addAll(List.of(peer(2), peer(4)));
     start(0, 1, 2, 4);
@@ -287,6 +288,7 @@ class EndCollectorTest {
   }
 
   @Test
+  @Tag("slow")
   void certificatesOutliveTheirSignersAndTheirFirstHolders() throws IOException {
     start(0, 1, 2, 4, 5, 6);
     run();
@@ -336,6 +338,7 @@ class EndCollectorTest {
   }
 
   @Test
+  @Tag("slow")
   void aLeaverStaysUntilTheEarlierCertificatesAreHandedOn() throws IOException {
     start(0, 1, 2, 4);
     change(keys(4, 8));
@@ -380,6 +383,7 @@ class EndCollectorTest {
   }
 
   @Test
+  @Tag("slow")
   void answersToNonMembersShareOneLimit() throws IOException {
     change(keys(10, 110));
     change(keys(4, 8));
@@ -407,6 +411,7 @@ class EndCollectorTest {
   }
 
   @Test
+  @Tag("slow")
   void aMemberThatCannotWriteGivesNoReceipt() throws IOException {
     start(0, 1, 2, 4, 5, 6);
     Files.createDirectory(file(6));

@@ -125,6 +125,7 @@ class EthereumStatusTest {
   }
 
   @Test
+  @Tag("slow")
   void anEvmChainReportsOnlyTransactionsThatAreNotSettled() throws Exception {
     ScriptedChain chain = chain(ScriptedChain.Kind.EVM, MessageQueue.WINDOW);
     BatchWriter payer = chain.payer(1, Optional.empty());
@@ -143,6 +144,7 @@ class EthereumStatusTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeWithoutAPayerReportsThatNobodyPays() throws Exception {
     ScriptedChain chain = chain(Duration.ofHours(1));
     ScriptedNode member = node(chain, it -> it);
@@ -182,6 +184,7 @@ class EthereumStatusTest {
   }
 
   @Test
+  @Tag("slow")
   void lostAndLateAnswersAreNoProblemButAnOutageIs() throws Exception {
     ScriptedChain chain = chain(MessageQueue.WINDOW);
     ScriptedNode payer = node(chain, it -> it.payer(PAYER));

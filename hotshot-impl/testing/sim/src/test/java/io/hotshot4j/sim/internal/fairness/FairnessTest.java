@@ -32,6 +32,7 @@ class FairnessTest {
    * The last one raises the timeout under the rule of release 1a0ed743.
    */
   @Test
+  @Tag("slow")
   void fixedSeedsDecideHonestBlocksAndTransactionsInTime() {
     for (long seed : new long[] {57, 116, 344, 1731, 3177, 29}) {
       assertTrue(runAndCheck(seed).usage().containsKey(FairnessChecker.SHARE));

@@ -16,6 +16,7 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a node holds for a server that does not read. */
@@ -119,6 +120,7 @@ class SendQueueTest {
   }
 
   @Test
+  @Tag("slow")
   void whatWaitsIsNotInDirectMemoryAndArrivesWhole() {
     ByteBuf expected = Unpooled.buffer();
     for (int length : new int[] {BLOCK, 3, 0, BLOCK, 100_000, BLOCK, 7, BLOCK}) {

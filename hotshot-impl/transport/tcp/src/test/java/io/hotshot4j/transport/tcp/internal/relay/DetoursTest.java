@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -183,6 +184,7 @@ class DetoursTest {
   /** The relay passes reports on at once, and releases the first 4 frames just in time. */
   @ParameterizedTest
   @CsvSource({"100, 15", "400000, 50"})
+  @Tag("slow")
   void aRelayCannotPostponeTheDeadlineOfLaterFrames(int length, int deadline) {
     VirtualMesh mesh = connected(4);
     Bytes frame = Bytes.wrap(new byte[length]);
