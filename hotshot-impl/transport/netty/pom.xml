@@ -73,6 +73,10 @@
                         <exclude>jdk.jfr.FlightRecorderListener</exclude>
                       </excludes>
                     </relocation>
+                    <relocation>
+                      <pattern>java.lang.ThreadLocal</pattern>
+                      <shadedPattern>io.hotshot4j.transport.netty.internal.SoftThreadLocal</shadedPattern>
+                    </relocation>
                   </relocations>
                   <!-- Leaves out the compiled module descriptor; the next plugin adds another. -->
                   <transformers combine.self="override"/>
