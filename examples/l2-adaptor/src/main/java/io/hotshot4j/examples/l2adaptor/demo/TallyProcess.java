@@ -20,7 +20,8 @@ record TallyProcess(
 
   Process start() {
     List<String> command =
-        new ArrayList<>(List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        new ArrayList<>(
+            List.of("-Xmx128m", "-XX:+NeverActAsServerClassMachine", "-XX:TieredStopAtLevel=1"));
     command.addAll(
         List.of(
             "-cp", System.getProperty("java.class.path"), TallyNode.class.getName(), "" + port));
