@@ -36,7 +36,11 @@ choose_flags() {
       -XX:[+-]UseSerialGC | -XX:+UseParallelGC | -XX:+UseG1GC | -XX:+UseZGC | -XX:+UseShenandoahGC | -XX:+UseEpsilonGC)
         collector=
         ;;
-      -Xmx* | -XX:MaxHeapSize=* | -XX:MaxRAM* | -XX:MinRAM*) limit= ;;
+      -XX:MaxRAM*) limit= ;;
+      -Xmx* | -XX:MaxHeapSize=*)
+        limit= size=${option#-Xmx}
+        [ "$(bytes "${size#*=}")" -ge "$(bytes 32m)" ] || tuning=${tuning#-Xms32m}
+        ;;
       -XX:InitialRAM*) tuning=${tuning#-Xms32m} tuning=${tuning#-XX:InitialRAMPercentage=50} ;;
       -Xms* | -XX:InitialHeapSize=* | -XX:MinHeapSize=*)
         tuning=${tuning#-Xms32m}

@@ -158,16 +158,16 @@ groups:
           summary: "{{ $labels.instance }} cannot confirm that L1 has settled its chain"
           description: "It cannot read the contracts, or they hold another history. The log says which."
       - alert: HotShotCannotSign
-        expr: hotshot_l1_problem{cause=~"signing_held|wrong_key"} == 1
+        expr: hotshot_l1_problem{cause="signing_held"} == 1 or max without (instance, pod) (hotshot_l1_problem{cause="wrong_key"}) == 1
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} reports a member that cannot sign for L1 ({{ $labels.cause }})"
-          description: "Its chain may lack settled blocks, or its Ethereum key is wrong. GET /v0/status/l1 on that node says what to do."
+          summary: "{{ or $labels.instance \"a member\" }} cannot sign for L1 ({{ $labels.cause }})"
+          description: "Its chain may lack settled blocks, or its Ethereum key is wrong. GET /v0/status/l1 on the members says what to do."
       - alert: HotShotStakesFail
-        expr: hotshot_l1_problem{cause=~"stakes_failing|committee_ignored|change_held_back"} == 1
+        expr: hotshot_l1_problem{cause="stakes_failing"} == 1 or max without (instance, pod) (hotshot_l1_problem{cause=~"committee_ignored|change_held_back"}) == 1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not follow changes of stake ({{ $labels.cause }})"
-          description: "The current members go on. GET /v0/status/l1 on that node reports the reason."
+          summary: "{{ or $labels.instance \"the network\" }} does not follow changes of stake ({{ $labels.cause }})"
+          description: "The current members go on. GET /v0/status/l1 on the members reports the reason."

@@ -31,6 +31,7 @@ module io.hotshot4j.support {
       io.hotshot4j.settlement,
       io.hotshot4j.state,
       io.hotshot4j.storage,
+      io.hotshot4j.transport.cdn,
       io.hotshot4j.transport.tcp;
   exports io.hotshot4j.support.internal.genesis to
       io.hotshot4j.engine,

@@ -122,7 +122,7 @@ final class Connections implements AutoCloseable {
             sent.complete(open.send(ContainerHosts.resolve(request), body));
           } catch (UnknownHostException e) {
             sent.completeExceptionally(new ConnectException(e.getMessage()));
-          } catch (IOException | InterruptedException | RuntimeException e) {
+          } catch (IOException | InterruptedException | RuntimeException | Error e) {
             sent.completeExceptionally(e.getCause() instanceof NodeFault fault ? fault : e);
           }
         };

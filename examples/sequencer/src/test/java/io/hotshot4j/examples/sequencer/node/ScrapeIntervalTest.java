@@ -132,6 +132,7 @@ class ScrapeIntervalTest {
             "L1MessagesWait",
             "L1SignerMissing",
             "BridgeOverdue",
+            "CannotSign",
             "SettlementStale")) {
       checks.add(check(FIRING.formatted(",network='main',alertname='HotShot" + alert + "'"), 1));
     }

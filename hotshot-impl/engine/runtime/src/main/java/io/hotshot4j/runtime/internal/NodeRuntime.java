@@ -93,7 +93,8 @@ public final class NodeRuntime implements HotShotNode {
             .withApplication(WatchedApplication.of(given.application(), callbacks, steps))
             .withTransport(channels.wrap(given.transport()));
     node = NodeContext.open(watched, scheduling, lifecycle, steps);
-    ProposeLimit.warning(given.options().timing()).ifPresent(node.reports()::warn);
+    ProposeLimit.warning(given.options().timing(), given.pacing().spacing())
+        .ifPresent(node.reports()::warn);
     node.onClose(callbacks::close); // After all loops, and before the storage.
     node.onClose(receipts::close);
     node.onClose(channels::close);

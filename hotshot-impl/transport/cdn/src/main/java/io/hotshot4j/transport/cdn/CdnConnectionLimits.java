@@ -1,5 +1,7 @@
 package io.hotshot4j.transport.cdn;
 
+import io.hotshot4j.support.internal.file.OpenFiles;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.netty.internal.Admissions;
 
 /**
@@ -14,6 +16,7 @@ import io.hotshot4j.transport.netty.internal.Admissions;
  *     address may use an eighth of them.
  */
 public record CdnConnectionLimits(int total, int perAddress, int handshakes) {
+  private static final NodeLog LOG = new NodeLog(CdnConnectionLimits.class);
   private static final int DEFAULT_PER_ADDRESS = 1_024;
   private static final int DEFAULT_HANDSHAKES = 512;
   private static final int DEFAULT_OTHERS = 4_096;
@@ -51,8 +54,20 @@ public record CdnConnectionLimits(int total, int perAddress, int handshakes) {
             handshakes);
   }
 
-  Admissions.Limits limits() {
-    return new Admissions.Limits(total, perAddress, handshakes, handshakes / 8);
+  /** Returns the limits, reduced to what the limit on open files allows beside the members. */
+  Admissions.Limits limits(int members, OpenFiles files) {
+    if (total <= files.forServer()) {
+      return new Admissions.Limits(total, perAddress, handshakes, handshakes / 8);
+    }
+    int pending = Math.min(handshakes, Math.max(files.forHandshakes(), 2 * members));
+    int allowed = Math.min(total, Math.max(files.forServer(), pending + 2 * members + 1));
+    LOG.get()
+        .info(
+            "the limit of {} open files (ulimit -n) allows {} CDN connections instead of {}",
+            files.limit(),
+            allowed,
+            total);
+    return new Admissions.Limits(allowed, perAddress, pending, Math.min(pending, handshakes / 8));
   }
 
   void checkFor(int nodes) {

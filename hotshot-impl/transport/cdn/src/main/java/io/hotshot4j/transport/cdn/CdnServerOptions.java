@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.support.internal.file.OpenFiles;
 import io.hotshot4j.transport.cdn.internal.server.ServerSettings;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -269,7 +270,7 @@ public record CdnServerOptions(
         genesis,
         application::of,
         queues.with(timeouts),
-        members -> connections.grown(nodes, members).limits(),
+        members -> connections.grown(nodes, members).limits(members, OpenFiles.ofProcess()),
         threads);
   }
 }

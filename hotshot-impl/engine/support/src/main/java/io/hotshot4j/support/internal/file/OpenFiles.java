@@ -32,12 +32,12 @@ public record OpenFiles(int limit) {
     }
   }
 
-  /** Returns the most connections of one HTTP server. A program has at most two. */
-  public int forHttp() {
+  /** Returns the most connections of one HTTP or CDN server. A program has at most two. */
+  public int forServer() {
     return share(45);
   }
 
-  /** Returns the most connections that have not finished their handshake with the mesh. */
+  /** Returns the most connections that have not finished their handshake. */
   public int forHandshakes() {
     return share(10);
   }

@@ -11,7 +11,21 @@ public final class ProposeLimit {
 
   /** Returns a warning for such a wait. The default maximum propose time is not the user's wish. */
   public static Optional<String> warning(Timing given) {
-    Timing timing = SpacedTiming.withoutSpacing(given);
+    return warning(SpacedTiming.withoutSpacing(given), SpacedTiming.spacing(given));
+  }
+
+  /** Returns a warning for such a wait, or for a block spacing that the timing cuts short. */
+  public static Optional<String> warning(Timing timing, Duration spacing) {
+    if (spacing.compareTo(timing.viewTimeout().dividedBy(4)) > 0) {
+      return Optional.of(
+          "the block spacing of %d ms is reduced to a quarter of %s. Shorten it, or raise that timeout"
+              .formatted(spacing.toMillis(), Setting.VIEW_TIMEOUT));
+    }
+    if (spacing.compareTo(timing.maxProposeTime()) > 0) {
+      return Optional.of(
+          "the block spacing of %d ms is reduced to the max propose time. Shorten it, or raise that time"
+              .formatted(spacing.toMillis()));
+    }
     boolean isDefault = timing.maxProposeTime().equals(Timing.defaults().maxProposeTime());
     Duration propose = isDefault ? timing.minProposeTime() : timing.maxProposeTime();
     Duration wait = propose.plus(timing.roundStartDelay());

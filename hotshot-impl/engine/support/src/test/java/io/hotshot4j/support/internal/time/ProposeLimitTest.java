@@ -34,6 +34,17 @@ class ProposeLimitTest {
   }
 
   @Test
+  void aSpacingThatIsCutShortIsReported() {
+    Duration second = Duration.ofSeconds(1);
+    Timing timing = Timing.defaults().withViewTimeout(second.multipliedBy(4));
+    assertEquals(Optional.empty(), ProposeLimit.warning(timing, second));
+    String byTimeout = ProposeLimit.warning(timing.withViewTimeout(second), second).orElseThrow();
+    assertTrue(byTimeout.contains("a quarter of"), byTimeout);
+    Timing eager = timing.withProposeTimes(Duration.ZERO, Duration.ZERO);
+    assertTrue(ProposeLimit.warning(eager, second).orElseThrow().contains("max propose time"));
+  }
+
+  @Test
   void aBlockPeriodTakesEffect() {
     Timing timing = Timing.defaults().withBlockPeriod(Duration.ofMinutes(5));
     assertEquals(Optional.empty(), ProposeLimit.warning(timing));

@@ -15,9 +15,9 @@ import org.eclipse.jetty.websocket.core.WebSocketConnection;
 
 /**
  * Limits the connections, in total and by client. At the limit a new connection replaces the one
- * that has been idle longest, and never one with an admitted request or an open stream. If there is
- * no other idle one, the new connection itself is refused. Trusted proxies have the connections of
- * many clients, so only the total limits them. Thread-safe.
+ * that has been idle longest, and never one with an admitted request or an open stream. There
+ * always is an idle one, because {@link #isCrowded} keeps some from being used. Trusted proxies
+ * have the connections of many clients, so only the total limits them. Thread-safe.
  */
 final class ConnectionBounds implements Connection.Listener {
   /** The response to a request that may be on its way when its connection is closed. */
@@ -29,6 +29,8 @@ final class ConnectionBounds implements Connection.Listener {
               "too_many_connections",
               "there are too many connections, and this one was idle longest; connect again"));
 
+  private static final int MAX_SPARE = 256;
+
   private final Quota limit;
   private final TrustedProxies proxies;
 
@@ -36,6 +38,7 @@ final class ConnectionBounds implements Connection.Listener {
   private final Map<Connection, AddressRange> idle = new LinkedHashMap<>();
   private final Map<Connection, AddressRange> busy = new HashMap<>();
   private final Map<AddressRange, Integer> byClient = new HashMap<>();
+  private int streams;
 
   ConnectionBounds(Quota limit, TrustedProxies proxies) {
     this.limit = limit;
@@ -55,6 +58,7 @@ final class ConnectionBounds implements Connection.Listener {
     synchronized (this) {
       AddressRange client = AddressRange.ofClient(from.getAddress());
       idle.put(connection, client);
+      streams += connection instanceof WebSocketConnection ? 1 : 0;
       int ofClient = byClient.merge(client, 1, Integer::sum);
       boolean isClientFull = ofClient > limit.perClient() && !proxies.trust(from.getAddress());
       if (!isClientFull && idle.size() + busy.size() <= limit.total()) {
@@ -90,6 +94,14 @@ final class ConnectionBounds implements Connection.Listener {
     ProxySafety.abort(socket);
   }
 
+  /**
+   * Returns whether only probes may be admitted, because requests and streams hold nearly all
+   * connections. The quotas prevent that, unless the limit on open files has reduced the total.
+   */
+  synchronized boolean isCrowded() {
+    return busy.size() + streams >= limit.total() - Math.min(MAX_SPARE, limit.total() / 4);
+  }
+
   /** Protects a connection until {@link #release}. Returns false if it has just been closed. */
   synchronized boolean hold(Connection connection) {
     AddressRange client = idle.remove(connection);
@@ -111,6 +123,7 @@ final class ConnectionBounds implements Connection.Listener {
     release(connection);
     AddressRange client = idle.remove(connection);
     if (client != null) {
+      streams -= connection instanceof WebSocketConnection ? 1 : 0;
       byClient.computeIfPresent(client, (key, count) -> count == 1 ? null : count - 1);
     }
   }

@@ -79,7 +79,7 @@ public final class HttpBounds {
 
   /** Reduces a limit on connections to what the limit on open files allows. */
   static Quota within(OpenFiles files, Quota wanted) {
-    int total = files.forHttp() - ACCEPTING;
+    int total = files.forServer() - ACCEPTING;
     if (total >= wanted.total()) {
       return wanted;
     }
@@ -174,7 +174,7 @@ public final class HttpBounds {
           if (connector instanceof ServerConnector listening) {
             // Clients may open all of their connections at once.
             listening.setAcceptQueueSize(connections.total());
-            listening.getSelectorManager().addEventListener(new AcceptedSockets(files.forHttp()));
+            listening.getSelectorManager().addEventListener(new AcceptedSockets(files.forServer()));
           }
         }
       }

@@ -69,7 +69,7 @@ final class RequestBounds extends Handler.Wrapper {
   public boolean handle(Request request, Response response, Callback callback) {
     AddressRange client = clientOf(request, proxies);
     ClientBudget budget = request.getMethod().equals("POST") ? posts : reads;
-    if (!budget.take(client, 1)) {
+    if (connections.isCrowded() || !budget.take(client, 1)) {
       ClientBudget reserve = probes.get(String.valueOf(request.getHttpURI().getPath()));
       if (reserve == null || !reserve.take(client, 1)) {
         Exchange.refuse(request, response, callback, refusal(budget, client));

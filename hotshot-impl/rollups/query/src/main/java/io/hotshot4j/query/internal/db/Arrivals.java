@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
 /** The callers that wait for future blocks. Thread-safe. */
@@ -20,7 +21,7 @@ final class Arrivals {
 
   private final List<ChainReader.Listener> payloadListeners = new CopyOnWriteArrayList<>();
 
-  final Deadlines deadlines = new Deadlines(DaemonThreads.named("hotshot-query-timeouts"));
+  private final Deadlines deadlines = new Deadlines(DaemonThreads.named("hotshot-query-timeouts"));
 
   private record Waiting(long height, CompletableFuture<Void> arrival) {}
 
@@ -36,6 +37,12 @@ final class Arrivals {
       arrival.complete(null);
     }
     return result;
+  }
+
+  /** Ends all waits as if their time were over. */
+  void close() {
+    deadlines.close();
+    all.forEach(waiting -> waiting.arrival().completeExceptionally(new TimeoutException()));
   }
 
   /** There is a block at a height now. */

@@ -486,6 +486,6 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     writer.close();
     payloads.close();
     pool.close();
-    arrivals.deadlines.close();
+    arrivals.close();
   }
 }
