@@ -32,6 +32,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs four nodes whose pools hold at most 200 transactions each. */
@@ -100,6 +101,7 @@ class AccountsTest {
   }
 
   @Test
+  @Tag("slow")
   void whatCanNeverBeValidTakesNobodysRoom() {
     for (int i = 0; i < ROOM; i++) {
       assertEquals(
@@ -126,6 +128,7 @@ class AccountsTest {
   }
 
   @Test
+  @Tag("slow")
   void whatMayBecomeValidWaits() {
     assertEquals(SubmitResult.ACCEPTED, submit(0, "bob 1 carol 50"));
     assertEquals(SubmitResult.ACCEPTED, submit(0, "alice 1 bob 70"));

@@ -57,6 +57,7 @@ class CdnNodeTest {
   }
 
   @Test
+  @Tag("slow")
   void aMovedMemberHasItsStateWhenStartReturns() throws Exception {
     network.stop(3);
     Path moved = Files.move(network.member(3).directory(), directory.resolve("moved"));

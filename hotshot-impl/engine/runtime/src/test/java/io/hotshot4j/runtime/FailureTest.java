@@ -72,6 +72,7 @@ class FailureTest {
   }
 
   @Test
+  @Tag("slow")
   void aFailingApplicationStopsTheNodeWithItsCause() throws Exception {
     //
     try (TestNetwork network = TestNetwork.of(4)) {
@@ -119,6 +120,7 @@ class FailureTest {
   }
 
   @Test
+  @Tag("slow")
   void garbageDoesNotStopAnybody() {
     // I-19: every frame that is not processed is counted, with the peer.
     try (TestNetwork network = TestNetwork.of(4).startAll()) {

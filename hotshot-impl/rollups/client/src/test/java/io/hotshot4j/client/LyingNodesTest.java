@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -246,6 +247,7 @@ class LyingNodesTest {
   }
 
   @Test
+  @Tag("slow")
   void oneThatLagsBehindAnother() throws Exception {
     bad.last = 5;
     try (HotShotClient client = client(timeouts(20_000, 100))) {
@@ -256,6 +258,7 @@ class LyingNodesTest {
   }
 
   @Test
+  @Tag("slow")
   void oneThatOnlyClaimsToHaveMoreIsNotFollowed() throws Exception {
     good.last = 5;
     bad.fails = false;

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -189,6 +190,7 @@ class SurprisingAnswersTest {
   }
 
   @Test
+  @Tag("slow")
   void theTransactionsOfAnAbandonedHeadAreSentAgain() {
     DrivenMember member = members.startRelaying(Quirk.SIDE_BRANCH_ACCEPTED);
     member.restart(settings -> settings.blockPeriod(Duration.ofMillis(10)));

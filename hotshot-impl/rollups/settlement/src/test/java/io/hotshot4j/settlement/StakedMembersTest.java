@@ -417,6 +417,7 @@ class StakedMembersTest {
   }
 
   @Test
+  @Tag("slow")
   void aBridgeIsActivatedOnlyOnceTheTableIsKnownToHaveAnAdmitter() {
     deployBridge();
     table.isDown = true;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -117,6 +118,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("slow")
   void noTestClaimsWhatThePageDoesNotList() throws IOException {
     assertEquals(List.of(), Conformance.unlistedClaims(ROOT, page()));
   }

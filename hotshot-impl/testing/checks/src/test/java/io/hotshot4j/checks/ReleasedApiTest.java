@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs written for a release keep working, and the API grows only where it can. */
+@Tag("slow")
 class ReleasedApiTest {
   private static final String LATEST = "9797db719";
 
@@ -34,7 +35,6 @@ class ReleasedApiTest {
   }
 
   @Test
-  @Tag("slow")
   void whatIsMissingIsFound() throws IOException {
     Map<String, byte[]> library = library();
     library.remove("io/hotshot4j/api/HotShotNode.class");

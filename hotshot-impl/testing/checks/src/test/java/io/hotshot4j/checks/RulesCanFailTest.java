@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rule nobody has seen fail proves nothing: each is shown the fixture that breaks it. */
+@Tag("slow")
 class RulesCanFailTest {
   private static final String ROOT = "io.hotshot4j.checks.fixture";
 

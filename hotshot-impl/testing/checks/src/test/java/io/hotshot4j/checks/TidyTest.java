@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ class TidyTest {
   @TempDir private Path untidy;
 
   @Test
+  @Tag("slow")
   void nothingIsLeftUnfinished() throws IOException {
     assertEquals(List.of(), Tidy.unfinished(ROOT));
     write("A.java", "// TO" + "DO later\nint hacksaw;\n// FIX" + "ME\n");
@@ -54,6 +56,7 @@ class TidyTest {
   }
 
   @Test
+  @Tag("slow")
   void linksResolve() throws IOException {
     assertEquals(List.of(), Tidy.brokenLinks(ROOT));
     write("do" + "c/there.md", "## Part\n");
@@ -80,6 +83,7 @@ class TidyTest {
   }
 
   @Test
+  @Tag("slow")
   void documentsOfTheCodeExist() throws IOException {
     assertEquals(List.of(), Tidy.missingDocuments(ROOT));
     write("do" + "c/a.md", "## A part\n```sh\n# comment\n```\n");
@@ -92,6 +96,7 @@ class TidyTest {
   }
 
   @Test
+  @Tag("slow")
   void noMachineIsNamed() throws IOException {
     assertEquals(List.of(), Tidy.machinePaths(ROOT));
     write("run", "cd /ho" + "me/someone\n/ro" + "ot/x\n../framework/x a/wo" + "rk/b\n");
@@ -99,6 +104,7 @@ class TidyTest {
   }
 
   @Test
+  @Tag("slow")
   void noRegistryIsNamed() throws IOException {
     assertEquals(List.of(), Tidy.registryHosts(ROOT));
     write("pom.xml", "https://re" + "po.maven.example\nhttp://maven.apache.org/POM/4.0.0\n");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.explore.Explorer.StateCheck;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -88,6 +89,7 @@ class BoundaryMutantTest {
   }
 
   @Test
+  @Tag("slow")
   void aFloorOfTheOldEpochLetsAMemberSignTwice() {
     violates(
         Mutant.OLD_FLOOR_COUNTS,

@@ -50,6 +50,7 @@ class AwayMembersTest {
   }
 
   @Test
+  @Tag("slow")
   void theyComeBackWithTheRegressionSeedsAndTheFirstOnes() throws InterruptedException {
     run(
         LongStream.concat(

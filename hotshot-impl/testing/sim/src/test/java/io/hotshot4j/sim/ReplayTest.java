@@ -10,6 +10,7 @@ import io.hotshot4j.sim.soak.FailureFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class ReplayTest {
   @Test
+  @Tag("slow")
   void replaysASeed() throws IOException {
     SimConfig config = config();
     Consumer<String> log = Boolean.getBoolean("sim.log") ? System.out::println : line -> {};

@@ -165,6 +165,7 @@ class BridgeFundingTest extends WithWorld {
   }
 
   @Test
+  @Tag("slow")
   void aLightClientThatIsAheadOfTheChainIsNotUsedAgain() throws Exception {
     Map<String, String> variables = variables();
     variables.remove("ESPRESSO_SEQUENCER_URL");
@@ -211,6 +212,7 @@ class BridgeFundingTest extends WithWorld {
   }
 
   @Test
+  @Tag("slow")
   void anEmptyClientDoesNotProveThatTheChainIsNew() {
     Map<String, String> variables = variables();
     variables.remove("ESPRESSO_SEQUENCER_URL");

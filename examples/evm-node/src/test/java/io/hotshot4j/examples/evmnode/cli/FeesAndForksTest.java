@@ -31,6 +31,7 @@ class FeesAndForksTest {
   }
 
   @Test
+  @Tag("slow")
   void aNewChainPaysAFeeAddress() throws Exception {
     try (LocalChain chain = new LocalChain(directory, 1)) {
       Node node = chain.node(0);

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +98,7 @@ class SettlementOptionsTest {
   }
 
   @Test
+  @Tag("slow")
   void theCommandsFailWithOneLine(@TempDir Path directory) throws IOException {
     String genesis = "--genesis=" + directory.resolve("absent.json");
     try (Server l1 = Server.provider(request -> Map.of("result", "0x"))) {

@@ -210,6 +210,7 @@ class SequencerProgramTest {
   }
 
   @Test
+  @Tag("slow")
   void c13_aDirectoryInUseIsNamed() {
     try (NodeHome held = NodeHome.of(directory).lock()) {
       Run run = run("--port=1", CDN, "--storage", held.path().toString());

@@ -165,6 +165,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   void plainHttpIsToldToUseTls() throws Exception {
     try (ApiFixture api = start();
         RawClient client = new RawClient(api.port())) {

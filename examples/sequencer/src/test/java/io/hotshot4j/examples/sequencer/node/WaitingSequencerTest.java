@@ -72,6 +72,7 @@ class WaitingSequencerTest {
   }
 
   @Test
+  @Tag("slow")
   void saysHowManyTransactionsAreLost(@TempDir Path directory) throws IOException {
     Sequencer sequencer = start(directory, GENESIS);
     for (String payload : List.of("a", "b")) {

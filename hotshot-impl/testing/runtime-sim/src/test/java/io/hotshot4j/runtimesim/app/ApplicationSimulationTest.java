@@ -84,6 +84,7 @@ class ApplicationSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void anApplicationMayChangeTheCommittee() {
     List<EpochHistory> histories = new ArrayList<>();
     Supplier<Counter> reversing =
@@ -148,6 +149,7 @@ class ApplicationSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void version2DecidesAndRestoresByCommitCertificates() {
     List<CommitCertificate> seen = new ArrayList<>();
     class Watching extends Counter.WithSnapshots {
@@ -185,11 +187,13 @@ class ApplicationSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void aDurableApplicationWithSnapshotsPasses() {
     withSnapshots(Defect.NONE).restarted(Counter::restarted).seeds(3, SEEDS / 2).run();
   }
 
   @Test
+  @Tag("slow")
   void anApplicationMayAskForItsLastBlockAgain() {
     class Cautious extends Counter {
       Cautious() {

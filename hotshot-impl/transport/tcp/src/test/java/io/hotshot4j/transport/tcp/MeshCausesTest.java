@@ -36,6 +36,7 @@ class MeshCausesTest {
   @AutoClose private final Networks other = new Networks(3);
 
   @Test
+  @Tag("slow")
   void aRefusalReplacesAnEarlierFailureAndEndsWithIt() throws Exception {
     int port = FreePorts.next();
     MeshTransport mesh =

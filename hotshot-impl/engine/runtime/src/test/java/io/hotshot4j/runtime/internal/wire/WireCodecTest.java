@@ -80,6 +80,7 @@ class WireCodecTest {
   }
 
   @Property(tries = 4000, seed = "1")
+  @Tag("slow")
   void aMutatedFrameGivesAMessageOrADecodeException(
       @ForAll @IntRange(max = 17) int which,
       @ForAll @IntRange(max = 4000) int position,

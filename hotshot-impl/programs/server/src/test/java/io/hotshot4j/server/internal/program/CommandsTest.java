@@ -246,6 +246,7 @@ class CommandsTest {
         "2 | needs --state | dev --rehearse",
         "1 | cannot write | types ~/none/machine.d.ts",
       })
+  @Tag("slow")
   void badInputGetsOneLineAndStartsNothing(int status, String message, String command)
       throws IOException {
     setUp("a");

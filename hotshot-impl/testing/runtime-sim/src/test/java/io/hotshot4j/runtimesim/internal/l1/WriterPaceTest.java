@@ -313,6 +313,7 @@ class WriterPaceTest {
   }
 
   @Test
+  @Tag("slow")
   void aThirdPartyWhoIsUpToDateInEveryOtherRoundCannotHoldBackAConfirm() throws Exception {
     ScriptedChain chain = chain(Kind.STATE_MACHINE);
     assertConfirmedDespite(
