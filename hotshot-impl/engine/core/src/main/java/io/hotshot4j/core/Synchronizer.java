@@ -30,10 +30,14 @@ final class Synchronizer {
   /** The longest wait for a payload, and before a view that lacks something counts as stalled. */
   private static final long LONGEST_PATIENCE_NANOS = 500_000_000L;
 
-  /** A gap of more heights than this is closed by ranges. */
+  /**
+   * The gap, in heights, above which the node catches up with range requests.
+   */
   private static final int RANGE_GAP = 8;
 
-  /** A smaller gap is also closed by ranges if single blocks have not closed it in this time. */
+  /**
+   * The time after which a gap of at most {@code RANGE_GAP} heights is also closed with range requests, if requests for single blocks have not closed it.
+   */
   private static final long GAP_PATIENCE_NANOS = 4_000_000_000L;
 
   private final ReplicaState state;
@@ -70,7 +74,9 @@ final class Synchronizer {
     needsPayload = needed;
   }
 
-  /** The certified block, once it and its undecided ancestors are known and accepted here. */
+  /**
+   * Returns the certified block if it and its undecided ancestors are known and accepted by the application. Otherwise requests what is missing and returns empty.
+   */
   Optional<Block> judged(QuorumCertificate qc) {
     if (qc.leaf().equals(state.tree.decided().commitment())) {
       return Optional.of(state.tree.decided());
@@ -118,8 +124,7 @@ final class Synchronizer {
   }
 
   /**
-   * Whether W2 keeps a proposal from being validated yet. This wait must not count as validation,
-   * which stops the view's clock: a leader could then prolong its view by withholding the payload.
+   * Returns whether validation of a proposal must wait for its whole payload (W2). This wait must not count as validation, which stops the view's clock: a leader could then prolong its view by withholding the payload.
    */
   private boolean awaitsWholePayload(Entry entry) {
     return !holdsWholePayload(entry) && !isCertified(entry) && needsPayload.test(entry.block());
@@ -139,7 +144,9 @@ final class Synchronizer {
         : entry.payloadHeld();
   }
 
-  /** A member that keeps shares asks at once, because no payload is on its way to it. */
+  /**
+   * Schedules a request for a block's whole payload. A member that keeps only shares asks at once, because no payload is on its way to it.
+   */
   private void wantWholePayload(Entry entry) {
     View view = entry.block().view();
     fetcher.want(
@@ -165,8 +172,8 @@ final class Synchronizer {
     for (Entry entry : path) {
       all &= mayDoWithout(entry);
     }
-    // The others may have deleted a payload. Asking for ranges finds that out and leads to a
-    // snapshot.
+    // The peers may have pruned a missing payload. Catch-up by ranges detects that and falls back
+    // to a snapshot.
     if (!all && isWide(path.get(path.size() - 1)) && !catchUp.isFruitless()) {
       catchUp.begin();
     }
@@ -196,7 +203,8 @@ final class Synchronizer {
       if (byRanges) {
         catchUp.begin();
       }
-      // Faulty leaders can open a gap of less than a round, and the next view waits for it.
+      // Also requests the single block during catch-up if the gap is shorter than a round of
+      // leaders. Faulty leaders can open such a gap, and the next view waits until it is closed.
       if (!byRanges || gap(top) < state.committee.size()) {
         want(missing.certificate(), state.now);
       }
@@ -322,7 +330,8 @@ final class Synchronizer {
     } else if (!leftOut
         && state.tree.find(block.commitment()).filter(this::awaitsWholePayload).isPresent()) {
       fetchedWhole = block.commitment();
-      fetcher.forgetIf((leaf, view) -> leaf.equals(fetchedWhole)); // The share may be missing too.
+      // Also cancels a pending request for the share, which may still be missing.
+      fetcher.forgetIf((leaf, view) -> leaf.equals(fetchedWhole));
     }
     fetcher.forgetIf(this::isOfNoUse); // Frees capacity to request the parent.
     return true;
@@ -342,7 +351,8 @@ final class Synchronizer {
     }
     fetcher.forgetIf(this::isOfNoUse);
     if (leavesToRanges()) {
-      state.cancelTimer(TimerKind.FETCH); // The end of each turn of catch-up leads here again.
+      // No timer is needed: flush runs again after each round of catch-up.
+      state.cancelTimer(TimerKind.FETCH);
       return;
     }
     OptionalLong hurryNanos = hurry();
@@ -355,8 +365,7 @@ final class Synchronizer {
   }
 
   /**
-   * Whether single requests would only take a slow link away from the ranges, which bring the same
-   * blocks. Faulty leaders cannot open a gap of a round, so no view depends on this node then.
+   * Returns whether to suspend requests for single blocks, because catch-up fetches the same blocks by ranges and already fills the link. This requires a gap longer than a round of leaders, which faulty leaders cannot open, so no view depends on this node then.
    */
   private boolean leavesToRanges() {
     long gap = waitingHeight - state.tree.decided().height().value();
@@ -364,11 +373,7 @@ final class Synchronizer {
   }
 
   /**
-   * Speeds up the requests if the current view has stalled for lack of this member's vote or
-   * proposal. Faulty members that are asked first must not make an honest leader's view fail. A
-   * voter asks the leader, which has everything that its block builds on, after a fixed wait that
-   * {@link TimeoutRule} subtracts. The leader knows no such member, so it doubles its requests. It
-   * begins before its proposal is due, because a missing block may make that due for the others.
+   * Speeds up block requests if the current view has stalled for lack of this member's vote or proposal, so that faulty members that are asked first cannot make an honest leader's view fail. A voter asks the leader, which has every ancestor of its block, after a fixed wait that {@link TimeoutRule} subtracts from its measurements. A leader knows of no member that must have the block, so it doubles its requests. It begins before its proposal is due, because a missing block may already make the proposal due for the other members.
    *
    * @return when to call this again
    */
@@ -404,7 +409,9 @@ final class Synchronizer {
         || state.dispersed() && isCertified(entry);
   }
 
-  /** The end of an epoch proves that its block is certified, without the certificate. */
+  /**
+   * Returns whether a block is certified: its certificate is known, or the proven end of the epoch names it.
+   */
   private boolean isCertified(Entry entry) {
     return entry.certificate().isPresent() || state.ending.isAt(entry.commitment());
   }

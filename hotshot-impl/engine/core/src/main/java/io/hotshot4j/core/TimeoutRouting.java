@@ -17,7 +17,9 @@ final class TimeoutRouting {
   /** The number of draws from the leader schedule, which favours members by their stake. */
   private static final int DRAWS = 32;
 
-  /** Twice the certificates for each member that a collector receives and sends. */
+  /**
+   * The number of certificate broadcasts whose transit time is added to the wait for each collector: twice the number of certificates per member that a collector receives and sends.
+   */
   private static final int BROADCASTS = 6;
 
   private static final long LONGEST_WAIT_NANOS = 8_000_000_000L;
@@ -32,7 +34,9 @@ final class TimeoutRouting {
   /** The view of the highest certificate at the last repetition. */
   private @Nullable View lastRepeatedWith;
 
-  /** The same for earlier views. That view's leader is not asked first again. */
+  /**
+   * The value of {@code lastRepeatedWith} in the last earlier view in which the timeout had to be repeated. The leader of this certified view failed as a collector, and is not asked first again.
+   */
   private @Nullable View failedToCollect;
 
   TimeoutRouting(ReplicaState state, Presence presence, TimeoutRule rule) {
@@ -46,7 +50,9 @@ final class TimeoutRouting {
     repeats = 0;
   }
 
-  /** Returns the first recipients of this member's timeout. The leader's own ends all waits. */
+  /**
+   * Returns the first recipients of this member's timeout: everyone in a small committee, otherwise one collector. The leader also broadcasts, because its timeout ends every member's wait.
+   */
   Recipients first() {
     return state.votesGoToEveryone() || state.leads(state.view())
         ? Recipients.EVERYONE
@@ -59,7 +65,9 @@ final class TimeoutRouting {
     return collectors(++repeats);
   }
 
-  /** Returns the wait for the next repetition, which covers the bytes that the last one causes. */
+  /**
+   * Returns the wait before the timeout is next repeated. It includes the transit time of the traffic that the last transmission causes.
+   */
   long waitNanos() {
     long transit = BROADCASTS * Transit.certificateBroadcastNanos(state.committee.size());
     long first = rule.overdueNanos() * 5 / 4;
@@ -72,7 +80,9 @@ final class TimeoutRouting {
     return collectors(0).contains(member);
   }
 
-  /** Returns whether a member is among those that others may be sending their timeouts by now. */
+  /**
+   * Returns whether other members may by now be sending their timeouts to this member as a collector.
+   */
   boolean collects(int member) {
     return !state.votesGoToEveryone()
         && (collectors(1).contains(member) || repeats > 0 && isLater(member));
@@ -90,7 +100,8 @@ final class TimeoutRouting {
     int regular = repetitions == 0 ? 1 : repetitions == 1 ? Responders.FIRST : Responders.REGULAR;
     IntStream chosen = preferred().limit(regular);
     if (repetitions > 2) {
-      // Faulty members may have many seats in a row, but not most of the stake.
+      // Adds collectors drawn by stake to those chosen in rotation: faulty members may hold many
+      // consecutive indices, but not most of the stake.
       IntStream byStake = draws(-view - repetitions).limit(Responders.FIRST);
       IntStream inTurn =
           IntStream.range(0, size)
@@ -106,8 +117,7 @@ final class TimeoutRouting {
   }
 
   /**
-   * Returns the members that are asked first. The leader of the highest certified block has just
-   * been working. The others are scattered, because the next leaders may all be silent.
+   * Returns the candidates for collector, in order of preference. The leader of the highest certified block comes first, because it has just been working. The others are drawn pseudorandomly, because the next leaders may all be silent.
    */
   private IntStream preferred() {
     View certified = state.record.highQc().view();

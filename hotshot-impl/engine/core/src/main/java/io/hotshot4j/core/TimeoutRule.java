@@ -9,24 +9,27 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * Derives the waits of a view from each leader's last view. A wait grows only on evidence that
- * faulty members cannot produce. {@code doc/spec/safety.md} has the proof (L12).
+ * Computes the adaptive view timeout and related waits from the outcome of each leader's last view. A wait grows only on evidence that faulty members cannot produce. {@code doc/spec/safety.md} has the proof (L12).
  */
 final class TimeoutRule {
   /** The ratio of a timeout to the duration that it is derived from. */
   static final int FACTOR = 4;
 
-  /** No timeout is shorter, and a voter waits this long for an ancestor that it lacks. */
+  /**
+   * The shortest view timeout. It is also how long a voter waits for a missing ancestor before it asks the leader.
+   */
   static final long SHORTEST_NANOS = 100_000_000L;
 
   private static final long SECOND = 1_000_000_000L;
 
   /**
-   * After so many silent views, a leader gets no wait. Its link may only be busy with a payload.
+   * The number of consecutive silent views after which members may stop waiting for a leader. One is not enough, because the leader's link may only be busy with a payload.
    */
   private static final int SILENT_VIEWS = 3;
 
-  /** How long a view with a large payload counts, because its leader may never have another. */
+  /**
+   * How long the duration of a view with a large payload is remembered. It must expire, because its leader may never propose another large payload.
+   */
   private static final long PAYLOAD_MEMORY_NANOS = 300 * SECOND;
 
   /** The outcome of a leader's last view. */
@@ -65,13 +68,17 @@ final class TimeoutRule {
   private final Turn[] turns;
   private final Latency latency;
 
-  /** For each leader, twice its last view, plus 1 if that failed. Only a higher outcome is new. */
+  /**
+   * The last recorded outcome of each leader, encoded as twice the view number, plus 1 if the view failed. A failure is new only if its code is higher.
+   */
   private final long[] outcomes;
 
   private long slowNanos;
   private int grants;
 
-  /** The latency that a measured round trip shows. */
+  /**
+   * The latency estimated from a measured round trip.
+   */
   private long probedNanos;
 
   /** Creates a rule without measurements. No timeout exceeds {@code maximumNanos}. */
@@ -79,7 +86,7 @@ final class TimeoutRule {
     this.committee = committee;
     this.leaders = leaders;
     this.maximumNanos = maximumNanos;
-    // In a larger committee, more leaders in a row can be faulty.
+    // A larger committee gets a lower minimum, because more consecutive leaders can be faulty.
     minimumNanos = committee.size() <= 16 ? SECOND : SECOND / 2;
     turns = Stream.generate(Turn::new).limit(committee.size()).toArray(Turn[]::new);
     latency = new Latency(committee);
@@ -88,7 +95,7 @@ final class TimeoutRule {
 
   /** Returns this leader's timeout after so many failed views since the last decision. */
   long timeoutNanos(int leader, int failedViews) {
-    int failedRounds = Math.min(failedViews / turns.length, 17); // Exceeds any maximum.
+    int failedRounds = Math.min(failedViews / turns.length, 17); // 17 doublings exceed any maximum.
     if (failedRounds > 0) {
       return fullNanos(minimumNanos << failedRounds);
     }
@@ -101,8 +108,7 @@ final class TimeoutRule {
   }
 
   /**
-   * The minimum is halved after each failed view, but leaves time for a first heartbeat, and for
-   * the two further certificates in the proposal.
+   * Returns the minimum timeout for a leader. It is halved with each failed view, but still covers the leader's last view duration, a first heartbeat, and the two further certificates in the proposal.
    */
   private long minimumNanos(Turn turn, int failedViews) {
     long least =
@@ -115,7 +121,9 @@ final class TimeoutRule {
     return minimumNanos >> Math.min(failedViews, Long.SIZE - 1);
   }
 
-  /** Covers a view in which everything that faulty members can withhold must be recovered. */
+  /**
+   * Returns the base timeout: the minimum plus a multiple of the latency. It suffices for a view in which everything that faulty members can withhold must be fetched.
+   */
   private long baseNanos(long minimum) {
     return minimum + 2 * FACTOR * latencyNanos();
   }
@@ -124,7 +132,9 @@ final class TimeoutRule {
     return Math.max(probedNanos, latency.provenNanos());
   }
 
-  /** Gives a view the time for {@link #FACTOR} such round trips. */
+  /**
+   * Records a measured round-trip time, so that a view's timeout covers {@link #FACTOR} round trips.
+   */
   void setRoundTrip(long nanos) {
     probedNanos = Math.max(0, Math.min(nanos, maximumNanos) - SHORTEST_NANOS) / 2;
   }
@@ -175,7 +185,9 @@ final class TimeoutRule {
         halved / 4 + votingNanos(latencyNanos()));
   }
 
-  /** Once there is any latency, the views of distant leaders take several times as long. */
+  /**
+   * Returns the time to allow for voting at this latency. Small latencies get a higher multiple, because the views of distant leaders take several times as long as the estimate.
+   */
   private static long votingNanos(long latencyNanos) {
     return 5 * latencyNanos + Math.min(15 * latencyNanos, 2 * SHORTEST_NANOS);
   }
@@ -197,7 +209,9 @@ final class TimeoutRule {
         > (committee.totalStake() - 1) / 3;
   }
 
-  /** Records how a view ended. A proof of slow builds is good for the two views of a decision. */
+  /**
+   * Records whether a leader's build overran its view, and by how much the view exceeded its deadline. Once overruns prove that builds are slow, that proof lasts for two more overrunning views, enough to decide a block, and is then cleared.
+   */
   void ended(int leader, boolean overran, long excessNanos) {
     turns[leader].excessNanos = excessNanos;
     if (!overran || !provesSlowBuilds(leader)) {
@@ -227,7 +241,9 @@ final class TimeoutRule {
     turns[leader].silentViews = Math.min(turns[leader].silentViews + 1, SILENT_VIEWS);
   }
 
-  /** Returns whether this leader has stayed silent for long enough to lose its wait. */
+  /**
+   * Returns whether this leader has been silent in so many consecutive views that members may stop waiting for it.
+   */
   boolean staysSilent(int leader) {
     return turns[leader].silentViews == SILENT_VIEWS;
   }
@@ -241,7 +257,9 @@ final class TimeoutRule {
         <= (committee.totalStake() - 1) / 3;
   }
 
-  /** A view that got no wait does not count as slow, or faulty leaders could add theirs to it. */
+  /**
+   * Records that members did not wait for this leader's view, so it does not count as slow. Otherwise faulty leaders could add their own slow views to it and raise the timeout.
+   */
   void waived(int leader) {
     turns[leader].slowNanos = 0;
     updateSlowDuration();
@@ -325,7 +343,9 @@ final class TimeoutRule {
     slowNanos = provenNanos(turn -> turn.slowNanos);
   }
 
-  /** Returns the longest duration that leaders with more than a third of the stake have. */
+  /**
+   * Returns the longest duration that is reached or exceeded by leaders with more than a third of the stake, and thus by an honest one.
+   */
   private long provenNanos(ToLongFunction<Turn> duration) {
     long proven = 0;
     long missed = Long.MAX_VALUE;

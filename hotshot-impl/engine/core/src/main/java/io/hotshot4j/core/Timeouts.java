@@ -54,7 +54,9 @@ final class Timeouts {
         new TimeoutCollector(state.membership, config.quorums(), config.rules().thresholds());
   }
 
-  /** Attests a timeout of the current view, once. */
+  /**
+   * Times out in the current view: has this member's timeout signed and sent, unless it has already timed out.
+   */
   void giveUp() {
     schedule.onGivenUp();
     if (state.self.isEmpty() || state.hasGivenUp()) {
@@ -78,9 +80,7 @@ final class Timeouts {
   }
 
   /**
-   * Makes up for the statements that a held replica has not repeated at its start. A member that is
-   * in every quorum only times out, so that no vote from before the hold completes a certificate.
-   * It stays in its view, because a signing floor covers only views that a certificate opened (J2).
+   * Resends the statements that the replica could not repeat at startup because signing was on hold. A member that is in every quorum only times out, so that no vote from before the hold completes a certificate. It stays in its view, because a signing floor covers only views that a certificate opened (J2).
    */
   void afterHold() {
     if (!state.maySign()) {
@@ -104,7 +104,8 @@ final class Timeouts {
     timeout.vote().ifPresent(certifier::onVote);
     if (state.view().isAfter(view)) {
       if (collects) {
-        state.send(Recipients.EVERYONE, state.certificates()); // The vote has completed them.
+        // The vote in the timeout has just completed a quorum certificate.
+        state.send(Recipients.EVERYONE, state.certificates());
       }
       laggards.onOldTimeout(from, view);
       return;
@@ -139,8 +140,7 @@ final class Timeouts {
   }
 
   /**
-   * Broadcasts the first timeout that a collector is sent, so that idle members start to wait. If
-   * it has had one before, everyone probably has, so it does so only if the view still goes on.
+   * Rebroadcasts a timeout that this member has received as a collector, at most once per view, so that idle members start their view clocks. If it has already seen a timeout for this view, everyone probably has, so it rebroadcasts only if the view still has not ended two timeouts later.
    */
   private void announce(Timeout timeout, boolean isCollected) {
     boolean isOwn = state.isSelf(state.peer(timeout.signer()));
@@ -180,8 +180,7 @@ final class Timeouts {
   }
 
   /**
-   * Times out together with members of whom one is honest, in their view. A replica that is
-   * validating votes first: the others may have timed out only because they were faster.
+   * Enters a view in which at least one honest member has timed out, and times out too. A replica that is validating votes first: the others may have timed out only because they were faster.
    */
   void join(View view) {
     if (view.isAfter(state.view())) {

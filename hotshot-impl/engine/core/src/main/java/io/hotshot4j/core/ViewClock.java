@@ -41,7 +41,9 @@ final class ViewClock {
     }
   }
 
-  /** Limits the wait for members that validate this view's block more slowly. */
+  /**
+   * Limits the extra time that the deadline allows for members that validate this view's block more slowly than this one.
+   */
   void limitSpread(long nanos) {
     mostSpreadNanos = nanos;
   }
@@ -62,7 +64,9 @@ final class ViewClock {
     return true;
   }
 
-  /** This replica will not vote, so it need not wait for members that validate more slowly. */
+  /**
+   * Records that the application rejected the block. This replica will not vote, so the deadline no longer allows for members that validate more slowly.
+   */
   void onRejected() {
     isRejected = true;
   }
@@ -90,7 +94,9 @@ final class ViewClock {
     return Math.max(0, validatingSinceNanos.orElse(now) - dueNanos.orElse(now) - validatedNanos);
   }
 
-  /** Returns the part of that time since the proposal, or -1 without a proposal. */
+  /**
+   * Returns the time since the proposal arrived, excluding validation, or -1 without a proposal.
+   */
   long votingNanos(long now) {
     return hasProposal() ? Math.max(0, elapsedNanos(now) - awaitedNanos(now)) : -1;
   }

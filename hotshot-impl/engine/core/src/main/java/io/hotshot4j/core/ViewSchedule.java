@@ -17,7 +17,9 @@ import java.util.OptionalLong;
  * TimeoutRule} applies.
  */
 final class ViewSchedule {
-  /** The most that validation adds to the maximum view duration: one each for block and parent. */
+  /**
+   * The most that validation adds to the maximum view duration, in configured view timeouts: one for the block and one for its parent.
+   */
   private static final int VIEW_TIMEOUTS_FOR_VALIDATION = 2;
 
   private static final int MAX_DOUBLINGS = 16;
@@ -53,15 +55,19 @@ final class ViewSchedule {
   /** The block of this view, if the application has rejected it. */
   private Optional<Hash> rejected = Optional.empty();
 
-  /** Until when an observer waits for the later leader that it has turned to in this view. */
+  /**
+   * The time until which an observer waits for the later leader that it has switched to in this view.
+   */
   private OptionalLong passedOverUntilNanos = OptionalLong.empty();
 
   /**
-   * Whether the timer counts on undecided transactions, which a late payload or block may decide.
+   * Whether the chain had undecided transactions when the timers were last set. A late payload or block may decide them, and the timers must then be set again.
    */
   private boolean hadUndecided;
 
-  /** Whether the timer counts on a trailing block. */
+  /**
+   * Whether a trailing block was needed when the timers were last set.
+   */
   private boolean neededTrailing;
 
   private boolean changed;
@@ -97,8 +103,9 @@ final class ViewSchedule {
     proposal.onViewEntered();
     changed = true;
     if (rejected.isPresent() && rejected.get().equals(state.record.highQc().leaf())) {
-      // A quorum disagrees with this member. If its clock is wrong, it learns the time from further
-      // proposals. If its state is wrong, it finds out when the block is decided.
+      // A quorum certified a block that this member rejected, so it expects a proposal now. If its
+      // clock is wrong, it learns the time from further proposals. If its state is wrong, it finds
+      // out when the block is decided.
       onDemand();
     }
     rejected = Optional.empty();
@@ -109,14 +116,15 @@ final class ViewSchedule {
     changed = true;
   }
 
-  /** A member has timed out in the current view, or has reminded this leader. */
+  /**
+   * Makes the proposal due now. Called when a member has timed out in the current view, or has sent this leader a reminder.
+   */
   void onDemand() {
     changed |= proposal.demand(state.now);
   }
 
   /**
-   * A member has sent its certificates, which shows that it can lead. From the leader they are a
-   * heartbeat, and to the leader a reminder, except those that are sent when a view begins.
+   * Handles a member's {@code Certificates} message, which shows that the member is not silent. From the leader it is a heartbeat, and to the leader it is a reminder to propose, unless it arrives just after the view began.
    */
   void onCertificates(int sender) {
     boolean late = !hasJustBegun();
@@ -127,7 +135,8 @@ final class ViewSchedule {
       }
     } else if (!clock.hasProposal()) {
       setLeaderActive(true);
-      // A single message may be an answer to a trailing one, and must not wake an idle network.
+      // Requires a second heartbeat unless views have failed: a single message may only be the
+      // reply to a late message, and must not wake an idle network.
       if (late && (++heartbeats > 1 || state.pacemaker.failedViews() > 0)) {
         changed |= proposal.demand(state.now - ViewClock.HEARTBEAT_NANOS);
       }
@@ -139,7 +148,9 @@ final class ViewSchedule {
     return state.now - state.pacemaker.enteredNanos() < ViewClock.HEARTBEAT_NANOS / 4;
   }
 
-  /** A proposal has arrived. It shows that its leader is not silent even if its view has ended. */
+  /**
+   * Records the arrival of a proposal with a payload of this length. It shows that its leader is not silent even if its view has ended.
+   */
   void onProposal(View view, int bytes) {
     if (state.view().isAfter(view)) {
       rule.setSilent(state.leaders.leader(view), false);
@@ -156,7 +167,9 @@ final class ViewSchedule {
     }
   }
 
-  /** The application has rejected the proposal, so the leader is no better than a silent one. */
+  /**
+   * Records that the application has rejected the proposal, and treats the leader as silent.
+   */
   void onRejected(Hash leaf) {
     rejected = Optional.of(leaf);
     clock.onRejected();
@@ -187,7 +200,9 @@ final class ViewSchedule {
     presence.waitedInVain(state.leader(), state.view());
   }
 
-  /** An observer cannot time out. It has turned to the next leader, who gets the same timeout. */
+  /**
+   * Restarts the view timer when an observer, which cannot time out, switches to the next leader. That leader gets the same timeout.
+   */
   void onPassedOver() {
     long until = state.now + timeoutNanos();
     passedOverUntilNanos = OptionalLong.of(until);
@@ -201,7 +216,8 @@ final class ViewSchedule {
     rule.certifiedAfter(
         state.leaders.leader(view), view.equals(state.view()) ? clock.wholeNanos(state.now) : -1);
     if (view.equals(state.view())) {
-      // A faulty leader can make another member validate the parent in this view.
+      // Subtracts the parent's validation time, because a faulty leader can make another member
+      // validate the parent in this view.
       long nanos = Math.max(0, clock.elapsedNanos(state.now) - parentValidationNanos);
       long build = isBuilding() ? heartbeats * ViewClock.HEARTBEAT_NANOS : 0;
       rule.payloadEnded(state.leader(), payloadBytes, Math.min(nanos, timeoutNanos()), state.now);
@@ -231,12 +247,16 @@ final class ViewSchedule {
     rule.ended(state.leaders.leader(view), overran, excess);
   }
 
-  /** An honest leader may send its certificates twice for other reasons than a build. */
+  /**
+   * Returns whether the leader's heartbeats show that it is building a block. That takes three, because an honest leader may send its certificates twice for other reasons.
+   */
   private boolean isBuilding() {
     return heartbeats >= 3;
   }
 
-  /** A block or its certificate has arrived. The views that a certified block skips have failed. */
+  /**
+   * Handles the arrival of a block or its certificate. If the block is certified, records the views between it and its parent as failed.
+   */
   void onBlock(Hash leaf) {
     Entry entry = state.tree.find(leaf).orElse(null);
     if (entry != null && entry.certificate().isPresent()) {
@@ -244,7 +264,9 @@ final class ViewSchedule {
     }
   }
 
-  /** A certificate proves that every view between these two has a timeout certificate. */
+  /**
+   * Records the views strictly between these two as failed. The caller has a certificate that proves that each of them has a timeout certificate.
+   */
   void onSkipped(View before, View after) {
     // In a committee of one, each failed view doubles the timeout anyway.
     if (!after.follows(before) && state.committee.size() > 1) {
@@ -302,7 +324,8 @@ final class ViewSchedule {
     boolean awaitsBuild = isBuilding() && rejected.isEmpty();
     long extension = awaitsBuild ? rule.extensionNanos(state.leader(), state.buildNanos()) : 0;
     if (clock.hasProposal()) {
-      // The rest of the build time would only keep a view alive that some members have left.
+      // Limits the extension once the proposal has arrived: the rest of the build time would only
+      // prolong a view that some members have left.
       extension = Math.min(extension, 2 * clock.awaitedNanos(state.now));
     }
     long at = Math.min(limit, clock.deadlineNanos(limit) + extension);
@@ -332,7 +355,9 @@ final class ViewSchedule {
     clock.set(state.now, proposal.dueNanos(), Math.max(timeoutNanos(), forHeartbeats) + forParent);
   }
 
-  /** Whether a leader that stays silent or has given up gets no wait, because it is dispensable. */
+  /**
+   * Returns whether to time out without waiting for the leader: it has been silent for several views or has itself timed out, and the other leaders keep the chain deciding without it.
+   */
   private boolean isWaitWaived() {
     return (rule.staysSilent(state.leader()) || leaderHasGivenUp && !clock.hasProposal())
         && state.hasDecidedInLastRound()
@@ -377,8 +402,7 @@ final class ViewSchedule {
   }
 
   /**
-   * How much longer a proposal's payload may be in transit. A second copy would queue behind the
-   * first, so on links that have proved slow it is requested as late as it can still arrive.
+   * Returns the extra time to wait for a proposal's payload before requesting it. A second copy would queue behind the first, so on links that have proved slow it is requested as late as still lets it arrive within the view.
    */
   long transitNanos(Block proposed) {
     long timeout = proposed.view().equals(state.view()) ? payloadTimeoutNanos : 0;

@@ -39,7 +39,9 @@ final class VoteRouting {
         || state.self.isPresent() && state.self.getAsInt() == collector(view);
   }
 
-  /** Sends this member's vote, which the next leader has been sent, to the collector too. */
+  /**
+   * Sends this member's vote to the collector, if that is not the next leader, which has already been sent it.
+   */
   void onVoted(Vote vote) {
     int collector = collector(vote.view());
     if (!state.votesGoTo(vote.view()).equals(Recipients.EVERYONE)

@@ -7,22 +7,26 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * A few signatures verified together. Each has its own equation, so a bad one is known by itself
- * and no answer depends on the others. They share the inversion that encoding a point needs, a
- * fifth of the work. One thread.
+ * Verifies a few Ed25519 signatures together. Each is checked with its own equation, so no result depends on the others. They share the field inversion needed to encode a point, which is a fifth of the work. Not thread-safe.
  */
 final class Batch {
-  /** More would save little, and a forged certificate costs one batch before it is refused. */
+  /**
+   * The number of signatures per batch. More would save little, and a forged certificate costs one batch before it is rejected.
+   */
   static final int SIZE = 8;
 
-  /** That a key signed a message; any bytes. */
+  /**
+   * A key, message and signature to verify. They may be malformed.
+   */
   record Signed(PublicKey key, Bytes message, Bytes signature) {}
 
   private record Open(int index, KnownKey key, EdwardsSum expected) {}
 
   private Batch() {}
 
-  /** Those that are valid for certain. The others have to be verified one by one. */
+  /**
+   * Returns the indices of the signatures that are certainly valid. The others must be verified individually.
+   */
   static BitSet accepted(KeyCache keys, List<Signed> batch) {
     BitSet accepted = new BitSet();
     List<Open> open = new ArrayList<>(batch.size());

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies signatures of keys without tables in one equation, in which they share the doublings.
+ * Batch-verifies the signatures of keys that have no precomputed table, in one equation that shares the point doublings.
  *
  * <p>With a factor z of 128 bits for each signature, it checks that [8] of the sum of [z]([k]A + R
  * - [S]B) is neutral. That holds if each signature satisfies the cofactored equation of {@code
@@ -18,10 +18,14 @@ import org.jspecify.annotations.Nullable;
  * because the factors are hashes of all inputs. A failure says nothing about any one signature.
  */
 final class CombinedCheck {
-  /** Fewer signatures are verified faster one by one. */
+  /**
+   * The smallest batch. Fewer signatures are verified faster individually.
+   */
   private static final int FEWEST = 4;
 
-  /** More would save little, and one invalid signature wastes the work for all. */
+  /**
+   * The largest batch. More would save little, and one invalid signature wastes the work for all.
+   */
   static final int MAX_SIGNATURES = 64;
 
   private static final int WIDTH = 4;
@@ -35,7 +39,7 @@ final class CombinedCheck {
   private CombinedCheck() {}
 
   /**
-   * Returns those that are valid for certain. The others have to be verified one by one.
+   * Returns the indices of the signatures that are certainly valid. The others must be verified individually.
    *
    * @param done the signatures to leave out
    */
@@ -75,7 +79,7 @@ final class CombinedCheck {
   private static boolean holds(List<Part> parts) {
     MessageDigest digest = KeyTable.sha512();
     for (Part part : parts) {
-      digest.update(part.challenge()); // It covers R, the key and the message.
+      digest.update(part.challenge()); // The challenge covers R, the key and the message.
       digest.update(part.s());
     }
     byte[] seed = digest.digest();

@@ -12,7 +12,9 @@ import java.util.BitSet;
 import java.util.List;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/** Strict verification: whatever is malformed is false. */
+/**
+ * Verifies Ed25519 signatures strictly. A malformed key or signature yields false.
+ */
 final class Ed25519Verifier implements Verifier, SignatureList.Check {
   static final int SIGNATURE_LENGTH = Ed25519.SIGNATURE_SIZE;
 
@@ -69,10 +71,13 @@ final class Ed25519Verifier implements Verifier, SignatureList.Check {
     return valid(all, true).cardinality() == all.size();
   }
 
-  /** Which are valid; if {@code untilInvalid}, of those before the first that is not. */
+  /**
+   * Returns the indices of the valid signatures. If {@code untilInvalid}, stops at the first invalid one.
+   */
   BitSet valid(List<Batch.Signed> all, boolean untilInvalid) {
     BitSet valid = new BitSet(all.size());
-    // Most clients sign too rarely to have a table.
+    // Clients use the larger batches of CombinedCheck, because most sign too rarely to have a
+    // table.
     int size = keys.isForClients ? CombinedCheck.MAX_SIGNATURES : Batch.SIZE;
     for (int from = 0; from < all.size(); from += size) {
       List<Batch.Signed> batch = all.subList(from, Math.min(all.size(), from + size));

@@ -3,7 +3,9 @@ package io.hotshot4j.crypto;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The curve -x^2 + y^2 = 1 + d x^2 y^2, its base point, and points by their encodings. */
+/**
+ * The curve -x^2 + y^2 = 1 + d x^2 y^2: its constants, its base point, and the decoding and validation of points.
+ */
 final class Edwards25519 {
   /** d = -121665/121666. */
   private static final FieldElement D =
@@ -21,11 +23,15 @@ final class Edwards25519 {
   /** The A of the Montgomery form v^2 = u^3 + A u^2 + u. */
   private static final int MONTGOMERY_A = 486_662;
 
-  /** A root of -(A + 2): v = SCALE u / x. */
+  /**
+   * A square root of -(A + 2), which converts to the Montgomery form: v = SCALE u / x.
+   */
   private static final FieldElement SCALE =
       number(0x0f26edf460a006bbL, 0xd27b08dc03fc4f7eL, 0xc5a1d3d14b7d1a82L, 0xcc6e04aaff457e06L);
 
-  /** A root of A + 2, less 2: the slope of the tangent in {@link #hasPrimeOrder}. */
+  /**
+   * The slope of the tangent in {@link #hasPrimeOrder}: sqrt(A + 2) - 2.
+   */
   private static final FieldElement SLOPE =
       number(0x6be4f497f9a9c2afL, 0xc21fa77ad7f4a6efL, 0x635a11c7284a9363L, 0xe9a248ef9c884413L);
 
@@ -35,7 +41,9 @@ final class Edwards25519 {
 
   private Edwards25519() {}
 
-  /** With the highest word first, as numbers are written. */
+  /**
+   * Returns the field element made of four 64-bit words, most significant first.
+   */
   private static FieldElement number(long w3, long w2, long w1, long w0) {
     return new FieldElement().read(new long[] {w0, w1, w2, w3});
   }
@@ -46,9 +54,9 @@ final class Edwards25519 {
   }
 
   /**
-   * A point by its encoding.
+   * Decodes a point without checking that it is on the curve.
    *
-   * @param encoded the lowest word first; of a point that is known to be on the curve
+   * @param encoded the encoding, least significant word first
    */
   static EdwardsSum decode(long[] encoded) {
     FieldElement y = new FieldElement().read(encoded);
@@ -72,7 +80,7 @@ final class Edwards25519 {
   }
 
   /**
-   * Returns whether a decoded point has order L, with two powers in place of a multiplication by L.
+   * Returns whether a decoded point has order L, using two field exponentiations in place of a multiplication by L.
    *
    * <p>The group is Z8 x ZL. Its doubles are the points whose u = (1 + y) / (1 - y) is a square
    * w^2. They are the images of the 2-isogenous curve Y^2 = X (X - A - 2) (X - A + 2), whose group
@@ -90,7 +98,8 @@ final class Edwards25519 {
     if (!below.setProduct(below, u).isSame(above)) {
       return false;
     }
-    // X, e and the line are multiplied by x, and fourth powers do not count, which avoids division.
+    // Avoids division by scaling X, e and the line by x. That adds a fourth power, which does not
+    // change the pairing.
     FieldElement twoW = new FieldElement().setSum(w, w);
     FieldElement e = new FieldElement().setDifference(u, ONE);
     e.setSum(e, e).setProduct(e, point.x).setSum(e, new FieldElement().setProduct(SCALE, twoW));
@@ -103,13 +112,17 @@ final class Edwards25519 {
     return pairing.setSquare(pairing).setProduct(pairing, base).isSame(ONE);
   }
 
-  /** The negative of a product. */
+  /**
+   * Returns -a, with its limbs in the range of a product.
+   */
   static FieldElement minus(FieldElement a) {
     FieldElement minus = new FieldElement().setDifference(new FieldElement(), a);
     return minus.setProduct(minus, ONE);
   }
 
-  /** One of the two roots of x^2 = (y^2 - 1) / (d y^2 + 1) = u/v. */
+  /**
+   * Returns one of the two x coordinates for y: a square root of (y^2 - 1) / (d y^2 + 1).
+   */
   private static FieldElement x(FieldElement y) {
     FieldElement u = new FieldElement().setSquare(y);
     FieldElement v = new FieldElement().setProduct(u, D);
@@ -117,7 +130,9 @@ final class Edwards25519 {
     return root(u, v.setSum(v, ONE));
   }
 
-  /** A root of u/v if there is one; u is a product. */
+  /**
+   * Returns a square root of u/v if one exists. The limbs of u must be in the range of a product.
+   */
   private static FieldElement root(FieldElement u, FieldElement v) {
     // u v^3 (u v^7)^((p - 5) / 8) is the root, or the root of -1 times it is.
     FieldElement v3 = new FieldElement().setSquare(v);

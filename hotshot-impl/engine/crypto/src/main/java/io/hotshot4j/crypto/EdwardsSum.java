@@ -1,23 +1,24 @@
 package io.hotshot4j.crypto;
 
 /**
- * A point of edwards25519 that others are added to: (X/Z, Y/Z) with T = XY/Z, in the formulas that
- * hold for all points (Hisil, Wong, Carter and Dawson 2008). For public data only.
+ * A mutable point of edwards25519 that accumulates a sum. It uses extended coordinates, (X/Z, Y/Z) with T = XY/Z, and the complete addition formulas (Hisil, Wong, Carter and Dawson 2008). For public data only.
  */
 final class EdwardsSum {
-  /** The size of a point (x, y) as {@link #add} takes it: y + x, y - x and 2dxy. */
+  /**
+   * The number of limbs in a term, the form of a point (x, y) that {@link #add} takes: y + x, y - x and 2dxy.
+   */
   static final int TERM_LIMBS = 3 * FieldElement.LIMBS;
 
-  /** X. */
   final FieldElement x = new FieldElement();
 
-  /** Y. */
   final FieldElement y = new FieldElement();
 
   /** Z, never zero. */
   final FieldElement z = new FieldElement();
 
-  /** Means nothing. Without a place for their result, the compiler drops loads made ahead. */
+  /**
+   * A sink for the values of prefetching loads, which the compiler would otherwise remove. Its value is meaningless.
+   */
   long prefetched;
 
   private final FieldElement t = new FieldElement();
@@ -28,7 +29,9 @@ final class EdwardsSum {
   private final FieldElement d = new FieldElement();
   private final FieldElement e = new FieldElement();
 
-  /** The point that changes nothing. */
+  /**
+   * Sets this point to the neutral element.
+   */
   EdwardsSum setNeutral() {
     x.setSmall(0);
     y.setSmall(1);
@@ -37,7 +40,9 @@ final class EdwardsSum {
     return this;
   }
 
-  /** A point by its coordinates. */
+  /**
+   * Sets this point to the given affine coordinates.
+   */
   EdwardsSum set(FieldElement pointX, FieldElement pointY) {
     x.set(pointX);
     y.set(pointY);
@@ -54,19 +59,25 @@ final class EdwardsSum {
     return this;
   }
 
-  /** Turns it into its negative. */
+  /**
+   * Negates this point in place.
+   */
   EdwardsSum negate() {
     x.set(Edwards25519.minus(x));
     t.set(Edwards25519.minus(t));
     return this;
   }
 
-  /** Its only encoding: y, and above it the lowest bit of x. */
+  /**
+   * Returns the canonical encoding as four words: y, with the lowest bit of x in bit 255.
+   */
   long[] encoded() {
     return encoded(new FieldElement().setInverse(z));
   }
 
-  /** The same with the inverse of Z. */
+  /**
+   * Returns the canonical encoding, given the already computed inverse of Z.
+   */
   long[] encoded(FieldElement inverse) {
     long[] words = new long[4];
     long[] encoded = new long[4];
@@ -76,7 +87,9 @@ final class EdwardsSum {
     return encoded;
   }
 
-  /** The inverse of each Z, by one inversion for all (Montgomery). None of them is zero. */
+  /**
+   * Returns the inverse of each point's Z, which is never zero, with a single inversion (Montgomery's trick).
+   */
   static FieldElement[] inverses(EdwardsSum[] points) {
     FieldElement[] results = new FieldElement[points.length];
     FieldElement product = new FieldElement().setSmall(1);
@@ -93,8 +106,7 @@ final class EdwardsSum {
   }
 
   /**
-   * Adds the point whose term stands there, or its negative, which has the first two parts
-   * exchanged and the third one negated. Without a branch, which no processor could predict.
+   * Adds or subtracts the point stored in {@code terms} at offset {@code at}. Subtraction swaps the term's first two parts and negates the third. It uses no branch, because the processor could not predict the sign.
    *
    * @param sign 0 to add, -1 to subtract
    */
@@ -119,7 +131,9 @@ final class EdwardsSum {
     z.setProduct(e, d);
   }
 
-  /** Adds it to itself. */
+  /**
+   * Doubles this point in place.
+   */
   void twice() {
     a.setSquare(x);
     b.setSquare(y);

@@ -20,10 +20,14 @@ import org.jspecify.annotations.Nullable;
 final class KeyCache {
   static final int CAPACITY = 8192;
 
-  /** A larger committee verifies the signatures of the others more slowly. */
+  /**
+   * The maximum number of keys with a precomputed table. Signatures of further keys are verified more slowly.
+   */
   static final int MAX_TABLES = 512;
 
-  /** The first so many are large and take 25 MB; the small ones take 10 MB. */
+  /**
+   * The number of tables that are large; later ones are small. In total, the large tables take 25 MB and the small ones 10 MB.
+   */
   static final int LARGE_TABLES = 100;
 
   private final ConcurrentHashMap<PublicKey, KnownKey> keys = new ConcurrentHashMap<>();
@@ -53,7 +57,9 @@ final class KeyCache {
     return new KeyCache(true);
   }
 
-  /** The key, or null unless it is a canonical encoding of a point of prime order. */
+  /**
+   * Returns the cached key, decoding and adding it if necessary, or null unless it is a canonical encoding of a point of prime order.
+   */
   @Nullable KnownKey find(PublicKey key) {
     KnownKey known = keys.get(key);
     if (known != null) {
@@ -64,7 +70,8 @@ final class KeyCache {
       return null;
     }
     if (keys.size() >= CAPACITY) {
-      // In this order, as a table that another thread makes meanwhile is counted or dropped.
+      // Resets the table counts before the keys, so a table that another thread builds meanwhile is
+      // either counted or dropped.
       forgetTables();
       keys.clear();
     }
@@ -73,12 +80,16 @@ final class KeyCache {
         first -> new KnownKey(new KeyCheck(first.encoded(), point, this::newTable), !isForClients));
   }
 
-  /** The key, if it was found before. */
+  /**
+   * Returns the key if it is already cached, and null otherwise.
+   */
   @Nullable KnownKey known(PublicKey key) {
     return keys.get(key);
   }
 
-  /** One more table, as far as there is room. */
+  /**
+   * Builds a precomputed table for a key, or returns empty if {@code MAX_TABLES} are in use.
+   */
   Optional<KeyTable> newTable(Bytes key) {
     boolean isLarge;
     synchronized (this) {

@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  * affects only speed. Any thread.
  */
 final class KeyCheck implements KnownKey.Check {
-  /** Making a table takes as long as verifying about so many signatures without. */
+  /**
+   * The number of valid signatures after which a key gets a table. Building one takes about as long as verifying this many without it.
+   */
   static final int TABLE_AFTER = 8;
 
   private final Bytes key;
@@ -24,9 +26,9 @@ final class KeyCheck implements KnownKey.Check {
   private volatile @Nullable KeyTable table;
 
   /**
-   * Of a key and the point that it stands for.
+   * Creates a verifier for an encoded key and its decoded point.
    *
-   * @param tables asked once, for the table of the key if there is room
+   * @param tables called at most once; returns the key's table, or empty if there is no capacity
    */
   KeyCheck(Bytes key, PublicPoint point, Function<Bytes, Optional<KeyTable>> tables) {
     this.key = key;
@@ -34,7 +36,9 @@ final class KeyCheck implements KnownKey.Check {
     this.tables = tables;
   }
 
-  /** A message, and a signature of 64 bytes. */
+  /**
+   * Returns whether a signature, which must have 64 bytes, is valid for the message.
+   */
   @Override
   public boolean test(Bytes message, Bytes signature) {
     KeyTable quick = table;
@@ -42,7 +46,7 @@ final class KeyCheck implements KnownKey.Check {
       return true;
     }
     boolean isValid = verify(message, signature);
-    // Only the key's holder makes valid ones, so nobody else can have tables made.
+    // Counts only valid signatures, so only the key's holder can cause a table to be built.
     if (isValid && quick == null && valid.incrementAndGet() == TABLE_AFTER) {
       table = tables.apply(key).orElse(null);
     }

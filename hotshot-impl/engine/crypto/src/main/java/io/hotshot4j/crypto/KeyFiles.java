@@ -117,7 +117,9 @@ public final class KeyFiles {
     }
   }
 
-  /** Editors and Windows leave some at the end of a line, and hardly anybody means it. */
+  /**
+   * Returns whether the password begins or ends with white space. Editors and Windows leave some at the end of a line, and it is rarely intended.
+   */
   private static boolean hasSpaceAround(char[] password) {
     return password.length > 0
         && (Character.isWhitespace(password[0])

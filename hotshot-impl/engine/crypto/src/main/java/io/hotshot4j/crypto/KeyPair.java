@@ -23,7 +23,9 @@ public final class KeyPair {
     this.publicKey = new PublicKey(Bytes.wrap(encodedPublicKey));
   }
 
-  /** The pair that belongs to a private key of RFC 8032; copies it. */
+  /**
+   * Returns the key pair for an RFC 8032 private key, and copies the array.
+   */
   static KeyPair ofSeed(byte[] seed) {
     if (seed.length != SEED_LENGTH) {
       throw new IllegalArgumentException(

@@ -7,25 +7,25 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A valid public key A with its {@link Multiples}, which make verifying four to five times as fast:
- * members sign again and again. For public data only. Any thread.
+ * A precomputed table of {@link Multiples} for a valid public key A, which makes verification four to five times as fast. It pays off for members, which sign repeatedly. For public data only. Thread-safe.
  *
- * <p>It answers yes to a signature (R, S) if R is the encoding of [S]B - [k]A. Each of these
- * fulfils the rule of {@code doc/spec/protocol.md#ed25519-validation-rules}; a signer can make
- * others that do, too, with a part of small order. So "no" decides nothing: the whole rule has to
- * be asked then.
+ * <p>It accepts a signature (R, S) if R is the encoding of [S]B - [k]A. Every such signature satisfies {@code doc/spec/protocol.md#ed25519-validation-rules}, but a signer can make other valid ones with a component of small order. A signature that the table does not accept must therefore be checked against the full rule.
  */
 final class KeyTable {
 
   private final Bytes key;
   private final Multiples ofNegative;
 
-  /** Of a valid key, in 246 KB: 16 places with 128 multiples of 120 bytes each. */
+  /**
+   * Builds a table of 246 KB for a valid key: 16 digit positions with 128 multiples of 120 bytes each.
+   */
   static KeyTable large(Bytes key) {
     return new KeyTable(key, 8, 2);
   }
 
-  /** Of a valid key, in 25 KB: 13 places with 16 multiples. A quarter slower. */
+  /**
+   * Builds a table of 25 KB for a valid key: 13 digit positions with 16 multiples. It is a quarter slower than a large one.
+   */
   static KeyTable small(Bytes key) {
     return new KeyTable(key, 5, 4);
   }
@@ -37,7 +37,7 @@ final class KeyTable {
   }
 
   /**
-   * Whether this is a signature of the usual kind.
+   * Returns whether R is the encoding of [S]B - [k]A, which proves the signature valid. False is inconclusive.
    *
    * @param signature 64 bytes
    */
@@ -51,7 +51,9 @@ final class KeyTable {
     return Arrays.equals(encoded, Scalars.read(signature.toByteArray(), 0));
   }
 
-  /** [S]B - [k]A, or null if S is out of range. */
+  /**
+   * Returns the point [S]B - [k]A that the signature's R should encode, or null if S is out of range.
+   */
   @Nullable EdwardsSum expected(Bytes message, Bytes signature) {
     byte[] both = signature.toByteArray();
     long[] scalar = Scalars.read(both, 32);
@@ -64,7 +66,9 @@ final class KeyTable {
     return sum;
   }
 
-  /** Returns the hash of which k is the remainder. */
+  /**
+   * Returns the SHA-512 hash of R, the key and the message. Reduced modulo L, it is the challenge k.
+   */
   static byte[] challenge(byte[] signature, Bytes key, Bytes message) {
     MessageDigest digest = sha512();
     digest.update(signature, 0, 32);
@@ -81,7 +85,9 @@ final class KeyTable {
     }
   }
 
-  /** Made when the first key needs it; 492 KB. */
+  /**
+   * Lazily holds the table for the base point, which takes 492 KB.
+   */
   static final class Base {
     static final Multiples MULTIPLES = new Multiples(Edwards25519.base(), 8, 1);
 

@@ -15,17 +15,23 @@ import org.jspecify.annotations.Nullable;
  * signatures can at most cause newer ones to be verified again. Any thread.
  */
 final class KnownKey {
-  /** The number of statements that a member signs in two views. */
+  /**
+   * The number of valid signatures cached per key: as many as a member signs in two views.
+   */
   static final int REMEMBERED = 8;
 
-  /** Longer messages are not remembered; no statement of the protocol is. */
+  /**
+   * The maximum length in bytes of a message whose signature is cached. No statement of the protocol is longer.
+   */
   static final int LONGEST_MESSAGE = 256;
 
   private static final int SIGNATURE_LENGTH = 64;
 
   /** Verifies a message and a signature of 64 bytes. */
   interface Check extends BiPredicate<Bytes, Bytes> {
-    /** A point such that the signature is valid if R is its encoding; null if none is at hand. */
+    /**
+     * Returns a point such that the signature is valid if its R encodes that point, or null if no such shortcut is available.
+     */
     default @Nullable EdwardsSum expected(Bytes message, Bytes signature) {
       return null;
     }
@@ -33,7 +39,9 @@ final class KnownKey {
 
   final Check check;
 
-  /** Each a signature with its message behind it, the latest first. Guarded by itself. */
+  /**
+   * The cached valid signatures, each followed by its message, latest first. Guarded by itself.
+   */
   private final ArrayDeque<Bytes> valid = new ArrayDeque<>(REMEMBERED);
 
   private final boolean remembers;
@@ -77,7 +85,9 @@ final class KnownKey {
     return false;
   }
 
-  /** Takes a valid signature. Copies, since it may be part of a large frame. */
+  /**
+   * Caches a valid signature with its message. Copies both, since they may be slices of a large frame.
+   */
   void remember(Bytes message, Bytes signature) {
     if (!remembers || message.length() > LONGEST_MESSAGE) {
       return;

@@ -1,13 +1,12 @@
 package io.hotshot4j.crypto;
 
 /**
- * Multiples of one point, made once, so that any other multiple is a sum of few of them: a scalar
- * is written with digits of w bits from -2^(w-1) to 2^(w-1), and for each n-th place the table has
- * the point's multiples by 1 to 2^(w-1) there. The places in between take w doublings each, once
- * for all.
+ * A precomputed table of multiples of one point, for fast fixed-base scalar multiplication. A scalar is written in signed digits of w bits, from -2^(w-1) to 2^(w-1). For every n-th digit position, the table holds the point's multiples by 1 to 2^(w-1) at that position. Each offset between those positions costs w doublings, which all digits share.
  */
 final class Multiples {
-  /** Scalars are below. */
+  /**
+   * The maximum number of bits in a scalar.
+   */
   static final int SCALAR_BITS = 253;
 
   private final int width;
@@ -15,7 +14,9 @@ final class Multiples {
   private final int digits;
   private final int perColumn;
 
-  /** By place, then by multiple: the terms that {@link EdwardsSum#add} takes. */
+  /**
+   * The table's points in the form that {@link EdwardsSum#add} takes, ordered by digit position, then by multiple.
+   */
   private final long[] terms;
 
   /**
@@ -80,9 +81,9 @@ final class Multiples {
   }
 
   /**
-   * Adds the multiple by a scalar to a sum that is neutral, or to any if the spacing is 1.
+   * Adds {@code scalar} times the table's point to a sum. Unless the spacing is 1, the sum must be the neutral element.
    *
-   * @param scalar four words, the lowest first
+   * @param scalar four words, least significant first
    */
   void addTo(EdwardsSum sum, long[] scalar) {
     byte[] written = digits(scalar, width);
@@ -100,7 +101,9 @@ final class Multiples {
     }
   }
 
-  /** Touches the terms of these digits, so that the processor waits for all of them at once. */
+  /**
+   * Reads the table entries for these digits in advance, so that their cache misses overlap.
+   */
   private long prefetch(byte[] written) {
     long any = 0;
     for (int place = 0; place < spacing; place++) {
@@ -116,7 +119,9 @@ final class Multiples {
     return (column * perColumn + multiple - 1) * EdwardsSum.TERM_LIMBS;
   }
 
-  /** The digits, the lowest first. */
+  /**
+   * Returns the scalar as signed digits of {@code width} bits, least significant first.
+   */
   private static byte[] digits(long[] scalar, int width) {
     int perColumn = 1 << (width - 1);
     byte[] result = new byte[SCALAR_BITS / width + 1];

@@ -38,12 +38,16 @@ record Pem(String label, byte[] content) {
     return text.getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** The first block of a file, whose label must be one of the two. */
+  /**
+   * Parses the first PEM block of a file. Its label must be {@code PLAIN} or {@code ENCRYPTED}.
+   */
   static Pem parse(byte[] file) throws Pkcs8Exception {
     return parse(text(file), PLAIN, ENCRYPTED);
   }
 
-  /** Like {@link #parse(byte[])} for these labels. Skips the curve that OpenSSL may write first. */
+  /**
+   * Like {@link #parse(byte[])} for these labels. Skips the EC PARAMETERS block that OpenSSL may write first.
+   */
   static Pem parse(String text, String... labels) throws Pkcs8Exception {
     int begin = text.indexOf(BEGIN);
     if (text.startsWith(BEGIN + "EC PARAMETERS", begin)) {
@@ -72,7 +76,9 @@ record Pem(String label, byte[] content) {
     return new String(file, charset(file)).replaceFirst("^\u00ef\u00bb\u00bf", "");
   }
 
-  /** The block is ASCII; Windows may have saved it as UTF-16 with a byte order mark. */
+  /**
+   * Returns UTF-16 if the file starts with its byte order mark, as when saved on Windows, and otherwise Latin-1, since a PEM block is ASCII.
+   */
   private static Charset charset(byte[] file) {
     boolean wide =
         file.length >= 2

@@ -55,7 +55,9 @@ final class Pkcs8 {
     return pair;
   }
 
-  /** Whether it has the form of a private key, of whatever algorithm. */
+  /**
+   * Returns whether the bytes parse as a PKCS#8 private key of any algorithm.
+   */
   static boolean isPrivateKey(byte[] der) {
     try {
       parse(der);
@@ -67,7 +69,7 @@ final class Pkcs8 {
 
   static PrivateKeyInfo parse(byte[] der) throws Pkcs8Exception {
     try {
-      // Of nothing at all the parser makes null.
+      // The parser returns null for empty input.
       return Objects.requireNonNull(PrivateKeyInfo.getInstance(ASN1Primitive.fromByteArray(der)));
     } catch (IOException | RuntimeException e) {
       // The parser reports malformed input by several unchecked exceptions.
@@ -88,7 +90,7 @@ final class Pkcs8 {
               + KeyPair.SEED_LENGTH
               + " are expected");
     } catch (IOException | RuntimeException e) {
-      // As above.
+      // The parser reports malformed input by several unchecked exceptions.
       throw new Pkcs8Exception("the private key in it is damaged", e);
     }
   }

@@ -21,18 +21,24 @@ final class Scalars {
   private static final BigInteger L =
       BigInteger.TWO.pow(252).add(new BigInteger("14def9dea2f79cd65812631a5cf5d3ed", 16));
 
-  /** Nine of them are 252 bits. */
+  /**
+   * The bits per limb, chosen so that nine limbs hold exactly 252 bits.
+   */
   private static final int LIMB_BITS = 28;
 
   private static final long MASK = (1L << LIMB_BITS) - 1;
   private static final int LOW_LIMBS = 9;
 
-  /** c in limbs. */
+  /**
+   * The constant c = L - 2^252, in limbs.
+   */
   private static final long[] C = {217437165, 19280293, 127719000, 262007343, 5342};
 
   private Scalars() {}
 
-  /** 32 bytes as they are. */
+  /**
+   * Reads 32 little-endian bytes at an offset as four words, without reducing them.
+   */
   static long[] read(byte[] bytes, int at) {
     long[] words = new long[4];
     for (int i = 0; i < 4; i++) {
@@ -41,7 +47,9 @@ final class Scalars {
     return words;
   }
 
-  /** Reads a number of any length. */
+  /**
+   * Reads an unsigned little-endian number of any length.
+   */
   static BigInteger number(byte[] bytes) {
     byte[] reversed = new byte[bytes.length];
     for (int i = 0; i < bytes.length; i++) {
@@ -75,7 +83,8 @@ final class Scalars {
     for (int i = 0; i < limbs.length; i++) {
       limbs[i] = bits(bytes, i * LIMB_BITS);
     }
-    // 2^252 is -c. Five limbs at a time, so that none meets what was just taken away.
+    // Reduces using 2^252 = -c (mod L). Folds only a few limbs between carries, so that no limb is
+    // folded after the same pass has added a large product to it.
     fold(limbs, 14, 18);
     carry(limbs, 14);
     fold(limbs, 9, 14);
@@ -107,7 +116,9 @@ final class Scalars {
     return (long) WORD.get(bytes, at) >>> (bit - 8 * at) & MASK;
   }
 
-  /** Takes the limbs from there to there down by 252 bits, the highest first. */
+  /**
+   * Clears the limbs {@code from} to {@code to}, highest first, and subtracts c times each one 252 bits lower. The value stays the same modulo L.
+   */
   private static void fold(long[] limbs, int from, int to) {
     for (int i = to; i >= from; i--) {
       long limb = limbs[i];
@@ -118,7 +129,9 @@ final class Scalars {
     }
   }
 
-  /** Leaves 28 bits in each limb below that one, which takes the rest and the sign. */
+  /**
+   * Propagates carries so that each limb below {@code top} has 28 bits. Limb {@code top} takes the excess and the sign.
+   */
   private static void carry(long[] limbs, int top) {
     for (int i = 0; i < top; i++) {
       limbs[i + 1] += limbs[i] >> LIMB_BITS;

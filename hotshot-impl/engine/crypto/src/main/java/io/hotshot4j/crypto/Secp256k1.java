@@ -38,7 +38,7 @@ public final class Secp256k1 {
   public static PublicKey publicKey(Bytes encoded) {
     int length = encoded.length();
     if (length != 33 && length != 64 && length != 65) {
-      // The bytes are not repeated, in case they are a private key.
+      // The message omits the bytes, in case they are a private key.
       throw new IllegalArgumentException(
           "a secp256k1 public key must have 33, 64 or 65 bytes, not "
               + length

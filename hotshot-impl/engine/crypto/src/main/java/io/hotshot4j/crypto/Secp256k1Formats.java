@@ -54,7 +54,9 @@ final class Secp256k1Formats {
     }
   }
 
-  /** Wraps the key together with the curve that it names, which the PKCS#8 decoder checks. */
+  /**
+   * Converts a SEC1 key to PKCS#8, keeping the curve that it names for the PKCS#8 decoder to check. Wipes the input.
+   */
   private static byte[] ofSec1(byte[] der) throws Pkcs8Exception {
     try {
       ECPrivateKey key = ECPrivateKey.getInstance(ASN1Primitive.fromByteArray(der));

@@ -22,7 +22,9 @@ import org.bouncycastle.crypto.signers.ECDSASigner;
 final class Secp256k1Verifier implements Verifier, SignatureList.Check {
   private static final BigInteger MAX_S = CURVE.getN().shiftRight(1);
 
-  /** The keys that have signed. BouncyCastle keeps its tables with each point. */
+  /**
+   * The decoded keys that have made a valid signature, cached because BouncyCastle keeps its precomputed tables with each point.
+   */
   private final Map<PublicKey, ECPublicKeyParameters> known = new ConcurrentHashMap<>();
 
   @Override
@@ -49,7 +51,7 @@ final class Secp256k1Verifier implements Verifier, SignatureList.Check {
       if (known.size() >= Committee.MAX_MEMBERS) {
         known.clear();
       }
-      // The key may be a slice of a large frame.
+      // Copies the key, which may be a slice of a large frame.
       known.put(new PublicKey(Bytes.wrap(key.encoded().toByteArray())), point.get());
     }
     return isValid;

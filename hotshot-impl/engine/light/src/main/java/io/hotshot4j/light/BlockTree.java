@@ -145,7 +145,9 @@ public final class BlockTree {
     return root;
   }
 
-  /** Of the entries from first on, so many; first is a multiple of a power of two above count. */
+  /**
+   * Appends the audit path of entry {@code index} within the subtree of {@code count} entries that starts at {@code first}, which must be a multiple of a power of two no smaller than {@code count}.
+   */
   private static void collect(long index, long first, long count, Nodes nodes, List<Hash> path) {
     if (count == 1) {
       return;

@@ -12,7 +12,9 @@ import java.util.Optional;
  * thread-safe.
  */
 public final class EpochFollower {
-  /** Limits the memory that former committees can fill with ends that lead nowhere. */
+  /**
+   * The maximum size of the epoch ends held before the checkpoint is reached. It limits the memory that former committees can fill with a forged chain.
+   */
   private static final int MAX_UNCONFIRMED_BYTES = 64 << 20;
 
   private final FinalityVerifier verifier;
@@ -83,7 +85,9 @@ public final class EpochFollower {
     return objection;
   }
 
-  /** Another source may have reached the checkpoint in the meantime. */
+  /**
+   * Passes the ends that have reached the checkpoint to the verifier, unless another source has already done so.
+   */
   private void confirm() {
     synchronized (accepted) {
       if (verifier.missingCheckpoint().isPresent()) {

@@ -24,7 +24,9 @@ public final class FinalityVerifier {
   private final Optional<Checkpoint> checkpoint;
   private final Epochs epochs;
 
-  /** Creates a verifier that trusts the genesis, and each committee until it knows its end. */
+  /**
+   * Creates a verifier that trusts the genesis, and trusts each epoch's committee until it has learned the end of that epoch.
+   */
   public FinalityVerifier(Genesis genesis, QuorumScheme quorums) {
     this(genesis, quorums, Optional.empty());
   }
@@ -45,7 +47,9 @@ public final class FinalityVerifier {
     this.epochs = new Epochs(genesis, quorums);
   }
 
-  /** Starts to take ends from one untrusted source. Use a new follower for each source. */
+  /**
+   * Returns a follower that verifies the ends of epochs from one untrusted source and adds them to this verifier. Use a new follower for each source.
+   */
   public EpochFollower follow() {
     return new EpochFollower(this, epochs, new Epochs(genesis, quorums));
   }
@@ -76,7 +80,9 @@ public final class FinalityVerifier {
     return checkpoint.filter(wanted -> !wanted.names(root(wanted)));
   }
 
-  /** Verifies another copy of a known end, of which {@link EpochFollower} compares the block. */
+  /**
+   * Returns why an epoch end is invalid, if it differs from the known end of that epoch. {@link EpochFollower} compares only their blocks, so this verifies the rest.
+   */
   Optional<String> objectionToCopy(EpochEnd end) {
     return epochs
         .end(end.epoch())
@@ -85,7 +91,9 @@ public final class FinalityVerifier {
         .map(reason -> "the " + end + " is refused: " + reason);
   }
 
-  /** The block at the checkpoint's height if it is a known end, otherwise an earlier one. */
+  /**
+   * Returns the latest known epoch root at or below the checkpoint's height.
+   */
   private Block root(Checkpoint wanted) {
     return epochs.at(wanted.height().next()).root();
   }
@@ -151,7 +159,8 @@ public final class FinalityVerifier {
     if (isBelowCheckpoint(leaf)) {
       return checkpoint.map(this::root);
     }
-    // By height, because a forged leaf can name any epoch, and can take the place of an end.
+    // Looks the epoch up by height, because a forged leaf can name any epoch, and can have the
+    // height of an ending block.
     return epochs.ends(epochs.at(leaf.height()).epoch(), 2).stream()
         .map(EpochEnd::block)
         .filter(end -> end.height().isAfter(leaf.height()) && !isEnd(leaf))

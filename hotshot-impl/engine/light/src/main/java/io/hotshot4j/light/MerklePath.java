@@ -57,7 +57,9 @@ public final class MerklePath {
     return last == 0 ? Optional.of(hash) : Optional.empty();
   }
 
-  /** Returns the roots to the left of a valid path, from the top down. */
+  /**
+   * Returns the siblings in a valid audit path that lie to the left of the leaf, from the top down.
+   */
   static List<Hash> leftSiblings(long index, long size, List<Hash> path) {
     List<Hash> left = new ArrayList<>();
     long first = 0;
@@ -74,7 +76,9 @@ public final class MerklePath {
     return left;
   }
 
-  /** The node above two. */
+  /**
+   * Returns the hash of the inner node with these two children.
+   */
   static Hash node(Hash left, Hash right) {
     return new CanonicalWriter(1 + 2 * Hash.LENGTH).u8(1).hash(left).hash(right).sha256();
   }

@@ -40,7 +40,7 @@ public final class NamespaceTree {
     for (int first = 0, end; first < all.size(); first = end) {
       long namespace = NamespacedTransaction.namespaceOf(all.get(first));
       end = endOfRun(all, first, namespace);
-      // The payload remembers its root, which is asked for again when the block is stored.
+      // Reuses the payload's cached root, which is needed again when the block is stored.
       Hash root =
           end - first == all.size()
               ? payload.merkleRoot()
@@ -51,7 +51,9 @@ public final class NamespaceTree {
     return new NamespaceTree(payload, entries, firsts.stream().mapToInt(i -> i).toArray());
   }
 
-  /** If so, the payload is well-ordered: a transaction that is too short has the namespace 0. */
+  /**
+   * Returns whether the namespaces are nonzero and strictly ascending. That proves the payload well-ordered, because a transaction that is too short counts as namespace 0.
+   */
   private static boolean ascendAboveZero(List<NamespaceEntry> entries) {
     long previous = 0;
     for (NamespaceEntry entry : entries) {

@@ -13,15 +13,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Proves the value of a key in the state of a replicated state machine, or that the key is absent.
- * A state has exactly one valid proof for each key. A proof of absence may contain another entry.
+ * Proves the value of a key in the state of a replicated state machine, or that the key is absent. A state has exactly one valid proof for each key. A proof of absence may contain another entry.
  *
  * @param size the total length of the state's keys and values
  * @param nodes the encoded nodes of the trie that a lookup of the key visits, from the root down
- * @param regime those that a lookup of the machine's version visits
+ * @param regime the encoded nodes that a lookup of the state machine's version visits
  */
 public record StateProof(long size, List<Bytes> nodes, List<Bytes> regime) {
-  /** With the byte that selects the key space. */
+  /**
+   * The maximum length of a key, including the byte that selects the key space.
+   */
   private static final int MAX_KEY_BYTES = 257;
 
   private static final int SLOTS = 17;
@@ -29,7 +30,9 @@ public record StateProof(long size, List<Bytes> nodes, List<Bytes> regime) {
   private static final int MAX_BRANCH_BYTES = 9 + MAX_KEY_BYTES + SLOTS * REFERENCE_BYTES;
   private static final int MAX_LEAF_BYTES = 9 + MAX_KEY_BYTES + (1 << 20);
 
-  /** A branch at each nibble of the longest key, and a leaf. */
+  /**
+   * The maximum number of nodes on a path: a branch at each nibble of the longest key, and a leaf.
+   */
   private static final int MAX_NODES = 2 * MAX_KEY_BYTES + 1;
 
   private static final int LEAF = 0;
@@ -68,7 +71,7 @@ public record StateProof(long size, List<Bytes> nodes, List<Bytes> regime) {
       return 1;
     }
     CanonicalReader reader = new CanonicalReader(stored.get());
-    reader.u8(); // The rules.
+    reader.u8(); // Skips the field for the rules.
     if (reader.u8() != 0) {
       throw new DecodeException("the state is being migrated; ask for a proof at a later height");
     }
@@ -92,8 +95,7 @@ public record StateProof(long size, List<Bytes> nodes, List<Bytes> regime) {
   }
 
   /**
-   * A key that is present is below its slot in each branch. The lookup therefore ignores the
-   * prefixes of branches, and compares the whole key at the leaf.
+   * Looks up a key along the proof's nodes, checking each child's hash, and returns its value or empty if it is absent. It ignores the prefixes of branches and compares the whole key at the leaf, because a key that is present is below its slot in each branch.
    */
   private static Optional<Bytes> lookUp(Bytes key, Iterator<Bytes> path) throws DecodeException {
     CanonicalReader node = new CanonicalReader(path.next());

@@ -143,7 +143,9 @@ public final class StoredRecords {
         .map(it -> new Streamed(stored.block(), it.name().toString(), it.length()));
   }
 
-  /** Returns what a streamed snapshot has beside the state, such as a pending change of members. */
+  /**
+   * Returns the data that a streamed snapshot's record holds besides the state, such as a pending change of members.
+   */
   public static Bytes attachment(Bytes encoded) throws DecodeException {
     return SnapshotRecord.decode(encoded).attachment();
   }

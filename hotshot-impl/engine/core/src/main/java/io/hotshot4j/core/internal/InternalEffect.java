@@ -27,7 +27,9 @@ public sealed interface InternalEffect {
     void onEndEpoch(EndEpoch effect);
   }
 
-  /** The replica formed this certificate from verified votes, so it needs no verification. */
+  /**
+   * Marks a quorum certificate as verified, because the replica formed it from verified votes.
+   */
   record TrustQc(QuorumCertificate qc) implements InternalEffect {
     @Override
     public void accept(Visitor visitor) {
@@ -46,7 +48,9 @@ public sealed interface InternalEffect {
     }
   }
 
-  /** This member gives up the view that it leads, because it is far slower than a quorum. */
+  /**
+   * Reports that this member skips its turn as leader, because it is far slower than a quorum.
+   */
   record StandBack() implements InternalEffect {
     @Override
     public void accept(Visitor visitor) {
@@ -73,7 +77,9 @@ public sealed interface InternalEffect {
     }
   }
 
-  /** The replica knows the end of its epoch. It must be durable before its block is decided. */
+  /**
+   * Asks the runtime to store the proven end of the epoch, which must be durable before the ending block is decided.
+   */
   record EndEpoch(EpochEnd end) implements InternalEffect {
     @Override
     public void accept(Visitor visitor) {

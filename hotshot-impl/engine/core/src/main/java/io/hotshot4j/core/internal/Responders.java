@@ -33,7 +33,9 @@ public final class Responders {
                 || isRotatedIn(members, member, task, attempt));
   }
 
-  /** Returns whether it is a member's turn to take part beside the regular ones. */
+  /**
+   * Returns whether a member is among the rotating responders that join the regular ones in this attempt.
+   */
   public static boolean isRotatedIn(int members, int member, long task, int attempt) {
     long first = REGULAR + ROTATING * (attempt - 2L);
     return attempt >= 2 && Math.floorMod(rank(members, member, task) - first, members) < ROTATING;

@@ -10,7 +10,9 @@ public final class TransitBytes {
   private long bytes;
   private long sinceNanos;
 
-  /** Creates a count for a sender that has one of so many equal shares of the link. */
+  /**
+   * Creates a counter for a sender that gets {@code 1 / shares} of the link's bandwidth.
+   */
   public TransitBytes(int shares) {
     nanosPerByte = shares * Transit.NANOS_PER_BYTE;
     maxBytes = Transit.PROMPT_BYTES + Transit.MAX_NANOS / nanosPerByte;

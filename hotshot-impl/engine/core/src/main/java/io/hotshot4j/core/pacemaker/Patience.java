@@ -91,9 +91,11 @@ public final class Patience {
     latest[next] = nanos;
     next = (next + 1) % latest.length;
     if (failedViews >= tooManyToBeFaulty && ROOM * nanos > needed) {
-      Arrays.fill(latest, nanos); // Views have become slower, and this one shows by how much.
+      // Views have become slower, so this measurement replaces all earlier ones.
+      Arrays.fill(latest, nanos);
     }
-    // A faulty leader can delay two views: its own, and the certificate of the one before.
+    // Takes the duration a third of the way up, because a faulty leader can delay two views: its
+    // own, and the certificate of the one before.
     long[] sorted = latest.clone();
     Arrays.sort(sorted);
     needed = Math.max(MIN_NANOS, ROOM * sorted[sorted.length / 3]);

@@ -35,7 +35,9 @@ public record SafetyRecord(
     Optional<TimeoutCertificate> highTc,
     View floor) {
 
-  /** Version 3 ends with a DA vote. A record without one is written as version 2. */
+  /**
+   * The latest version of the encoding, which ends with a DA vote. A record without one is written as version 2.
+   */
   private static final int VERSION = 3;
 
   private static final int VERSION_WITHOUT_DA_VOTE = 2;

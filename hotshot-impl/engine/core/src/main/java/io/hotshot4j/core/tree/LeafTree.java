@@ -135,7 +135,7 @@ public final class LeafTree {
    */
   public List<Entry> payloadHeld(View view, PayloadKey key) {
     if (!view.isAfter(decided.view())) {
-      return List.of(); // The caller has evicted it meanwhile.
+      return List.of(); // The caller has already evicted the payload.
     }
     payloads.merge(key, view, View::max);
     List<Entry> completed = new ArrayList<>();

@@ -91,7 +91,9 @@ public final class CertificateVerifier implements CertificateCheck {
     return Optional.of(proven);
   }
 
-  /** Commit certificates come only with requested blocks, so they are not cached. */
+  /**
+   * Returns the certificate, or empty if it is invalid. Commit certificates come only with requested blocks, so they are not cached.
+   */
   @Override
   public Optional<CommitCertificate> verified(CommitCertificate certificate) {
     SignerSet signers = certificate.signers();
@@ -146,7 +148,9 @@ public final class CertificateVerifier implements CertificateCheck {
     return quorums.isProven(committee, tc.statement(domain, group), group.signers(), group.proof());
   }
 
-  /** Whether there are signers, all of them members of the epoch, in a view that has votes. */
+  /**
+   * Returns whether the certificate is for this epoch and a view after its root, and has at least one signer and only members as signers.
+   */
   private boolean isOfMembers(Epoch epoch, View view, SignerSet signers) {
     return epoch.equals(root.epoch())
         && view.isAfter(root.view())

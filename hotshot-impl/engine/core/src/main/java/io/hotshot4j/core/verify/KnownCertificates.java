@@ -13,10 +13,14 @@ import java.util.Optional;
  * quorum certificates and a few of the other kinds, at 64 bytes per signer.
  */
 public final class KnownCertificates {
-  /** Matches the fork detector, which holds the same certificates. */
+  /**
+   * The number of views whose quorum certificates are cached. It matches the fork detector, which holds the same certificates.
+   */
   static final int QUORUM_VIEWS = 256;
 
-  /** Timeout certificates and DA certificates are obsolete once their view has ended. */
+  /**
+   * The number of views whose timeout certificates and DA certificates are cached. It is small, because they are obsolete once their view has ended.
+   */
   static final int OTHER_VIEWS = 8;
 
   private final LatestViews<QuorumCertificate> quorums = new LatestViews<>(QUORUM_VIEWS);

@@ -273,7 +273,9 @@ public final class MessageVerifier {
     return Optional.of(new RangeResponse(response.decided(), entries, proof));
   }
 
-  /** With dispersal, a block may come without its payload. A closing block has none. */
+  /**
+   * Returns whether a received payload is acceptable for this header. It must match the header, except that with dispersal it may be omitted. A closing block must have none.
+   */
   private boolean matches(BlockHeader header, Bytes payload) {
     if (header.isClosing()) {
       return payload.isEmpty();

@@ -34,7 +34,9 @@ final class WithoutFrame {
         copy(certificate.proof()));
   }
 
-  /** Also replaces the quorum certificate with an equivalent one. */
+  /**
+   * Returns a timeout certificate with copied proofs, and with the equivalent {@code highQc} in place of its quorum certificate.
+   */
   static TimeoutCertificate of(TimeoutCertificate tc, QuorumCertificate highQc) {
     List<TimeoutCertificate.Group> groups = new ArrayList<>();
     for (TimeoutCertificate.Group group : tc.groups()) {

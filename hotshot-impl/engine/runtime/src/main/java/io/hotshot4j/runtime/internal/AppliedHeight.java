@@ -42,7 +42,9 @@ final class AppliedHeight implements ApplyCursor.Listener {
     }
   }
 
-  /** Any thread. */
+  /**
+   * Returns the applied height. Thread-safe.
+   */
   BlockHeight get() {
     return applied;
   }

@@ -35,7 +35,9 @@ record AvailabilityMode(
     BiFunction<SafetyGuard, Supplier<BlockHeight>, Holdings> holdings,
     Runnable start) {
 
-  /** Every node keeps every payload. The other mode is {@link DispersedMode}. */
+  /**
+   * Returns the mode in which every node keeps every payload. The other mode is {@link DispersedMode}.
+   */
   static AvailabilityMode replicated(Outbound outbound, WholeBlocks execution) {
     return new AvailabilityMode(
         execution,

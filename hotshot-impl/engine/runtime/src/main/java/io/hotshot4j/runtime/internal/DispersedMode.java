@@ -49,7 +49,8 @@ record DispersedMode(
 
   /** Makes the parts for an application that starts at a height; called once. */
   AvailabilityMode assemble(BlockHeight applied) {
-    // Copying the shares of a large block takes longer than the replica should wait.
+    // Dispersal has its own lane, because copying the shares of a large block would block the
+    // replica for too long.
     Lane lane = node.lane("disperse");
     BiConsumer<View, Payload> sender =
         (view, payload) -> {
@@ -70,7 +71,8 @@ record DispersedMode(
             node::fail);
     node.onClose(retrieval::close);
 
-    // The first call precedes all validations, so an application can tell if a wrapper hides it.
+    // Asks once about the genesis header before any validation, so an application can detect a
+    // wrapper that does not forward this call.
     PayloadNeed needs = new PayloadNeed(application, node.epochs().history());
     needs.ask(node.components().genesis().block().header());
     Execution execution =
@@ -114,7 +116,9 @@ record DispersedMode(
                 }));
   }
 
-  /** Nothing waits for the snapshot, which may itself wait for later blocks and payloads. */
+  /**
+   * Notifies the snapshots of an applied block, if they are enabled and the epoch has a settlement tree. It does not wait for the snapshot, which may itself wait for later blocks and payloads.
+   */
   private void snapshot(FinalBlock applied, BlockHeight decided) {
     Block block = applied.block();
     if (node.components().options().snapshotEvery() > 0
@@ -160,7 +164,9 @@ record DispersedMode(
     loop.post(new LoopEvent.PayloadStored(block, payload));
   }
 
-  /** A block that cannot be read counts as one without its payload, and so is stored again. */
+  /**
+   * Reads a block's record from the log. An unreadable block is returned without its payload, so that it is stored again.
+   */
   private Optional<BlockRecord> stored(Block block) {
     try {
       return log.block(block.commitment());
@@ -174,7 +180,8 @@ record DispersedMode(
     applicationLane.execute(
         () -> {
           List<BlockHeight> heights = application.missingPayloads(Retrieval.MAX_WAITING);
-          // If all are pruned, asking again would return the same ones.
+          // Asks for more only if the log still has the highest of these blocks. If all are pruned,
+          // the application would return the same heights again.
           request(
               retrieval,
               heights,

@@ -48,7 +48,9 @@ final class EffectRunner implements ReplicaLoop.Effects {
   /** How long the decision of an empty block waits to share the sync of the next one. */
   private static final long MAX_DEFERRAL_NANOS = 50_000_000L;
 
-  /** A block that replaces a failed draft and extends an empty block takes at least this long. */
+  /**
+   * The minimum build time of a block that replaces a failed draft and extends an empty block.
+   */
   private static final long FAILED_DRAFT_NANOS = 250_000_000L;
 
   private final NodeContext node;
@@ -139,7 +141,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   }
 
   /**
-   * Below the checkpoint the members may be former ones, whose reports would give a false floor.
+   * Returns whether the decided height has reached the checkpoint, if there is one. Reports must not be requested before that: the members may be former ones, whose reports would give a false signing floor.
    */
   private boolean hasReachedCheckpoint() {
     BlockHeight decided = loop.status().decided().height();
@@ -225,7 +227,8 @@ final class EffectRunner implements ReplicaLoop.Effects {
       return;
     }
     abandonBuild();
-    // Transactions still wait after a failed draft, so the next view would follow at once.
+    // Delays the replacement of a failed draft. Its transactions are still pending, so the next
+    // view would otherwise follow at once.
     long due = current.beganNanos() + Math.min(FAILED_DRAFT_NANOS, effect.budgetNanos());
     if (current.work().hasFailed()
         && effect.parent().header().payloadLength() == 0
@@ -260,9 +263,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   }
 
   /**
-   * A certified block that the application fails on is retried, because nothing above it can be
-   * voted for without it. A mere proposal is reported as rejected, so that its view can end; the
-   * replica asks again if it is certified.
+   * Asks the application to validate a block. If the application fails on a certified block, retries with backoff, because no descendant can be voted for without it. If it fails on an uncertified proposal, reports that as rejected so that the view can end; the replica asks again if the block is certified.
    */
   private void validate(Effect.Validate effect, Backoff pauses) {
     Runnable again =
@@ -300,7 +301,9 @@ final class EffectRunner implements ReplicaLoop.Effects {
     readAgain(block, new Backoff(FIRST_RETRY_NANOS, MAX_RETRY_NANOS));
   }
 
-  /** The error may pass, and this node may be the only one that has the payload. */
+  /**
+   * Retries reading an undecided block's payload, with backoff. The error may be transient, and this node may be the only one that has the payload.
+   */
   private void readAgain(Block block, Backoff pauses) {
     Runnable read =
         () -> {

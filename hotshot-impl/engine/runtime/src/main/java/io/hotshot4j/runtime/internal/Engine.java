@@ -125,7 +125,9 @@ final class Engine implements ReplicaLoop.Handler {
     consensus.epochSwitch.onPeer(change.peer(), change.present());
   }
 
-  /** Messages wait for the next replica. */
+  /**
+   * Returns whether the loop may take messages. They wait under backpressure, and during an epoch switch until the next epoch's replica runs.
+   */
   @Override
   public boolean isOpen() {
     boolean switching = consensus.epochSwitch.isSwitching();
@@ -137,7 +139,8 @@ final class Engine implements ReplicaLoop.Handler {
     Decisions decisions = consensus.decisions;
     if (consensus.repair.isOverdue()
         && decisions.waitsAtOrBelow(loop.status().decided().height())) {
-      return Optional.of("decided blocks are waiting for a snapshot"); // They wait in memory.
+      // The waiting blocks are held in memory.
+      return Optional.of("decided blocks are waiting for a snapshot");
     }
     return Backpressure.objection(
         decisions.isFull(), base.attestations.lane().size(), base.applicationLane.size());

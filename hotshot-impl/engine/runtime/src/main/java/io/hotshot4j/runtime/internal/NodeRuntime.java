@@ -62,7 +62,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** A node as its host sees it. Any thread. */
+/**
+ * The implementation of a running node, which the host application calls. Thread-safe.
+ */
 public final class NodeRuntime implements HotShotNode {
   private static final int MAX_LAG_BLOCKS = 32;
   private static final long LAG_POLL_NANOS = 50_000_000;
@@ -95,13 +97,14 @@ public final class NodeRuntime implements HotShotNode {
     node = NodeContext.open(watched, scheduling, lifecycle, steps);
     ProposeLimit.warning(given.options().timing(), given.pacing().spacing())
         .ifPresent(node.reports()::warn);
-    node.onClose(callbacks::close); // After all loops, and before the storage.
+    node.onClose(callbacks::close); // Closes after all loops, and before the storage.
     node.onClose(receipts::close);
     node.onClose(channels::close);
     node.net().members().follow(channels::setMembers);
 
     watchdog = new Watchdog(node, callbacks);
-    // The pool calls these for every transaction, and their defaults cannot block.
+    // The pool gets the watched application only if one of these methods is overridden: it calls
+    // them for every transaction, and their defaults cannot block.
     boolean filters =
         WatchedApplication.overrides(given.application(), "quotaKey", "sharer", "objectionTo");
     base = new Parts.Base(node, filters ? watched : given, receipts);
@@ -130,7 +133,9 @@ public final class NodeRuntime implements HotShotNode {
     return start(components, scheduling, hold, step -> {});
   }
 
-  /** The same, and tells a listener what the start is waiting for. */
+  /**
+   * Starts a node that may have a signing hold, and reports to {@code onStep} what startup is waiting for.
+   */
   public static NodeRuntime start(
       NodeComponents components,
       Scheduling scheduling,
@@ -328,7 +333,8 @@ public final class NodeRuntime implements HotShotNode {
       return Optional.empty();
     }
     Optional<DecidedBlock> block = base.log.decidedBlock(height);
-    // Settlement needs every verdict, also if the application got the payload elsewhere.
+    // Retrieves the missing payload even if the application got it elsewhere, because settlement
+    // must know for every block whether its payload is valid.
     if (block.isEmpty()
         && lifecycle.isRunning()
         && node.components().options().retrieval()
@@ -390,7 +396,9 @@ public final class NodeRuntime implements HotShotNode {
     }
   }
 
-  /** An application that asks for a block after each one that it applies would never catch up. */
+  /**
+   * Requests a block once the application has nearly caught up with the decided height, and polls until then. Otherwise an application that requests a block after each one that it applies would never catch up.
+   */
   private void requestOnceApplied() {
     BlockHeight decided = base.log.lastDecided();
     long lag = decided.value() - applying.applied.get().value();
@@ -436,7 +444,8 @@ public final class NodeRuntime implements HotShotNode {
       node.scheduling().detach("close", node::tearDown);
     }
     if (!node.scheduling().isOwnThread()) {
-      // A callback cannot wait for itself; the node ends right after it.
+      // Only other threads wait for termination. A callback would wait for itself; the node ends
+      // right after it returns.
       node.scheduling().await(lifecycle.ended());
       node.scheduling().awaitThreads();
     }

@@ -106,7 +106,9 @@ final class Parts {
     final Forwarder forwarder;
     final SlowMember slowMember;
 
-    /** Recovers. The pool calls the application of {@code forPool}. */
+    /**
+     * Recovers the node's state from storage and creates these parts. The pool calls the application in {@code forPool}.
+     */
     Base(NodeContext node, NodeComponents forPool, Receipts receipts) {
       Application application = node.components().application();
       application.setProposerSchedule(node.epochs().history());
@@ -161,7 +163,9 @@ final class Parts {
           && !log.keeps(BlockHeight.GENESIS.next());
     }
 
-    /** Any thread. */
+    /**
+     * Wakes the replica loop if transactions are due to be forwarded. Thread-safe.
+     */
     void onPoolChanged() {
       if (forwarder.isDue()) {
         loop.wake();
@@ -379,7 +383,8 @@ final class Parts {
     long retained = snapshots.retainedFrom(applied);
     if (retained > 0) {
       Optional<BlockHeight> needed = node.components().application().oldestNeededBlock();
-      // A replay needs the parent of its first block, for the missed leaders.
+      // Also keeps the block before the oldest needed one: a replay needs that parent to determine
+      // which leaders missed their views.
       retained =
           Math.min(retained, needed.map(it -> Math.max(0, it.value() - 1)).orElse(applied.value()));
     }

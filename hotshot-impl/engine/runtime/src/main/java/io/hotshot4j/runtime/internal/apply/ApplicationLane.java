@@ -45,7 +45,7 @@ public final class ApplicationLane {
   private final PayloadMemory memory;
   private final boolean dispersed;
 
-  // On the lane only.
+  // Accessed only on the application lane.
   private final States states;
   private final StateReads reads;
   private final UnappliedPayloads unapplied;
@@ -106,8 +106,7 @@ public final class ApplicationLane {
   // ---------------------------------------------------------------- build
 
   /**
-   * Asks for a block. The answer may come late or never; the caller watches the clock. Only the
-   * first answer counts.
+   * Asks the application to build a block. The answer may come late or never, so the caller enforces the deadline. Only the first answer counts.
    */
   public PendingBuild build(
       Effect.Build effect,
@@ -135,7 +134,9 @@ public final class ApplicationLane {
     return states.awaitsApply();
   }
 
-  /** Returns whether the application fails on drafts without transactions. Any thread. */
+  /**
+   * Returns the tracker of whether the application fails on drafts without transactions. Thread-safe.
+   */
   public Outage outage() {
     return builder.drafts.outage;
   }
@@ -158,8 +159,7 @@ public final class ApplicationLane {
   // ---------------------------------------------------------------- validate
 
   /**
-   * Asks for a verdict. There is none if a decision makes the block obsolete meanwhile, or if the
-   * application fails: an error of one node says nothing about a block that others may certify.
+   * Asks the application to validate a block, and passes the verdict to the replica. There is no verdict if a decision makes the block obsolete meanwhile, or if the application fails: an error of one node says nothing about a block that others may certify.
    *
    * @param payload the block's payload, or the empty one if it is dispersed and not held
    * @param abandoned whether the verdict is no longer needed when the application is free. Faulty
@@ -243,7 +243,9 @@ public final class ApplicationLane {
                 again -> validate(effect, payload, again, abandoned, failed)));
   }
 
-  /** Returns whether the block is accepted. */
+  /**
+   * Passes the application's verdict to the replica, and returns whether the block is accepted. A block whose state commitment differs from the application's is rejected.
+   */
   private boolean onVerdict(Block block, Payload payload, Verdict verdict) {
     if (verdict instanceof Verdict.Accepted accepted) {
       if (!accepted.state().commitment().equals(block.header().stateCommitment())) {
@@ -314,7 +316,7 @@ public final class ApplicationLane {
   }
 
   /**
-   * The state of the suspended application has been replaced. Any thread.
+   * Discards forwarded transactions and cached states after the suspended application's state has been replaced. Thread-safe.
    *
    * @param validateAgain receives each accepted, undecided block on the lane, parents first
    */
@@ -339,8 +341,7 @@ public final class ApplicationLane {
   // ---------------------------------------------------------------- decide
 
   /**
-   * Blocks became final. They take effect in the order of the calls, at the latest when the cursor
-   * is notified that they are durable. Any thread.
+   * Records decided blocks in the states, the pool and the receipts. They take effect in the order of the calls, at the latest when the cursor is notified that they are durable. Thread-safe.
    */
   public void decided(List<FinalBlock> blocks) {
     time.decided(blocks.get(blocks.size() - 1).block().view());
@@ -358,8 +359,7 @@ public final class ApplicationLane {
   }
 
   /**
-   * A block is final, and {@link #decided} comes later because a payload is missing. The replica
-   * goes on from it meanwhile, and asks for each verdict only once. Any thread.
+   * Records that a block is final although {@link #decided} must wait for a missing payload. This is needed because the replica builds on the block meanwhile, and asks for each verdict only once. Thread-safe.
    */
   public void decidedAhead(Block block) {
     lane.execute(() -> states.reached(block));
@@ -392,7 +392,9 @@ public final class ApplicationLane {
         });
   }
 
-  /** The application has applied blocks up to here. On the lane. */
+  /**
+   * Records that the application has applied all blocks up to this height. Runs on the application lane.
+   */
   public void onApplied(BlockHeight height) {
 
     unapplied.onApplied(height);

@@ -98,7 +98,9 @@ public final class ApplyCursor {
     this.listener = listener;
   }
 
-  /** The application's state is that after this block, which it was not given. Any thread. */
+  /**
+   * Notifies the listener that the application's state is the one after this block, which this cursor did not deliver. Thread-safe.
+   */
   public void onStateAfter(Block block) {
     lane.execute(() -> listener.onStateAfter(block));
   }
@@ -122,7 +124,9 @@ public final class ApplyCursor {
         });
   }
 
-  /** Blocks up to here are in the log. On the lane. */
+  /**
+   * Starts delivering the blocks in the log, up to {@code lastDecided}. Runs on the application lane.
+   */
   public void resume(BlockHeight lastDecided) {
     decided = lastDecided;
     advance();
@@ -216,8 +220,7 @@ public final class ApplyCursor {
   }
 
   /**
-   * Starts to repair the parent of the first block if that is needed for its missed leaders. Not
-   * every application asks for those, so the block is applied even if the repair fails.
+   * Returns whether the first block to apply must wait for its unreadable parent, and if so starts the repair. The parent is needed to determine which leaders missed their views. Not every application asks for those, so the block is applied even if the repair fails.
    */
   private boolean awaitsParent(FinalBlock block) {
     boolean isFirst = !hasCheckedParent;

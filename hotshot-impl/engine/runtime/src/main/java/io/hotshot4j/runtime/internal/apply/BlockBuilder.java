@@ -47,7 +47,9 @@ import org.jspecify.annotations.Nullable;
  * cannot check.
  */
 final class BlockBuilder {
-  /** This many builds prepare an empty block first, after one held the lane past its deadline. */
+  /**
+   * The number of builds that prepare their empty fallback block first, after a build has blocked the lane past its deadline.
+   */
   static final int GUARDED_BUILDS = 64;
 
   final Drafts drafts;
@@ -62,7 +64,9 @@ final class BlockBuilder {
   private final EpochRules epochs;
   private final StateChanges changes = new StateChanges();
 
-  /** Nothing is known about the speed of the first build. On the lane. */
+  /**
+   * The number of further builds that prepare their empty fallback block first. It starts at 1, because the speed of the first build is unknown. Accessed on the application lane.
+   */
   private int guardedBuilds = 1;
 
   /** Validates a block as {@link Execution#validate} does. */
@@ -93,7 +97,7 @@ final class BlockBuilder {
   }
 
   /**
-   * Like {@link StateReads#call}, for the validation of any block, which later drafts learn from.
+   * Runs the validation of any member's block, like {@link StateReads#call}, and records its duration and verdict for later drafts.
    */
   void validate(
       BlockHeader header,
@@ -115,7 +119,9 @@ final class BlockBuilder {
         discarded);
   }
 
-  /** Learns from a verdict on any member's block. On the lane. */
+  /**
+   * Records how an accepted block of any member changed the state commitment, to predict which headers need correction. Runs on the application lane.
+   */
   void onVerdict(BlockHeader header, States.State parent, @Nullable Verdict verdict) {
     if (verdict instanceof Verdict.Accepted accepted) {
       changes.onAccepted(header, parent.reference().commitment(), accepted.state().commitment());
@@ -138,12 +144,16 @@ final class BlockBuilder {
     private @Nullable BlockHeader emptyHeader;
     private boolean emptyWanted;
 
-    /** Finds the empty block's header on the lane. Null unless that has been put off. */
+    /**
+     * The postponed task that computes the empty block's header on the lane, or null if there is none.
+     */
     private @Nullable Runnable deferred;
 
     private boolean hasDeferred;
 
-    /** The application's block while it is being validated, unless it is expected to be wrong. */
+    /**
+     * The application's block while it is being validated, to be proposed as it is if the deadline passes. Null if the block must be validated first, or its state commitment is expected to be wrong.
+     */
     private volatile @Nullable Arrival uncorrected;
 
     private volatile boolean failed;
@@ -207,7 +217,9 @@ final class BlockBuilder {
         empty = maker.emptyHeader(timestamp(), parentState);
       }
 
-      /** Rule W1. */
+      /**
+       * Returns whether the block must be empty, because it ends an epoch that has a settlement tree (W1).
+       */
       private boolean mustBeEmpty() {
         return end.isPresent() && membership.hasSettlementTree();
       }
@@ -271,7 +283,8 @@ final class BlockBuilder {
           header = maker.header(draft, empty.timestampMillis(), end);
           asBuilt = maker.built(effect, header, payload);
         } catch (RuntimeException e) {
-          // Failure policy: the header is too long or commit has failed, so the draft has.
+          // Failure policy: the draft counts as failed if its header is too long or the
+          // application's commit throws.
           String reason = "returned an unusable draft: " + Problems.describe(e);
           next.accept(new Failed(Cause.THROWN, "build", reason));
           return;
@@ -338,9 +351,7 @@ final class BlockBuilder {
       }
 
       /**
-       * If the block must be empty, proposes the empty one with the end of the epoch, provided that
-       * the application accepts it. A rejected one would never be decided, so this leader would
-       * never try a payload again.
+       * Replaces a failed draft. If the block must be empty, proposes the empty block, with the end of the epoch if one is due, provided that the application accepts it. In all other cases, runs {@code otherwise}. A rejected block would never be decided, so this leader would never try a payload again.
        */
       private void replaceDraft(Runnable otherwise) {
         failed = true;
@@ -358,7 +369,9 @@ final class BlockBuilder {
       }
     }
 
-    /** Validation runs the application's hooks, so it waits until the empty block is needed. */
+    /**
+     * Computes the header of the empty fallback block. If that takes a validation, which runs the application's hooks, it is postponed until the block is needed, unless {@code guardedBuilds} is positive.
+     */
     private void prepareEmpty(BlockHeader empty, States.State parent) {
       long generation = reads.generation();
       Runnable prepare =
@@ -384,8 +397,7 @@ final class BlockBuilder {
     }
 
     /**
-     * Continues with the header to propose. If the application rejects the block or fails, the
-     * header stays as it is; the validation of the proposal then reports the problem.
+     * Passes the header to {@code next}, after correcting its state commitment by validation if it may be wrong. If the application rejects the block or fails, the header stays as it is; the validation of the proposal then reports the problem.
      */
     private void correct(
         BlockHeader header, Payload payload, States.State parent, Consumer<BlockHeader> next) {

@@ -70,7 +70,9 @@ record BlockMaker(Application application, Genesis genesis, PayloadMemory memory
         new BlockDraft(Payload.EMPTY, state, Bytes.EMPTY), timestampMillis, Optional.empty());
   }
 
-  /** Returns the replica's input for a block, which brings its payload and own share. */
+  /**
+   * Returns the replica's input for a block that this node has built. Taking the input also keeps the payload and this node's share in memory.
+   */
   Arrival built(Effect.Build effect, BlockHeader header, Payload payload) {
     Input built = new Input.Built(effect.view(), effect.parent().commitment(), header);
     Known known = new Known(header.payloadCommitment(), header.vidCommitment(), payload);

@@ -41,7 +41,9 @@ public final class DivergenceCheck implements Execution {
   /** Whether the application has accepted any decided block since the start. */
   private boolean hasAccepted;
 
-  /** Whether it has reproduced a change of the commitment, which shows where its state is. */
+  /**
+   * Whether the application has reproduced a change of the state commitment, which confirms that its state is at the expected height.
+   */
   private boolean inStep;
 
   private boolean failing;
@@ -76,8 +78,7 @@ public final class DivergenceCheck implements Execution {
   }
 
   /**
-   * Returns a disagreement that does not prove divergence, until the application accepts a later
-   * block. Any thread.
+   * Returns a description of a disagreement with a certified block that does not yet prove divergence, if any. It is cleared when the application accepts a later block. Thread-safe.
    */
   public Optional<String> doubt() {
     return doubt;
@@ -140,7 +141,9 @@ public final class DivergenceCheck implements Execution {
     execution.retrieve(height);
   }
 
-  /** The log has the parent after a start or a snapshot, unless it is pruned or unreadable. */
+  /**
+   * Returns a block's parent with its state: the last applied block or, after a start or a snapshot, the one in the log. Empty if that is pruned or unreadable.
+   */
   private Optional<States.State> parentOf(Block block) {
     return last != null && last.block().commitment().equals(block.leaf().parent())
         ? Optional.of(last)
@@ -174,7 +177,8 @@ public final class DivergenceCheck implements Execution {
     failing = false;
     if (verdict instanceof Verdict.Accepted accepted
         && accepted.state().commitment().equals(block.header().stateCommitment())) {
-      // Released applications may take a missing state to mean that the block is replayed.
+      // Does not keep the state of a block that may be a replay: applications written for earlier
+      // releases may recognise a replay by the missing state.
       Resumption start = setting.resumption();
       if (start.verified() || block.height().isAfter(start.repeatsUpTo())) {
         states.acceptedLate(block.height(), accepted.state());
