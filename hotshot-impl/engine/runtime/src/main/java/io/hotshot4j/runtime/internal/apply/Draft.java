@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  * The outcome of one call of {@code build}, and of the validation of its block if there was one.
  */
 sealed interface Draft {
-  /** A block that can be proposed, which {@code propose} does. */
+  /**
+   * A block that can be proposed. Running {@code propose} proposes it.
+   */
   record Built(Payload payload, boolean isValidated, Runnable propose) implements Draft {}
 
   /**
@@ -28,8 +30,7 @@ sealed interface Draft {
     }
 
     /**
-     * Returns how a validation has failed, if it has. A header with the parent's commitment may
-     * have any resulting state, because a leader can correct it.
+     * Returns the failure that the outcome of a validation amounts to, or empty if the draft is valid. A header that claims the parent's state commitment may have any resulting state, because the leader can correct the header.
      */
     static Optional<Failed> of(
         Hash claimed, Hash parentState, @Nullable Verdict verdict, @Nullable Throwable thrown) {
@@ -45,7 +46,9 @@ sealed interface Draft {
               : new Failed(Cause.THROWN, "validate", "failed: " + Problems.describe(thrown)));
     }
 
-    /** Returns whether the failure comes from a transaction rather than from their number. */
+    /**
+     * Returns whether the failure points to a particular transaction, rather than to too many transactions.
+     */
     boolean isSpecific() {
       return cause == Cause.THROWN || cause == Cause.REJECTED;
     }

@@ -51,12 +51,13 @@ final class Drafts {
   private final FailureReporter reductions;
   private final FailureReporter skips;
 
-  /** The number of proposals since this leader's last turn that validation has not accepted. */
+  /**
+   * The number of proposals since this leader's last turn whose validation has begun and has not accepted them.
+   */
   private int unaccepted;
 
   /**
-   * For how many more blocks the drafts are validated, because a validation has failed. Otherwise a
-   * transaction that only validation fails on would cost a view for each halving at each leader.
+   * The number of further blocks whose drafts are validated before they are proposed, after a validation has failed. Otherwise a transaction that fails only in validation would cost each leader one view for each halving of the offer.
    */
   private int validatedBlocks;
 
@@ -79,7 +80,9 @@ final class Drafts {
 
   /** The block that drafts are made for. */
   interface Target {
-    /** Takes up to so many transactions from the pool. */
+    /**
+     * Selects up to {@code maxCount} transactions from the pool.
+     */
     List<Transaction> select(int maxCount);
 
     /**
@@ -125,7 +128,9 @@ final class Drafts {
     }
   }
 
-  /** The validation of any leader's proposal begins. It may fail, or never complete. */
+  /**
+   * Records that the validation of a proposal, from any leader, has begun. The validation may fail, or never complete.
+   */
   void onProposal() {
     unaccepted++;
   }
@@ -135,7 +140,9 @@ final class Drafts {
     unaccepted = Math.max(0, unaccepted - 1);
   }
 
-  /** The application has rejected a proposal of any leader, or has failed on it. */
+  /**
+   * Handles a proposal that the application has rejected or failed on. If it is this leader's latest draft, an empty one begins an outage, and one that had passed validation halves the offer.
+   */
   void onProposalFailed(View view, Payload payload, Failed failure) {
     Search own = latest;
     if (own == null
@@ -147,7 +154,8 @@ final class Drafts {
     if (own.passed.isEmpty()) {
       outage.begin(failure);
     } else if (own.best.isValidated()) {
-      // Only the vote fails, so further validations before proposing would not find the cause.
+      // // Halve the offer. The draft passed validation and failed only at the vote, so more
+      // validations before proposing would not find the cause.
       limit = Math.max(1, own.passed.size() / 2);
       lastFailure = null;
       succeeded = 0;
@@ -184,7 +192,9 @@ final class Drafts {
 
     private List<Transaction> passed = List.of();
 
-    /** Further transactions with which a draft has failed, so that one of them is the cause. */
+    /**
+     * The transactions, beyond those in {@code passed}, of a draft that has failed. One of them is the cause.
+     */
     private List<Transaction> failing = List.of();
 
     private int leftOut;
@@ -226,7 +236,9 @@ final class Drafts {
           });
     }
 
-    /** Returns whether the block should get more transactions than this draft has. */
+    /**
+     * Records a successful draft and adjusts the offer limit. Returns whether to try another draft with more transactions.
+     */
     private boolean onBuilt(Offer offer, Built built) {
       boolean hasGrown = offer.all().size() > passed.size();
       boolean isSearching = lastFailure != null && lastFailure.isSpecific() && limit != ALL;
@@ -258,7 +270,8 @@ final class Drafts {
       lastFailure = failure;
       validatedBlocks = failure.callback().equals("validate") ? REDUCED_DRAFTS : validatedBlocks;
       failing = without(offered, passed);
-      // With both pools, the smallest offer has one transaction of each.
+      // // At a limit of 1, stop narrowing. The offer may still have had two transactions: one from
+      // the engine's pool and one from the application's.
       narrow(limit == 1 ? 0 : reduced(failure, isFirst));
       succeeded = 0;
       if (!failing.isEmpty()) {
@@ -275,11 +288,14 @@ final class Drafts {
       if (failure.cause() == Cause.TOO_LATE) {
         return (int) Math.min(half, Math.max(1, failing.size() * draftNanos / (lastNanos + 1)));
       } else if (failure.isSpecific()) {
-        // A bad transaction moves to the front as other leaders decide those around it.
+        // // After the first failure, try the first transaction alone if the draft was quick or
+        // late. A bad transaction moves to the front of the pool as other leaders decide those
+        // around it.
         boolean isQuick = limit == ALL && lastNanos < draftNanos / 3;
         return isFirst && (isQuick || lastNanos >= draftNanos) ? Math.min(1, half) : half;
       }
-      // The first guess for a draft that is too large is that the rest of it stays as it is.
+      // // The draft is too large. As a first guess, drop offered transactions from the end until
+      // it would fit, assuming that the rest of the draft stays the same. Drop at most half.
       int count = failure.payload().transactions().size();
       long bytes = failure.payload().encoded().length();
       int kept = limit != ALL && succeeded == 0 ? half : failing.size();
@@ -290,14 +306,17 @@ final class Drafts {
       return kept;
     }
 
-    /** Offers so many of the failing transactions next. With 0, they wait for their trials. */
+    /**
+     * Limits the next offer to {@code count} of the failing transactions. With 0, marks them all as suspects, which are left out until their trials.
+     */
     private void narrow(int count) {
       limit = count;
       if (count == 0) {
         failing.forEach(each -> pool.skipped().suspect(each.hash()));
         failing = List.of();
         leftOut++;
-        // In a run of such transactions, halving the offer again would isolate each one anew.
+        // // After two exclusions in a row, offer one transaction at a time. In a run of bad
+        // transactions, halving the full offer would have to isolate each one from scratch.
         limit = hasLeftOut ? 1 : ALL;
         hasLeftOut = true;
       }
@@ -305,13 +324,15 @@ final class Drafts {
 
     /** Asks for another draft if one is wanted and there is time, and otherwise proposes. */
     private void next(boolean isWanted) {
-      // A block with one transaction shows all leaders a cost that the failed draft has hidden.
+      // // Try a one-transaction draft even if time is short. Its block lets all leaders measure a
+      // cost that the failed draft has hidden.
       boolean showsCost =
           drafts == 1 && limit == 1 && lastFailure != null && lastFailure.isSpecific();
       if (!isWanted || !showsCost && !isWithin(draftNanos * 3 / 2 - lastNanos / 2)) {
         propose();
       } else if (best == null && leftOut == 2) {
-        later(() -> tryEmpty(() -> next(true))); // Or an outage would leave out all transactions.
+        // // Rule out an outage, which would exclude every transaction.
+        later(() -> tryEmpty(() -> next(true)));
       } else {
         later(this::offer);
       }
@@ -333,7 +354,8 @@ final class Drafts {
       if (pool.skipped().isDue()) {
         later(this::runTrials);
       } else if (best == null && Failed.LATE.equals(lastFailure)) {
-        later(() -> tryEmpty(() -> {})); // A later call that completes keeps the node ready.
+        // // Build an empty draft: a later call that completes keeps the node ready.
+        later(() -> tryEmpty(() -> {}));
       }
     }
 
@@ -345,7 +367,9 @@ final class Drafts {
       }
     }
 
-    /** Continues unless a draft without transactions shows that none is to blame. */
+    /**
+     * Builds a draft without transactions and then runs {@code next}. If that draft shows an outage, no transaction is to blame, and the search ends with a proposal instead.
+     */
     private void tryEmpty(Runnable next) {
       leftOut++;
       draft(
@@ -361,10 +385,14 @@ final class Drafts {
           });
     }
 
-    /** Records the failure of a draft without transactions, and returns whether it excuses them. */
+    /**
+     * Handles the failure of a draft without transactions. Returns true if the transactions cannot be blamed for earlier failures.
+     */
     private boolean isOutage(Failed failure) {
       if (failure.cause() == Cause.TOO_LATE || !target.isCurrent()) {
-        return true; // It may have waited for a slow draft. The watchdog reports a call that hangs.
+        // // The empty draft may have waited behind a slow one. The watchdog reports a call that
+        // hangs.
+        return true;
       }
       outage.begin(failure);
       if (failure.cause() == Cause.REJECTED && !failure.equals(lastFailure)) {
@@ -398,7 +426,8 @@ final class Drafts {
 
     private void draft(Offer offer, boolean isTrial, Consumer<Draft> next) {
       long began = nanoTime.getAsLong();
-      // Only a draft that has used up about the whole budget may get its transaction skipped.
+      // // Give a trial 90% of the budget: a transaction is skipped as too slow only if it takes
+      // about the whole budget.
       long patience = isTrial ? effect.budgetNanos() * 9 / 10 : draftNanos;
       Running call =
           new Running(

@@ -10,10 +10,14 @@ import java.util.Optional;
 /** Decides whether a block may end its epoch. On the application lane. */
 public interface EpochRules {
 
-  /** Returns the epoch of a child of this block. */
+  /**
+   * Returns the membership of the epoch that a child of this block belongs to.
+   */
   Membership after(Block parent);
 
-  /** Returns the end that this node's next block in an epoch declares, if it should. */
+  /**
+   * Returns the next epoch that this node's next block should declare, or empty if that block should not end the epoch.
+   */
   Optional<NextEpoch> endToPropose(Epoch epoch, StateRef parentState);
 
   /** Returns why this node must not vote for an ending block (V5 and V7), or empty if it may. */

@@ -23,7 +23,9 @@ public final class FailureReporter {
     this(trouble, nanoTime, 1);
   }
 
-  /** Reports a cause so many times before it pauses. */
+  /**
+   * Creates a reporter that reports one cause up to {@code maxReports} times in 10 s.
+   */
   FailureReporter(Consumer<String> trouble, LongSupplier nanoTime, int maxReports) {
     this.maxReports = maxReports;
     this.trouble = trouble;
@@ -40,7 +42,9 @@ public final class FailureReporter {
             + ". If this repeats, check the application, or the leader if only its blocks fail");
   }
 
-  /** Reports a problem whose messages all count as one cause. */
+  /**
+   * Reports a message, subject to the rate limit. All messages passed to this method count as the same cause.
+   */
   public void report(String message) {
     report("", message);
   }

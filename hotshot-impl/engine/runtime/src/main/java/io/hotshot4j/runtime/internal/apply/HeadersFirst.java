@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Payloads are dispersed: the application gets headers, and payloads as they come.
+ * The {@link Execution} for dispersed payloads: the application gets each header first, and its payload when that arrives.
  *
  * @param needsPayload whether a vote for a block requires the validation of its payload
  * @param retrieval fetches the payload of a block that was applied without
@@ -49,7 +49,8 @@ public record HeadersFirst(
     if (!needsPayload.test(block)) {
       return validate(block, payload, parentState);
     }
-    // The empty payload stands for one that is not held. Any other has been checked on arrival.
+    // // Compare lengths to detect a missing payload, which is passed as the empty one. Any other
+    // payload was checked on arrival.
     return payload.encoded().length() == block.header().payloadLength()
         ? application.validateForVote(new ProposedBlock(block, payload, parentState), vote)
         : CompletableFuture.failedStage(

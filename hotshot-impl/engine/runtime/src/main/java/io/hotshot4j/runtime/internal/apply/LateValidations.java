@@ -22,12 +22,16 @@ public final class LateValidations {
   private static final long LIMIT_SECONDS = 10;
   private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
 
-  /** No call is made for this long after a timeout, so that waiting takes little of the time. */
+  /**
+   * After a timeout, calls fail at once for this long, so that the node spends only a small share of its time waiting for verdicts.
+   */
   private static final long PAUSE_NANOS = 10 * LIMIT_NANOS;
 
   private final Scheduling scheduling;
 
-  /** Started by the first stage that is not complete at once. */
+  /**
+   * Times out the latest call. Started when a call first returns a stage that is not complete yet.
+   */
   private final Loop timer;
 
   private boolean started;
@@ -36,7 +40,9 @@ public final class LateValidations {
 
   private record Call(CompletableFuture<Verdict> verdict, long dueNanos) {}
 
-  /** {@code onFailure} stops the node. */
+  /**
+   * Creates an instance. {@code onFailure} is called if the timer fails, and must stop the node.
+   */
   public LateValidations(Scheduling scheduling, Consumer<Throwable> onFailure) {
     this.scheduling = scheduling;
     this.timer = scheduling.loop("check", this::turn, onFailure);

@@ -41,7 +41,9 @@ final class Offer {
     return pending;
   }
 
-  /** Returns the part of an own pool that is offered, which is at least one allowed transaction. */
+  /**
+   * Adds candidates from the application's own pool to the offer, up to its limits, and returns those that are offered. The first allowed transaction is offered regardless of the limits.
+   */
   synchronized List<Transaction> admit(List<Transaction> candidates) {
     List<Transaction> admitted = new ArrayList<>();
     for (Transaction each : candidates) {
@@ -75,7 +77,9 @@ final class Offer {
     return hasMorePending || hasMoreOwn;
   }
 
-  /** Returns whether the own pool has a transaction left, given whether its draft is proposed. */
+  /**
+   * Returns whether a transaction still waits in the application's own pool after this draft: one that a limit kept out if the draft is proposed, and otherwise any that was offered.
+   */
   synchronized boolean leavesOwn(boolean isProposed) {
     return isProposed ? hasMoreOwn : !own.isEmpty();
   }

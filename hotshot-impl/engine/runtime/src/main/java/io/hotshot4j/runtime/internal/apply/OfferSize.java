@@ -15,11 +15,13 @@ import java.util.List;
  */
 final class OfferSize {
   /**
-   * The time for a block's transactions. The others wait 500 ms for a leader after a failed view.
+   * The target time for building or validating a block's transactions. After a failed view, the other members wait only 500 ms for a leader.
    */
   private static final long TARGET_NANOS = 400_000_000L;
 
-  /** The least limit after a failed view. */
+  /**
+   * The cap on the offer after a failed view is at least this many transactions.
+   */
   private static final int AFTER_FAILED_VIEW = 64;
 
   private static final int CAUTIOUS_BLOCKS = 2;
@@ -39,12 +41,16 @@ final class OfferSize {
 
   /** The cost of one callback, estimated from its latest calls. */
   static final class Cost {
-    /** The shorter of the last two calls without transactions. One may have waited for another. */
+    /**
+     * The duration of a call without transactions. It is the shorter of the last two such calls, because one may have waited behind another call.
+     */
     private long emptyNanos;
 
     private long lastEmptyNanos = Long.MAX_VALUE;
 
-    /** What a call with one transaction takes beyond that, which no smaller offer can save. */
+    /**
+     * The time that a call with one transaction takes beyond {@code emptyNanos}. No smaller offer can save this time.
+     */
     private long singleNanos;
 
     /** The transactions of the latest call that had any, and the time attributed to them. */
@@ -62,7 +68,8 @@ final class OfferSize {
       emptyNanos = 2 * callNanos < emptyNanos ? 0 : emptyNanos;
       nanos = Math.max(0, callNanos - emptyNanos);
       singleNanos = count == 1 ? nanos : 2 * nanos < singleNanos ? 0 : singleNanos;
-      // A cost that seems to be fixed may not be, so the offer grows at most 16 times.
+      // // Subtract the fixed cost, but keep at least an eighth of the time. A cost that seems
+      // fixed may not be, so the offer may grow at most 16-fold.
       nanos = count == 1 ? nanos : Math.max(nanos - singleNanos, nanos / 8);
     }
 
@@ -77,13 +84,17 @@ final class OfferSize {
     }
   }
 
-  /** Gives a block as much time as leaders are configured to wait for one, if that is longer. */
+  /**
+   * Sets the target time for a block to 400 ms or the configured block interval, whichever is longer.
+   */
   OfferSize(ApplicationContext context) {
     targetNanos = Math.max(TARGET_NANOS, context.blockInterval().toNanos());
     limitsItself = context.application().screening().orElse(null) instanceof TimedBuilder;
   }
 
-  /** Records the time of a build. One that leaves out all transactions shows no cost. */
+  /**
+   * Records the duration of a build. A build that used none of its offered transactions is ignored, because it says nothing about their cost.
+   */
   void onBuilt(List<Transaction> offered, Payload draft, long nanos) {
     int count = countUsed(offered, draft);
     if (count > 0 || offered.isEmpty()) {
@@ -123,12 +134,14 @@ final class OfferSize {
     long limit = Math.min(builds.limit(target), validations.limit(target));
     boolean isAfterFailure = !build.view().follows(build.parent().view());
     if (isAfterFailure || cautiousBlocks > 0) {
-      // An earlier leader may still be building the same backlog, which nobody has measured.
+      // // Cap the offer at a multiple of the last validated block. An earlier leader may still be
+      // building from the same backlog, whose cost nobody has measured.
       limit =
           Math.min(
               limit, Math.max(AFTER_FAILED_VIEW, (isAfterFailure ? 2L : 16L) * validations.count));
     }
-    // Transactions that the builder leaves out must not keep the others from it.
+    // // Raise the limit for the transactions that the builder left out last time, so that they do
+    // not crowd out the others.
     limit += (2L * used < limit ? 2L : 1L) * unused;
     return limitsItself ? Integer.MAX_VALUE : (int) Math.min(Integer.MAX_VALUE, limit);
   }

@@ -36,12 +36,16 @@ public final class Outage {
     failure = null;
   }
 
-  /** Ends the outage, unless it is one of validation and the draft was not validated. */
+  /**
+   * Ends the outage after a successful draft, unless {@code validate} caused the outage and this draft was not validated.
+   */
   synchronized void onBuilt(Draft.Built draft) {
     failure = isOfValidation() && !draft.isValidated() ? failure : null;
   }
 
-  /** The application has accepted a block of any leader. */
+  /**
+   * Records that the application has accepted a block of any leader, which ends an outage caused by {@code validate}.
+   */
   synchronized void onAccepted(boolean hasTransactions) {
     failure = isOfValidation() ? null : failure;
     othersProceed |= hasTransactions;
@@ -52,8 +56,7 @@ public final class Outage {
   }
 
   /**
-   * Returns why the node is not ready, if so. An application may reject empty blocks on purpose, so
-   * a rejection counts only while work is not decided.
+   * Returns the outage as a reason why the node is not ready, or empty if there is none. An application may reject empty blocks on purpose, so a rejection counts only if {@code isStalled}: pending work is not being decided.
    */
   public synchronized Optional<String> reason(boolean isStalled) {
     if (failure == null

@@ -26,7 +26,9 @@ public final class PayloadAttempts {
   private final long maxNanos;
   private final LongSupplier nanoTime;
 
-  /** The view of this leader's payload, until that view ends. */
+  /**
+   * The view in which this leader has proposed a payload, or null once that view has ended.
+   */
   private @Nullable View attempt;
 
   private long sentNanos;
@@ -39,17 +41,21 @@ public final class PayloadAttempts {
 
   public PayloadAttempts(Duration viewTimeout, LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
-    this.maxNanos = viewTimeout.toNanos() / 2; // The view began before the attempt.
+    this.maxNanos = viewTimeout.toNanos() / 2; // // Half, since the view began before the attempt.
   }
 
-  /** This leader has proposed a payload for a view. */
+  /**
+   * Records that this leader has proposed a payload in a view.
+   */
   public synchronized void onSent(View view, int payloadBytes) {
     sentBytes = payloadBytes;
     attempt = view;
     sentNanos = nanoTime.getAsLong();
   }
 
-  /** A view begins, with a quorum certificate of the previous one or after a timeout. */
+  /**
+   * Ends the pending attempt when a later view begins. If that view begins after a timeout rather than by a quorum certificate, and the attempt has had enough time, a pause starts.
+   */
   public synchronized void onViewEntered(View view, boolean byQc) {
     View sent = attempt;
     if (sent == null || !view.isAfter(sent)) {
@@ -71,12 +77,16 @@ public final class PayloadAttempts {
     return pause > 1 ? Math.min(nanos, maxNanos) : 0;
   }
 
-  /** An empty block of this leader is decided. */
+  /**
+   * Ends the pause, because an empty block of this leader has been decided.
+   */
   public synchronized void onEmptyBlockDecided() {
     paused = false;
   }
 
-  /** An epoch begins, whose DA committee may be another one. */
+  /**
+   * Clears all attempts and pauses at the start of an epoch, whose DA committee may differ.
+   */
   public synchronized void reset() {
     attempt = null;
     pauses = 0;
@@ -84,8 +94,7 @@ public final class PayloadAttempts {
   }
 
   /**
-   * Returns whether a block may have transactions. One that ends the epoch may be the only way to a
-   * working DA committee, so it has none while payloads fail.
+   * Returns whether this leader's next block may have transactions. A block that ends the epoch has none while payloads fail, because it may be the only way to a working DA committee.
    */
   synchronized boolean allowsPayload(boolean endsEpoch) {
     return !paused && !(endsEpoch && pauses > 0);

@@ -19,7 +19,9 @@ public record PayloadNeed(Application application, EpochHistory epochs)
         && ask(block.header());
   }
 
-  /** Asks the application, whatever the protocol version. */
+  /**
+   * Returns whether the application needs the payload to validate this header, regardless of the protocol version. Returns true if the application throws.
+   */
   public boolean ask(BlockHeader header) {
     try {
       return ((DispersedApplication) application).needsPayload(header);

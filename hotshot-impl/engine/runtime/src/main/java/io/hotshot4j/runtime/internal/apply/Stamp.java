@@ -13,7 +13,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** What the application is told about the block that it builds. */
+/**
+ * The information that the application gets about the block that it is building.
+ */
 record Stamp(
     Effect.Build build,
     Membership membership,

@@ -44,7 +44,9 @@ final class StateChanges {
     return seen == Seen.NOTHING ? !before.equals(Hash.ZERO) : seen != Seen.NO_CHANGE;
   }
 
-  /** Whether the parent's commitment has turned out to be wrong in a header of this kind. */
+  /**
+   * Returns whether a header that carried its parent's state commitment has turned out to be wrong before, in a block of the same kind (with or without transactions).
+   */
   boolean needsCorrection(BlockHeader header) {
     return seen(header) == Seen.UNDECLARED_CHANGE;
   }

@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
  * application lane only.
  */
 public final class States {
-  /** An application that is further behind executes blocks again, so states do not pile up. */
+  /**
+   * The most states kept for decided blocks that are not applied yet. An application that is further behind executes those blocks again, so that states do not pile up.
+   */
   static final int MAX_UNAPPLIED = 64;
 
   private final Map<Hash, State> byLeaf = new HashMap<>();
@@ -78,7 +80,9 @@ public final class States {
     }
   }
 
-  /** Returns whether the last decided block was not validated here. Any thread. */
+  /**
+   * Returns whether the last decided block was not validated on this node, so that its state is available only once it is applied. Thread-safe.
+   */
   boolean awaitsApply() {
     return awaitsApply;
   }
@@ -88,7 +92,9 @@ public final class States {
     return !suspended && find(leaf) != null;
   }
 
-  /** The application's own state counts only while it is exactly that of the last decided block. */
+  /**
+   * Returns the state after a leaf, or null if it is unknown. Without a validated state, falls back to the applied state, but only if the leaf is the last decided block and exactly that block is applied.
+   */
   private @Nullable State find(Hash leaf) {
     State validated = byLeaf.get(leaf);
     return validated == null
@@ -170,7 +176,9 @@ public final class States {
     reached(block);
   }
 
-  /** The replica has decided up to this block: its next calls are about the state after it. */
+  /**
+   * Advances the last decided block, and drops the waiting calls and invalidated blocks that it makes obsolete. The replica's next calls refer to the state after this block.
+   */
   void reached(Block block) {
     if (block.height().isAfter(decided.height())) {
       decided = block;
@@ -184,7 +192,9 @@ public final class States {
     return Optional.ofNullable(unapplied.get(height));
   }
 
-  /** The application has applied blocks up to here. */
+  /**
+   * Records that the application has applied the blocks up to this height, and runs the calls that waited for that state.
+   */
   void applied(BlockHeight height) {
     applied = height;
     unapplied.headMap(height, true).clear();

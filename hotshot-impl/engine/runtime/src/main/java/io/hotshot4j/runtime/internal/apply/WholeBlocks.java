@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Every node has every payload: the application gets whole blocks, and may give snapshots.
+ * The {@link Execution} for networks in which every node has every payload. The application gets whole blocks, and may provide snapshots.
  *
  * @param lane the lane that it is called on
  * @param preparations precede each validation

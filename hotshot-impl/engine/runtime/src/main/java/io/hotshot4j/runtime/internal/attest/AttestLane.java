@@ -41,10 +41,14 @@ import org.jspecify.annotations.Nullable;
 public final class AttestLane {
   /** Receives the results of attest effects. Called on the replica thread. */
   public interface Outcome {
-    /** A statement is durable and signed: send it, then tell the replica. */
+    /**
+     * Called when a statement is durable and signed. The implementation sends it and then informs the replica.
+     */
     void attested(Recipients to, Message message);
 
-    /** The record with which this member signs again is durable. */
+    /**
+     * Called when the new safety record of a rejoining member is durable, so that the member may sign again.
+     */
     void returned();
 
     /** The signer failed; the statement is not sent. */
@@ -64,7 +68,9 @@ public final class AttestLane {
     }
   }
 
-  /** A vote or timeout is not signed if one for a view this much later is durable. */
+  /**
+   * A vote or timeout is dropped unsigned once one for a view more than this many views later is durable.
+   */
   private static final int STALE_VIEWS = 2;
 
   private final Committee committee;
@@ -85,7 +91,7 @@ public final class AttestLane {
   private View durableView = View.GENESIS;
 
   /**
-   * Resumes in an epoch.
+   * Creates the lane for one epoch.
    *
    * @param guard begins with the durable record, or knows that it is lost
    * @param replicaThread runs the completions of the storage and the signer
@@ -118,7 +124,7 @@ public final class AttestLane {
   }
 
   /**
-   * Signs that this node is ready for the next epoch. That conflicts with nothing it could sign.
+   * Signs this node's announcement that it is ready for the next epoch. This bypasses the safety guard, because the statement cannot conflict with any other.
    */
   public void signReady(
       Statement statement, Consumer<Signature> signed, Consumer<Throwable> unsigned) {
@@ -165,7 +171,9 @@ public final class AttestLane {
         });
   }
 
-  /** Takes the next statement. */
+  /**
+   * Checks a statement with the safety guard, persists the safety record, and queues the statement for signing. A refusal by the guard is fatal.
+   */
   public void attest(Effect.Attest effect) {
     if (!isAllowed(effect)) {
       return;
@@ -202,7 +210,9 @@ public final class AttestLane {
         true);
   }
 
-  /** Takes the record with the floor, pause or reset of a joint recovery. */
+  /**
+   * Checks and stores a safety record that carries the signing floor, pause or reset of a joint recovery.
+   */
   public void recover(SafetyRecord record) {
     boolean returns = !guard.hasRecord();
     store(record, guard.objectionToRecovery(record), returns);
@@ -272,7 +282,9 @@ public final class AttestLane {
     return each.effect.statement().view();
   }
 
-  /** A late proposal still shows that its leader is not silent, and a report is awaited. */
+  /**
+   * Returns whether a statement may be dropped once its view is long over. Proposals may not, because a late one still shows that its leader is alive. Reports may not, because a peer waits for them.
+   */
   private static boolean isDroppable(Pending each) {
     Unsigned statement = each.effect.statement();
     return !(statement instanceof UnsignedProposal || statement instanceof UnsignedReport);

@@ -40,7 +40,9 @@ public final class Attestations implements AttestLane.Outcome {
   private AttestLane lane;
   private boolean hasSigned;
 
-  /** Since when statements have been waiting without one being signed. */
+  /**
+   * The time since which statements have been waiting without any being signed. Empty if none waits.
+   */
   private OptionalLong waitingSinceNanos = OptionalLong.empty();
 
   public Attestations(NodeContext node, ReplicaLoop loop, SafetyGuard guard) {
@@ -114,8 +116,8 @@ public final class Attestations implements AttestLane.Outcome {
   public void attested(Recipients to, Message message) {
     if (!hasSigned && message instanceof ViewMessage first) {
       hasSigned = true;
-      // Before a late first start, operators search for "in views above" to see if a key has
-      // signed.
+      // // Keep this wording: before starting a node for the first time in a running network,
+      // operators search the logs for "in views above" to see whether its key has ever signed.
       node.reports().info("signs in view " + first.view() + " and in views above it");
     }
     waitingSinceNanos = OptionalLong.empty();
@@ -137,9 +139,10 @@ public final class Attestations implements AttestLane.Outcome {
                 + Problems.describe(cause)
                 + ". Check the device that holds the key");
     if (effect.statement() instanceof Unsigned.UnsignedReport) {
-      return; // The requester asks again, and by then the report has changed.
+      return; // // No retry: the requester asks again, and by then the report has changed.
     }
-    // Nothing else may be signed in its place, and without it the others may wait for ever.
+    // // Retry the same statement later. Nothing else may be signed in its place, and without it
+    // the other members may wait forever.
     AttestLane failed = lane;
     loop.after(
         SIGN_AGAIN_NANOS,

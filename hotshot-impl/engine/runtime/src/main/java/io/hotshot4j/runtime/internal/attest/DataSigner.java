@@ -16,8 +16,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs the application's data one request at a time, on a lane that starts with the first. Any
- * thread.
+ * Signs the application's data one request at a time, on a lane that is created for the first request. Thread-safe.
  */
 public final class DataSigner {
   private static final int MAX_WAITING = 1_024;
@@ -25,14 +24,16 @@ public final class DataSigner {
   private final NodeContext node;
   private final Executor whenIdle;
 
-  // Guarded by this. The first request is with the signer.
+  // // Guarded by this. The request at the head of the queue is being signed.
   private final Deque<Request> requests = new ArrayDeque<>();
   private @Nullable Lane lane;
   private boolean closed;
 
   private record Request(Statement statement, CompletableFuture<Signature> result) {}
 
-  /** Takes an executor that waits until consensus does not need the signer. */
+  /**
+   * Creates a data signer. {@code whenIdle} must delay each task until consensus does not need the signer.
+   */
   public DataSigner(NodeContext node, Executor whenIdle) {
     this.whenIdle = whenIdle;
     this.node = node;

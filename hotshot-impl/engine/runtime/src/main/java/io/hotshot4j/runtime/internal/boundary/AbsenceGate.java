@@ -27,7 +27,9 @@ public final class AbsenceGate {
   private final ReplicaLoop loop;
   private final Supplier<NodeReadiness> readiness;
 
-  /** The calls to the pool may run the application's code, which the replica thread must not. */
+  /**
+   * Resubmits the postponed transactions. Calls to the pool may run application code, which must not run on the replica thread.
+   */
   private final Lane lane;
 
   // Guarded by this.
@@ -36,7 +38,9 @@ public final class AbsenceGate {
 
   private volatile boolean isStarting;
 
-  /** Creates the part, before the replica starts. */
+  /**
+   * Creates the gate. Must be called before the replica starts.
+   */
   public AbsenceGate(
       NodeContext node, ReplicaLoop loop, Lane lane, Supplier<NodeReadiness> readiness) {
     this.node = node;
@@ -69,7 +73,7 @@ public final class AbsenceGate {
   }
 
   /**
-   * Refuses a transaction, or tries it again later unless the caller completes the result first.
+   * Queues a transaction and calls {@code again} when the wait for the first contact ends, unless the caller has completed the result by then. Throws {@code NotAdmittedException} if that wait is over or the queue is full.
    */
   public synchronized <T> CompletionStage<T> postpone(
       Transaction transaction, Supplier<CompletionStage<T>> again) {

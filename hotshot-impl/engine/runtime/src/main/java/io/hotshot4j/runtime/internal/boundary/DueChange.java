@@ -40,9 +40,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the change of members or version that is due, announces when this node is ready for it,
- * and keeps blocks coming while the change needs them. On the replica thread unless stated
- * otherwise.
+ * Tracks the pending change of members or protocol version, announces when this node is ready for it, and requests blocks while the change needs them. Runs on the replica thread unless stated otherwise.
  */
 public final class DueChange {
   private static final long CHECK_NANOS = 100_000_000L;
@@ -52,7 +50,9 @@ public final class DueChange {
   /** A transport may need this long to find out whether it can serve a member. */
   private static final long TRANSPORT_CHECK_NANOS = 3_000_000_000L;
 
-  /** The network passes a new signing floor within so many blocks. */
+  /**
+   * The number of blocks within which the network's view passes a new signing floor.
+   */
   private static final int BLOCKS_PAST_A_FLOOR = 3;
 
   private final NodeContext node;
@@ -67,16 +67,24 @@ public final class DueChange {
   private @Nullable Named named;
   private volatile long appliedHeight;
 
-  /** The application may name another committee in every block, and each needs a signature. */
+  /**
+   * The earliest time for signing the next announcement. This limits the rate, because the application may name another committee in every block, and each needs a signature.
+   */
   private long nextSigningNanos;
 
-  /** The last answer that was passed to the replica thread. On the application lane. */
+  /**
+   * The last named committee that was passed to the replica thread. Used on the application lane.
+   */
   private @Nullable Named posted;
 
-  /** The committee that the applied state names, in the epoch that continues that state. */
+  /**
+   * The committee that the applied state names, with the epoch of the block that follows that state.
+   */
   private record Named(Epoch epoch, Committee committee) {}
 
-  /** A change to one set of keys. Their stakes and order may still move. */
+  /**
+   * A pending change to a committee with a fixed set of keys. Their stakes and order may still change.
+   */
   private static final class Due {
     volatile NextEpoch next;
     final Instant since;
@@ -133,7 +141,9 @@ public final class DueChange {
     return book;
   }
 
-  /** The application's state is that after this block. On the application lane. */
+  /**
+   * Reads the committee that the application's state names after this applied block, and updates the pending change. Runs on the application lane.
+   */
   public void onApplied(Block block) {
     Membership latest = node.epochs().history().latest();
     if (EpochTable.after(block).equals(latest.epoch())) {
@@ -163,7 +173,9 @@ public final class DueChange {
     }
   }
 
-  /** The replica of another epoch has started. */
+  /**
+   * Discards the previous epoch's announcements and pending change, after the replica of a new epoch has started.
+   */
   void onEpochBegun() {
     book = newBook();
     nextSigningNanos = 0;
@@ -240,7 +252,7 @@ public final class DueChange {
     if (book.proposal(change.next.committee()).isPresent()) {
       requestBlocks(1);
     }
-    // A large committee takes longer to look through, and to get ready.
+    // // Check less often for a large committee, which takes longer to scan and to get ready.
     long pause = CHECK_NANOS * (1 + change.peers.size() / 256);
     loop.after(pause, () -> check(change));
   }
@@ -253,7 +265,9 @@ public final class DueChange {
     return node.isMember() || change.peers.contains(node.components().self().toPeerId());
   }
 
-  /** Returns the transport's lasting reason why this node cannot become a member. Any thread. */
+  /**
+   * Returns the transport's reason why this node cannot become a member, if a change is pending and the problem has lasted for 3 s. Thread-safe.
+   */
   public Optional<String> transportProblem() {
     Due change = due;
     return change == null || node.nanoTime() - change.transportFitNanos < TRANSPORT_CHECK_NANOS
@@ -261,7 +275,9 @@ public final class DueChange {
         : node.components().transport().membershipProblem();
   }
 
-  /** Returns why this node could not go along with the change yet. */
+  /**
+   * Returns why this node cannot announce that it is ready for the change yet, or empty if it can.
+   */
   private Optional<String> obstacle(Due change) {
     ReplicaStatus status = loop.status();
     int frameBytes = node.components().wireLimits(change.next.committee()).frameBytes();
@@ -287,7 +303,9 @@ public final class DueChange {
         : Optional.empty();
   }
 
-  /** Returns the obstacles that also end the repetition of an announcement. */
+  /**
+   * Returns a reason not to announce readiness that also stops the retransmission of an earlier announcement, or empty if there is none.
+   */
   private Optional<String> unfitness(Due change) {
     return node.components()
         .transport()
@@ -367,14 +385,18 @@ public final class DueChange {
     }
   }
 
-  /** A peer is getting a signing floor, and is not ready until the network has passed that. */
+  /**
+   * Requests a few blocks if a change is pending and a peer asks for safety reports. That peer is about to get a signing floor, and is not ready until the network has passed it.
+   */
   void onReportRequest(PeerId from) {
     if (due != null && !node.net().nonMembers().appliesTo(from)) {
       loop.execute(() -> requestBlocks(BLOCKS_PAST_A_FLOOR));
     }
   }
 
-  /** Makes an idle network decide so many more blocks. Only a member can. */
+  /**
+   * Makes the network decide {@code count} more blocks even if it is idle. Does nothing unless this node is a signing member.
+   */
   public void requestBlocks(int count) {
     if (loop.status().signs()) {
       forwarder.requestUpTo(loop.status().decided().height().value() + count);

@@ -70,7 +70,9 @@ public final class EpochSwitch implements EpochSink {
 
   private final AtomicBoolean polling = new AtomicBoolean();
 
-  /** The block of a snapshot from another epoch, until the chain begins there. */
+  /**
+   * The height of a snapshot from a later epoch that the chain is about to restart at. Empty once that epoch has begun.
+   */
   private Optional<BlockHeight> jump = Optional.empty();
 
   private boolean endsAdded;
@@ -132,7 +134,8 @@ public final class EpochSwitch implements EpochSink {
       passOnEnd();
     }
     founder.onEpoch(current.membership());
-    // First, so that no peer gets a message of this epoch before it can know of the epoch.
+    // // Send the previous epoch's end before starting the replica, so that no peer gets a message
+    // of an epoch that it cannot know yet.
     repeatEnd(current.membership(), new Backoff(FIRST_REPEAT_NANOS, MAX_REPEAT_NANOS), 0);
     loop.step(new Input.Started());
     handover.onEpochBegun();
@@ -150,14 +153,18 @@ public final class EpochSwitch implements EpochSink {
     }
   }
 
-  /** The chain is durable up to this block. */
+  /**
+   * Schedules the switch to a new replica if the block after {@code last}, the last durable one, belongs to another epoch.
+   */
   public void onDurable(Block last, CommitProof proof) {
     if (!EpochTable.after(last).equals(epochs.current().epoch())) {
       loop.execute(() -> begin(last, proof));
     }
   }
 
-  /** The chain is about to restart at a block of a later epoch than the replica's. */
+  /**
+   * Retires the replica, because the chain is about to restart at this block of a later epoch.
+   */
   public void jumpTo(Block block) {
     jump = Optional.of(block.height());
     loop.retire();
@@ -198,7 +205,9 @@ public final class EpochSwitch implements EpochSink {
     change.onEpochBegun();
   }
 
-  /** Tells both committees about the previous end until a block of this epoch is certified. */
+  /**
+   * Retransmits the end of the previous epoch to the old and the new committee until a block of this epoch is certified.
+   */
   private void repeatEnd(Membership membership, Backoff pauses, int attempt) {
     Epoch ended = membership.root().leaf().epoch();
     if (ended.equals(membership.epoch())
@@ -215,7 +224,9 @@ public final class EpochSwitch implements EpochSink {
     }
   }
 
-  /** A member that has just left responds with its former seat: it may alone know the end. */
+  /**
+   * Returns whether this node is among the few members chosen to respond for this task and attempt. A member that has just left uses its index in the previous committee, because it may be the only one that knows the epoch's end.
+   */
   private boolean isResponder(Membership membership, long task, int attempt) {
     PublicKey self = node.components().self();
     Committee members =
@@ -230,7 +241,9 @@ public final class EpochSwitch implements EpochSink {
     return loop.status().record().highQc().signers().size() > 0;
   }
 
-  /** The replica may be in a step, and further ends may follow at once. */
+  /**
+   * Schedules one task that passes the epoch's end to the replica. The task is deferred because the replica may be in the middle of a step, and more ends may be added at once.
+   */
   private void onEndAdded() {
     if (!endsAdded) {
       endsAdded = true;
@@ -289,10 +302,7 @@ public final class EpochSwitch implements EpochSink {
   }
 
   /**
-   * Sends an answer. A peer that knows all ends first gets the highest certificate. A genesis
-   * member that has lost its storage learns from this that the network exists, and an observer
-   * learns how far to catch up. A member that may be out of date itself does not say that there are
-   * no more ends.
+   * Sends the answer to a request for epoch ends. A peer that already knows all ends first gets the highest certificate. From that, a genesis member that has lost its storage learns that the network exists, and an observer learns how far to catch up. A member that may be out of date itself does not confirm that there are no more ends.
    */
   private void send(PeerId to, EpochMessage.EndsRequest request, EpochMessage.Ends answer) {
     if (request.from().equals(epochs.latest()) && hasCertified()) {
@@ -318,7 +328,9 @@ public final class EpochSwitch implements EpochSink {
     freshness.onReportRequest(from);
   }
 
-  /** The transport has reported a peer. */
+  /**
+   * Handles the transport's report that a peer has connected or disconnected.
+   */
   public void onPeer(PeerId peer, boolean present) {
     change.onPeer(peer, present);
     node.net().roundTrips().onPeer(peer);
@@ -328,7 +340,7 @@ public final class EpochSwitch implements EpochSink {
       handover.onPresent(peer);
     }
     if (present && !hasCertified()) {
-      node.probe(peer); // Otherwise the replica has greeted it with a certificate.
+      node.probe(peer); // // In the other case, the replica has sent the peer a certificate.
     }
   }
 
@@ -388,7 +400,7 @@ public final class EpochSwitch implements EpochSink {
    * @param compared gives the node's readiness from comparing it with the other nodes
    */
   public EpochStatus status(Supplier<NodeReadiness> compared) {
-    // First, so that the rest is at least as recent as the confirmation.
+    // // Read the confirmation first, so that the other values are at least as recent.
     Optional<Epoch> confirmed = freshness.confirmedEpoch();
     QuorumCertificate highQc = loop.status().record().highQc();
     EpochParts current = epochs.parts(highQc.epoch());

@@ -26,11 +26,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects receipts from the current members for the blocks, payloads and shares that a former
- * member stores, up to the end of its last epoch. They are safe once members with more than a third
- * of the stake have them all, because one of those is neither faulty nor offline. Blocks outside a
- * member's retention count only towards a quorum, so a minority cannot discard what the others want
- * to keep. A member that keeps more than the others is awaited as long as it makes progress.
+ * Collects receipts from the current members for the blocks, payloads and shares that a former member stores, up to the end of its last epoch. The data is safe once members with more than a third of the stake have all of it, because one of those is neither faulty nor offline. Blocks outside a member's retention count only towards a quorum, so a minority cannot discard what the others want to keep. This node waits for a member that keeps more than the others as long as that member makes progress.
  *
  * <p>Receipts are not stored: after a restart the node asks again. On the replica thread unless
  * stated otherwise.
@@ -45,10 +41,14 @@ public final class PayloadHandover {
   /** A connected member is awaited this long for its first answer, even if the others suffice. */
   private static final long FIRST_GRACE_NANOS = 5_000_000_000L;
 
-  /** One that is fetching is awaited this long after its last progress. */
+  /**
+   * How long this node waits for a member that is fetching blocks, counted from that member's last progress.
+   */
   private static final long GRACE_NANOS = 60_000_000_000L;
 
-  /** That ends after this time, because a faulty member can feign progress. */
+  /**
+   * The limit on the total wait for one member, because a faulty member can feign progress.
+   */
   private static final long MAX_GRACE_NANOS = 60 * GRACE_NANOS;
 
   private final NodeContext node;
@@ -79,21 +79,31 @@ public final class PayloadHandover {
     final PublicKey key;
     final long sinceNanos;
 
-    /** It needs nothing from this node below this height. */
+    /**
+     * The member needs nothing from this node below this height.
+     */
     long next = 1;
 
-    /** It has pruned blocks of this node below this height, unless that is 0. */
+    /**
+     * The member has pruned the blocks below this height, which this node offers. 0 if it has pruned none of them.
+     */
     long prunedBelow;
 
-    /** The lowest start of its log that it has reported while fetching, or 0. */
+    /**
+     * The lowest start of its log that the member has reported while fetching, or 0.
+     */
     long fetchedFrom;
 
-    /** It is awaited until then, even if the other receipts suffice. */
+    /**
+     * The time until which this node waits for the member, even if the other receipts suffice.
+     */
     long graceNanos;
 
     long stake;
 
-    /** The kind of its last answer. */
+    /**
+     * The kind of the member's last answer, or null if it has not answered.
+     */
     @Nullable Kind kind;
 
     boolean hasConnected;
@@ -120,7 +130,9 @@ public final class PayloadHandover {
     }
   }
 
-  /** Creates the handover; there is an inventory if payloads are dispersed. */
+  /**
+   * Creates the handover. {@code inventory} is present if payloads are dispersed.
+   */
   public PayloadHandover(
       NodeContext node,
       ReplicaLoop loop,
@@ -142,7 +154,9 @@ public final class PayloadHandover {
         : Optional.of("it has not asked the current members about its blocks yet");
   }
 
-  /** The replica of an epoch has started. */
+  /**
+   * Starts collecting receipts from the new epoch's members, if this node is a former member. Called once the epoch's replica has started.
+   */
   void onEpochBegun() {
     Membership current = node.epochs().current().membership();
     EpochHistory history = node.epochs().history();
@@ -274,7 +288,8 @@ public final class PayloadHandover {
     Successor successor = successors.get(peer);
     if (successor != null) {
       if (successor.kind == Kind.STORED && successor.prunedBelow > 0) {
-        // It may have been upgraded, and then fetches the blocks that it has reported as pruned.
+        // // Ask again from the first kept block. The member may have been upgraded, and would then
+        // fetch the blocks that it has reported as pruned.
         successor.next = firstKept;
         successor.prunedBelow = 0;
       }
@@ -316,7 +331,7 @@ public final class PayloadHandover {
       successor.prunedBelow = Math.min(receipt.keptFrom(), lastHeight(ended) + 1);
     }
     if (successor.fetchedFrom > 0 && receipt.until() > successor.next) {
-      extendGrace(successor); // It has fetched the headers, and now retrieves their payloads.
+      extendGrace(successor); // // The member has the headers and is now retrieving their payloads.
     }
     advance(successor, receipt.until());
     inventory.ifPresent(stored -> skipAbsent(stored, successor, lastHeight(ended)));
@@ -335,7 +350,9 @@ public final class PayloadHandover {
         Math.min(node.nanoTime() + GRACE_NANOS, successor.sinceNanos + MAX_GRACE_NANOS);
   }
 
-  /** A payload of which this node has nothing may be lost for good, and does not keep it here. */
+  /**
+   * Advances a member's position past the blocks for which this node has neither the payload nor a share. Such a payload may be permanently lost, and must not keep this node from leaving.
+   */
   private void skipAbsent(Inventory stored, Successor successor, long lastHeight) {
     successor.skipping = true;
     stored.skipAbsent(

@@ -30,12 +30,16 @@ import java.util.Optional;
  * thread.
  */
 public final class PayloadTakeover {
-  /** Requests are served one at a time, and together read the log at about 64 MB/s at most. */
+  /**
+   * The pause after a request, per byte read. Requests are served one at a time, so this limits log reads to about 64 MB/s.
+   */
   private static final long NANOS_PER_BYTE = 16;
 
   private static final long MIN_PAUSE_NANOS = 10_000_000L;
 
-  /** Half of the pauses that {@link PayloadHandover} makes between requests without progress. */
+  /**
+   * The backoff for repeated requests that make no progress. It is half the backoff that {@link PayloadHandover} uses between such requests.
+   */
   private static final long FIRST_REPEAT_NANOS = 50_000_000L;
 
   private static final long MAX_REPEAT_NANOS = 64 * FIRST_REPEAT_NANOS;
@@ -55,11 +59,12 @@ public final class PayloadTakeover {
   private final Map<PeerId, Throttle> throttles = new HashMap<>();
   private boolean busy;
 
-  /** Each request costs reads, a sync and a signature, so only progress is served at once. */
+  /**
+   * Limits the rate of one former member's requests, each of which costs reads, a sync and a signature. A request that makes progress is served at once, and repeated ones with backoff.
+   */
   private static final class Throttle {
     /**
-     * A request from this height or a higher one is progress. The maximum while this node lacks
-     * blocks.
+     * The lowest start height at which a request counts as progress. {@code Long.MAX_VALUE} while this node is still fetching blocks.
      */
     long next;
 
@@ -79,7 +84,9 @@ public final class PayloadTakeover {
     }
   }
 
-  /** Creates the takeover; there is an inventory if payloads are dispersed. */
+  /**
+   * Creates the takeover. {@code inventory} is present if payloads are dispersed.
+   */
   public PayloadTakeover(
       NodeContext node,
       ReplicaLoop loop,
@@ -110,7 +117,9 @@ public final class PayloadTakeover {
     }
   }
 
-  /** A node that has left gives no receipts: it may already have been told that it may stop. */
+  /**
+   * Returns whether this node is a member of the latest epoch, and may therefore give receipts. A node that has left may already have been told that it can stop.
+   */
   private boolean isLatestMember() {
     return node.isMember() && node.epochs().current().epoch().equals(node.epochs().latest());
   }
@@ -160,7 +169,9 @@ public final class PayloadTakeover {
             request.from(), last, peer, fetch, it -> loop.execute(() -> sync(peer, request, it)));
   }
 
-  /** Retrieved payloads are written without a sync, and a receipt must survive a loss of power. */
+  /**
+   * Syncs the storage, sends the receipt, and schedules the next request. The sync is needed because retrieved payloads are written without one, and the receipt must hold after a power loss.
+   */
   private void sync(PeerId peer, PayloadReceipt request, Inventory.Found found) {
     long before = throttle(peer).next;
     throttle(peer).next = Math.max(before == Long.MAX_VALUE ? 0 : before, found.until());

@@ -18,9 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The transactions of a node whose key is removed. It accepts no more, forwards those that it has
- * while the members still take them, and reports the rest. On the replica thread unless stated
- * otherwise.
+ * Hands over the pending transactions of a node whose key has been removed from the committee. The node accepts no new ones, forwards those that it has while the members still take them, and reports the rest. Runs on the replica thread unless stated otherwise.
  */
 public final class TransactionHandover {
   private static final long TICK_NANOS = 1_000_000_000L;
@@ -39,7 +37,9 @@ public final class TransactionHandover {
   /** The removal that {@link #update} last saw. */
   private volatile Optional<Removal> known = Optional.empty();
 
-  /** Creates the part, before the node accepts transactions. */
+  /**
+   * Creates the handover. Must be called before the node accepts transactions.
+   */
   public TransactionHandover(
       NodeContext node, ReplicaLoop loop, TransactionPool pool, Receipts receipts) {
     this.node = node;
@@ -51,7 +51,9 @@ public final class TransactionHandover {
     node.net().members().follow(peers -> onMembers());
   }
 
-  /** A change that names a removed key may be withdrawn, after the node has accepted more. */
+  /**
+   * Rechecks this node's removal when the member peers change. A pending change that adds a removed key again may be withdrawn, after the node has accepted more transactions.
+   */
   private void onMembers() {
     if (known.isPresent() || removal().isPresent()) {
       loop.execute(this::update);
@@ -111,7 +113,9 @@ public final class TransactionHandover {
     }
   }
 
-  /** Sends a forward, unless the members would refuse it. */
+  /**
+   * Forwards transactions to a peer, unless this node has been removed and the time for the handover is over.
+   */
   public void forward(PeerId to, TransactionForward transactions) {
     Optional<Removal> removal = removal();
     if (removal.isPresent()) {
@@ -127,7 +131,9 @@ public final class TransactionHandover {
     return !removal.isOverAt(node.scheduling().wallMillis());
   }
 
-  /** The replica has started, or this node may have been removed or named again. */
+  /**
+   * Checks whether this node's key has been removed, and if so logs that and starts the handover. Called when the replica has started, and whenever the key may have been removed or added again.
+   */
   public void update() {
     Optional<Removal> now = removal();
     if (now.equals(known)) {

@@ -24,9 +24,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** One channel of the application, with a rate and a queue for each sender. Any thread. */
+/**
+ * One message channel of the application, with a rate limit and a queue for each sender. Thread-safe.
+ */
 final class Channel implements MessageChannel {
-  /** Empty messages are not free. */
+  /**
+   * The bytes that each message is charged in addition to its length, so that empty messages count against the rate limit.
+   */
   private static final int OVERHEAD_BYTES = 256;
 
   private static final int MAX_QUEUED = 4_096;
@@ -56,7 +60,9 @@ final class Channel implements MessageChannel {
     loop = node.scheduling().loop("channel" + number, this::deliver, node::fail);
   }
 
-  /** It has twice the sender's burst, because the network may bunch messages. */
+  /**
+   * Creates the rate limiter for incoming messages. It allows twice the sender's burst, because the network may bunch messages.
+   */
   private TokenBucket allowance() {
     return new TokenBucket(2L * rate, rate, node::nanoTime);
   }

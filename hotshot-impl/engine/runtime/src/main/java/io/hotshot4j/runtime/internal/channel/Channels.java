@@ -30,7 +30,9 @@ public final class Channels {
   private List<PeerId> members = List.of();
   private boolean closed;
 
-  /** Returns the transport for the engine. */
+  /**
+   * Registers the application's side channel on a transport, and returns the transport that the engine should use.
+   */
   public Transport wrap(Transport transport) {
     return SideChannels.register(transport, TOPIC, SideChannels.APPLICATION, this::onFrame);
   }

@@ -1,4 +1,6 @@
-/** The application's own messages. */
+/**
+ * Carries the application's own messages between nodes, on rate-limited channels.
+ */
 @NullMarked
 package io.hotshot4j.runtime.internal.channel;
 

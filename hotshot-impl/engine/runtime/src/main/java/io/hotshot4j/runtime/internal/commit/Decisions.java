@@ -85,7 +85,9 @@ public final class Decisions {
   private long bytesSincePrune;
   private long prunedNanos;
 
-  /** Prunes the log below {@code keptFrom}, and passes each durable tip to {@code onDurable}. */
+  /**
+   * Creates a writer that prunes the log below {@code keptFrom}, and passes the last block of each durable batch of decisions to {@code onDurable}.
+   */
   public Decisions(
       NodeContext node,
       BlockLog log,
@@ -164,7 +166,9 @@ public final class Decisions {
         });
   }
 
-  /** Prefers the payload to the share. Even a share holder has the payloads of its own blocks. */
+  /**
+   * Builds the log record for a block. A complete record has the payload if that is available, and otherwise this node's share. Even a node that stores only shares has the payloads of its own blocks.
+   */
   private BlockRecord record(Effect.StoreBlock effect) {
     Block block = effect.block();
     if (!effect.complete()) {
@@ -210,7 +214,9 @@ public final class Decisions {
     return false;
   }
 
-  /** No transaction waits for an empty block, and a child with transactions is decided next. */
+  /**
+   * Returns whether a decision may wait for the sync of the next one: it covers a single empty block, which no transaction waits for, and that block's child has transactions and is decided next.
+   */
   private boolean mayDefer(Effect.Decide effect) {
     Effect.Decided first = effect.blocks().get(0);
     return waiting.isEmpty()
@@ -245,7 +251,9 @@ public final class Decisions {
         Optional.ofNullable(repaired.get(block.commitment())).or(() -> payload(block)));
   }
 
-  /** A decision cannot be undone, so later ones wait until this block's payload has arrived. */
+  /**
+   * Requests a decided block's missing payload from peers, and resumes the waiting decisions when it arrives. A decision cannot be undone, so later ones have to wait.
+   */
   private void awaitRepair(Effect.Decided decided) {
     Block block = decided.block();
     Effect.Decide first = waiting.element();
@@ -270,7 +278,9 @@ public final class Decisions {
         });
   }
 
-  /** Does the part of a decision that need not wait until it is durable. */
+  /**
+   * Announces decided blocks to the application lane, prunes payloads from memory, and queues the blocks for {@link #flush}. None of this has to wait until the decision is durable.
+   */
   private void defer(List<FinalBlock> blocks) {
     for (FinalBlock each : blocks) {
       node.net().nonMembers().onDecided(each.block().header().payloadLength());

@@ -29,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  * another lane, so that a supplier cannot delay this node's votes.
  */
 public final class PeerRepair {
-  /** The storage is tried again every so many ticks, because its error may pass. */
+  /**
+   * The interval, in ticks, at which the local read is retried, because the storage error may be transient.
+   */
   private static final int TICKS_PER_READ = 2;
 
   private final NodeContext node;
@@ -43,10 +45,14 @@ public final class PeerRepair {
   /** The last range that was supplied, because damage often covers consecutive blocks. */
   private @Nullable RangeResponse latest;
 
-  /** How many blocks at its start are confirmed. */
+  /**
+   * The number of confirmed blocks at the start of {@code latest}.
+   */
   private int confirmed;
 
-  /** The proofs that have been derived from it, by index. */
+  /**
+   * The commit proofs derived from {@code latest}, by index in that range.
+   */
   private final Map<Integer, CommitProof> proofs = new HashMap<>();
 
   private record Request(
@@ -92,7 +98,9 @@ public final class PeerRepair {
     }
   }
 
-  /** Ends a request whose requester has continued from a snapshot, or without the block. */
+  /**
+   * Returns whether a request is still open. First ends the request if its requester has continued from a snapshot, or without the block.
+   */
   private boolean isOpen(Request request) {
     if (request.wanted().found().isDone()
         || !request.search().height.isAfter(sync.restoredHeight())) {
@@ -163,7 +171,9 @@ public final class PeerRepair {
                     request.wanted().essential() && request.search().isOverdue(node.nanoTime()));
   }
 
-  /** Takes a block from the latest range, and stores it again. */
+  /**
+   * Returns the block at this height from the confirmed part of the latest range, if it is there, and rewrites it in the log.
+   */
   private Optional<FinalBlock> supplied(BlockHeight height) {
     RangeResponse range = latest;
     if (range == null) {
@@ -184,7 +194,9 @@ public final class PeerRepair {
     return block;
   }
 
-  /** Prefers a proof that leads to the next intact block of the log, which no supplier can pad. */
+  /**
+   * Returns a commit proof for the block at this index of a range, if one can be derived. Prefers a proof that leads to the next intact block of the log, because no supplier can pad such a proof.
+   */
   private Optional<CommitProof> proofOf(RangeResponse range, int index) {
     if (proofs.containsKey(index)) {
       return Optional.of(proofs.get(index));

@@ -21,7 +21,9 @@ public final class RecentDecisionLoader {
   private static final int MAX_BLOCKS = 2_048;
   private static final long MAX_BYTES = 32 << 20;
 
-  /** A failing disk may take seconds for each. */
+  /**
+   * Loading stops after this many unreadable blocks, because a failing disk may take seconds for each.
+   */
   private static final int MAX_UNREADABLE = 64;
 
   private final TransactionPool pool;

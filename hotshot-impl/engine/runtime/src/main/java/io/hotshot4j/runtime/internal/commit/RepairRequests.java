@@ -27,7 +27,9 @@ public final class RepairRequests implements BlockRepair {
     this.reports = reports;
   }
 
-  /** Completes when the node first waits for a block, which needs the replica thread to run. */
+  /**
+   * Returns a future that completes when the node first waits for a block repair. The replica thread must be running for the repair to proceed.
+   */
   public CompletableFuture<Void> needed() {
     return needed;
   }

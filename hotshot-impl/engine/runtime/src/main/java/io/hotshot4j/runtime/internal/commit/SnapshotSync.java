@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
  * SnapshotJoin}).
  */
 public final class SnapshotSync {
-  /** How long a search that found nothing is not repeated. */
+  /**
+   * The delay before a search that found no snapshot is repeated.
+   */
   private static final long AGAIN_NANOS = 30_000_000_000L;
 
   /** How long a restore waits for running builds and validations, which may never complete. */
@@ -108,7 +110,9 @@ public final class SnapshotSync {
     node.scheduling().detach("snapshot-sync", () -> run(above, needless));
   }
 
-  /** On the replica thread. */
+  /**
+   * Returns whether a snapshot search or restore is running. Runs on the replica thread.
+   */
   boolean isUnderway() {
     return underway;
   }
@@ -118,7 +122,9 @@ public final class SnapshotSync {
     return restoredHeight;
   }
 
-  /** Warns once for each height. */
+  /**
+   * Warns that no reachable member retains the blocks above this height, once for each height.
+   */
   private void tell(BlockHeight decided, String why) {
     if (!told.equals(Optional.of(decided))) {
       told = Optional.of(decided);
@@ -224,7 +230,8 @@ public final class SnapshotSync {
     history.suspend();
     if (!await(startup.restorer().restore(record)).isRestored()) {
       try {
-        snapshots.putBack(own); // Before the application takes one that is newer.
+        // // Do this before the application resumes and takes a newer snapshot.
+        snapshots.putBack(own);
       } finally {
         history.resume();
         cursor.goOn(applied);
@@ -247,7 +254,9 @@ public final class SnapshotSync {
     return true;
   }
 
-  /** Completes once nothing reads the application's state, or has done so for too long. */
+  /**
+   * Suspends the application lane's use of the state. The future completes when the running builds and validations have ended, or after 5 s.
+   */
   private CompletableFuture<Void> suspended() {
     CompletableFuture<Void> idle = application.suspend();
     long latest = node.nanoTime() + RUNNING_CALLS_NANOS;
@@ -255,7 +264,9 @@ public final class SnapshotSync {
     return idle;
   }
 
-  /** Completes once the chain has restarted at the snapshot, and that is durable. */
+  /**
+   * Restarts the chain at the snapshot's block, unless the log already has that block. The future completes once the restart is durable.
+   */
   private CompletableFuture<Void> begun(SnapshotRecord record) {
     CompletableFuture<Void> begun = new CompletableFuture<>();
     loop.execute(

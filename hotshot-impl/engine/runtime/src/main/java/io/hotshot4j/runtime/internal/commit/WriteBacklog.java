@@ -13,7 +13,9 @@ final class WriteBacklog {
   /** The largest backlog at which more blocks are requested. */
   static final long MAX_BYTES = 64L << 20;
 
-  /** The same for the number of batches, since empty blocks take memory too. Two ranges fit. */
+  /**
+   * The largest number of unwritten batches at which more blocks are requested. Batches are counted because empty blocks take memory too. The limit allows for two block ranges.
+   */
   static final int MAX_BATCHES = 128;
 
   private long bytes;
@@ -40,7 +42,9 @@ final class WriteBacklog {
     return bytes <= MAX_BYTES && batches <= MAX_BATCHES;
   }
 
-  /** Returns whether the limit is exceeded. Answers to requests alone must not reach it. */
+  /**
+   * Returns whether the backlog is so large that the node must stop taking messages. The batch limit is doubled here, so that answers to the node's own requests alone do not reach it.
+   */
   boolean isFull() {
     return bytes > MAX_BYTES || batches > 2 * MAX_BATCHES;
   }

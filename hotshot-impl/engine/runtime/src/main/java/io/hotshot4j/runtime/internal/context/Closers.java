@@ -19,8 +19,10 @@ public final class Closers {
       new AtomicReference<>(CompletableFuture.completedFuture(null));
 
   /**
-   * Waits with {@code await} instead of a lock, which a simulated scheduler could not release. The
-   * executor waits for each step, for a limited time.
+   * Creates an empty set of components.
+   *
+   * @param await waits for an earlier call to finish; used instead of a lock, which a simulated scheduler could not release
+   * @param steps runs each closing step and waits for it, for a limited time
    */
   public Closers(Consumer<CompletableFuture<Void>> await, Executor steps) {
     this.await = await;

@@ -48,7 +48,9 @@ public final class Connection {
     this.connected = weight >= quorum;
   }
 
-  /** The network has another committee, and these peers are present. */
+  /**
+   * Switches to another committee, and recounts the reachable stake from the peers that are present.
+   */
   public synchronized void setCommittee(Committee committee, Set<PeerId> present) {
     count(committee, present);
     update(problem);

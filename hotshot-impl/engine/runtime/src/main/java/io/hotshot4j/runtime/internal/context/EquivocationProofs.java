@@ -39,7 +39,9 @@ final class EquivocationProofs {
     return claim(key, proposal.statement(domain), proposal.signature());
   }
 
-  /** The signature is copied, so that the proof keeps no frame alive. */
+  /**
+   * Creates a claim with a copy of the signature, so that the proof does not retain the received frame.
+   */
   private static Claim claim(PublicKey key, Statement statement, Signature signature) {
     return new Claim(key, statement, new Signature(Bytes.wrap(signature.encoded().toByteArray())));
   }

@@ -5,13 +5,19 @@ import java.util.Optional;
 
 /** Whether a member holds the blocks, payloads and shares that it is meant to keep. Any thread. */
 public interface Holdings {
-  /** Those of a node whose blocks all come with their payloads. */
+  /**
+   * The holdings of a node whose blocks all come with their payloads, so that nothing is ever missing.
+   */
   Holdings COMPLETE = new Holdings() {};
 
-  /** The node has caught up, and has rejoined if it had to. Called often; must not block. */
+  /**
+   * Called while the node is caught up, and has rejoined if it had to. Called often; must not block.
+   */
   default void onCaughtUp(ReplicaStatus status) {}
 
-  /** Checks the whole log again, and calls back once a restart would do that too. */
+  /**
+   * Starts checking the whole log again. Runs {@code then} once the request is durable, so that the check would also run after a restart.
+   */
   default void recheck(Runnable then) {
     then.run();
   }
@@ -21,7 +27,9 @@ public interface Holdings {
     return Optional.empty();
   }
 
-  /** Describes what the node has given up on, if anything. */
+  /**
+   * Describes the lost data that the node has stopped trying to retrieve, if any.
+   */
   default Optional<String> losses() {
     return Optional.empty();
   }

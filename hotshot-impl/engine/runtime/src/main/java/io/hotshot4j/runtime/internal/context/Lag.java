@@ -7,12 +7,16 @@ package io.hotshot4j.runtime.internal.context;
  * Not thread-safe.
  */
 public final class Lag {
-  /** The application is behind once it exceeds both of these. */
+  /**
+   * The application is behind once its lag exceeds both this time and {@code BEHIND_BLOCKS}.
+   */
   private static final long BEHIND_NANOS = 3_000_000_000L;
 
   public static final long BEHIND_BLOCKS = 8;
 
-  /** It has caught up once it reaches the target within one of these. */
+  /**
+   * The application has caught up if it reaches the target height within this time, or is then within {@code CAUGHT_UP_BLOCKS} of the network.
+   */
   private static final long CAUGHT_UP_NANOS = 1_000_000_000L;
 
   private static final long CAUGHT_UP_BLOCKS = 4;
@@ -21,7 +25,9 @@ public final class Lag {
   private long sinceNanos;
   private boolean behind = true;
 
-  /** Starts behind a network that is at this height. */
+  /**
+   * Creates a tracker that initially counts as behind, with the network's height as its target.
+   */
   Lag(long network, long nowNanos) {
     target = network;
     sinceNanos = nowNanos;

@@ -99,7 +99,9 @@ public final class Lifecycle {
     return Optional.ofNullable(cause);
   }
 
-  /** Everything is closed. */
+  /**
+   * Records that all components are closed, and completes the {@code ended} and {@code termination} futures.
+   */
   void end() {
     synchronized (this) {
       if (state == NodeState.STOPPING) {

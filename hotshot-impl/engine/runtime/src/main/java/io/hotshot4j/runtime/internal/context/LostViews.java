@@ -18,19 +18,24 @@ import io.hotshot4j.core.safety.SafetyRecord.LeafChoice;
 import java.util.Optional;
 
 /**
- * The views that a recovery from backups gives up. A participant ignores their certificates,
- * because nobody may have their blocks (B4).
+ * The views that a recovery from backups abandons: those after {@code block}, up to the signing floor. A participant ignores their certificates, because it is possible that no member has their blocks (B4).
  *
  * @param block the view of the block from which the chain continues
  */
 public record LostViews(View block, View floor) {
-  /** A reset moves a record at least this far beyond its block, which failed views never do. */
+  /**
+   * The least number of views between a reset's floor and its block. Ordinary failed views never leave such a gap.
+   */
   private static final long JUMP = 1_000_000;
 
-  /** The last digits of a reset's floor. Those of a forced rejoin are zeros. */
+  /**
+   * The last three decimal digits of a reset's floor, which mark it as a reset. The floor of a forced rejoin ends in 000.
+   */
   private static final int RESET_MICROS = 999;
 
-  /** Only a floor from a clock takes a chain to the views of such a time. */
+  /**
+   * A wall-clock time in 2001. A chain reaches the views that correspond to such a time only through a signing floor derived from a clock.
+   */
   private static final long YEAR_2001_MILLIS = 1_000_000_000_000L;
 
   /** Returns the floor of a reset at this time. */
@@ -42,7 +47,9 @@ public record LostViews(View block, View floor) {
     return to.value() - from.value() > JUMP;
   }
 
-  /** Returns the vote of a reset, which is the only one that is not above the floor. */
+  /**
+   * Returns the record's last vote if a reset has written it. Only such a vote is at or below the signing floor.
+   */
   public static Optional<LeafChoice> resetVote(SafetyRecord record) {
     return record.lastVote().filter(vote -> !vote.view().isAfter(record.floor()));
   }
@@ -50,7 +57,8 @@ public record LostViews(View block, View floor) {
   /** Returns the views that a member ignores, from its reset until it decides a new block. */
   public static Optional<LostViews> of(
       SafetyRecord record, Block decided, Optional<RecoveryPlan> plan) {
-    // The first new vote replaces that of the reset, and only the plan names the block then.
+    // // After a reset, the first new vote replaces the reset's vote. From then on, only the
+    // recovery plan shows that the chain was reset to this block.
     return isJump(decided.view(), record.floor())
             && record.lastVote().isPresent()
             && (resetVote(record).isPresent()
@@ -61,9 +69,7 @@ public record LostViews(View block, View floor) {
   }
 
   /**
-   * Returns whether a final block of this view, which the node's chain lacks, has been given up
-   * (B6). A forced member takes it as evidence of a second chain instead, because no quorum has
-   * agreed to that loss.
+   * Returns whether a recovery from backups has abandoned a final block of this view that the node's chain lacks (B6). A member that was forced to rejoin takes such a block as evidence of a second chain instead, because no quorum has agreed to the loss.
    */
   public static boolean isGivenUp(View view, NodeContext node, ReplicaStatus status) {
     View decided = status.decided().view();
@@ -83,7 +89,9 @@ public record LostViews(View block, View floor) {
     return view.isAfter(block) && !view.isAfter(floor);
   }
 
-  /** Returns whether a message is of such a view, or has an undecided block or a QC of one. */
+  /**
+   * Returns whether a message belongs to a lost view, or carries an undecided block or a quorum certificate of a lost view.
+   */
   public boolean appearIn(Message message) {
     if (message instanceof ViewMessage own && contain(own.view())) {
       return true;

@@ -13,8 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The peers that get a member's share of this node's queues and bandwidth: the members of the
- * replica's epoch and of the latest known one, and those named as the next. One thread at a time.
+ * The peers that are treated as members when this node allots its queues and bandwidth: the members of the replica's epoch, of the latest known epoch, and of the committee named as the next. Used by one thread at a time.
  */
 public final class MemberPeers {
   private final EpochTable epochs;
@@ -30,7 +29,9 @@ public final class MemberPeers {
     this.peerSet = Set.copyOf(peers);
   }
 
-  /** Any thread. */
+  /**
+   * Returns whether a peer is treated as a member. Thread-safe.
+   */
   boolean contains(PeerId peer) {
     return peerSet.contains(peer);
   }
@@ -56,7 +57,9 @@ public final class MemberPeers {
     update();
   }
 
-  /** Must be called when the replica's epoch or the latest one has changed. */
+  /**
+   * Recomputes the peers and notifies the listeners of a change. Must be called when the replica's epoch or the latest one has changed.
+   */
   public void update() {
     Stream<Committee> known =
         Stream.of(epochs.current().membership(), epochs.history().latest())

@@ -70,7 +70,9 @@ public record Networking(
         submitters);
   }
 
-  /** Requests a range for the replica. A non-member first shows that it will acknowledge it. */
+  /**
+   * Requests a block range from a peer for the replica. A non-member first announces that it will acknowledge the response.
+   */
   public void askForRange(PeerId peer, RangeRequest request) {
     if (nonMembers.appliesTo(self)) {
       outbound.send(peer, RangeWindow.ANNOUNCEMENT);
@@ -78,7 +80,9 @@ public record Networking(
     ranges.askForReplica(peer, request);
   }
 
-  /** Passes a range to the fetcher, and returns false only if it is the replica's. Any thread. */
+  /**
+   * Passes a range response to the fetcher. Returns false if it answers the replica's request, so that the caller must deliver it to the replica, and true if it was consumed or dropped. Thread-safe.
+   */
   public boolean takesRange(PeerId from, Bytes frame) {
     try {
       if (!ranges.awaits(from)) {

@@ -115,7 +115,9 @@ public record NodeComponents(
     return copy(other, application, options, pacing, recovery, history);
   }
 
-  /** Returns a copy with this pacing. A spacing of zero yields to one that the timing carries. */
+  /**
+   * Returns a copy with this pacing. If {@code spacing} is zero, the spacing in the options' timing is used.
+   */
   public NodeComponents withPacing(Duration spacing, boolean trailingBlock) {
     Duration chosen = spacing.isZero() ? SpacedTiming.spacing(options.timing()) : spacing;
     NodeOptions plain = options.withTiming(SpacedTiming.withoutSpacing(options.timing()));
@@ -164,7 +166,9 @@ public record NodeComponents(
     return WireLimits.of(genesis, crypto.quorums());
   }
 
-  /** The limits once an epoch may end with this committee. */
+  /**
+   * Returns the wire limits that are large enough for both the genesis committee and this next one.
+   */
   public WireLimits wireLimits(Committee next) {
     return WireLimits.of(
         genesis, crypto.quorums(), Math.max(next.size(), genesis.committee().size()));

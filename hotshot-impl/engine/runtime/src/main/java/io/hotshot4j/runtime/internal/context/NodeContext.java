@@ -40,7 +40,9 @@ public record NodeContext(
     StepTimer steps,
     ParentLeaves parents) {
 
-  /** Takes over storage and transport: the lifecycle closes them even if this fails. */
+  /**
+   * Creates the context and takes ownership of the storage and the transport. The lifecycle closes them even if this method fails.
+   */
   public static NodeContext open(
       NodeComponents components, Scheduling scheduling, Lifecycle lifecycle, StepTimer steps) {
     EventStream events = new EventStream(scheduling);
@@ -116,7 +118,9 @@ public record NodeContext(
     lifecycle.halted().complete(null);
   }
 
-  /** Accepts the frames that an ending block with this committee, and its epoch, need. */
+  /**
+   * Raises the codec's size limits for this next committee, so that the block that names it and the messages of its epoch are accepted.
+   */
   public void allowFramesOf(Committee next) {
     net.codec().allow(components.wireLimits(next));
   }
@@ -127,8 +131,7 @@ public record NodeContext(
   }
 
   /**
-   * Returns the other members of the latest known epoch, followed by those of the replica's epoch
-   * with no stake. The new members may all lack what the former ones still have.
+   * Returns the peers to fetch data from: the other members of the latest known epoch, followed by the remaining members of the replica's epoch with a stake of 0. The latter are included because all new members may lack data that the former ones still have.
    */
   public Sources sources() {
     Committee committee = epochs.history().latest().committee();
@@ -148,8 +151,7 @@ public record NodeContext(
   }
 
   /**
-   * Shows this node's epoch to a peer that may be a member of a later one, which then answers with
-   * the ends. All members that this node knows may have left. Older releases ignore the message.
+   * Sends the root certificate of the latest known epoch to a non-member, if no quorum is reachable. All members that this node knows may have left, and a member of a later epoch answers with the epoch ends. Older releases ignore the message.
    */
   public void probe(PeerId peer) {
     if (net.nonMembers().appliesTo(peer) && !net.connection().isConnected()) {

@@ -63,7 +63,9 @@ public final class PeerTable {
     return new LinkedHashSet<>(present);
   }
 
-  /** The connection is to this committee from now on. */
+  /**
+   * Sets the committee against which the connection's quorum is measured.
+   */
   public synchronized void setCommittee(Committee committee) {
     connection.setCommittee(committee, present);
   }

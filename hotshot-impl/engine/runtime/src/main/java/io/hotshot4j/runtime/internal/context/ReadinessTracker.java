@@ -104,7 +104,9 @@ public final class ReadinessTracker {
     return advice;
   }
 
-  /** There is none if the others have less than a third of the stake, or half a quorum. */
+  /**
+   * Returns the advice to run a joint recovery, if this member is rejoining and nothing has been decided for 10 s. Returns empty if the other members have less than a third of the stake (half a quorum).
+   */
   private Optional<String> advice() {
     return replica != null
             && replica
@@ -177,7 +179,9 @@ public final class ReadinessTracker {
             losses.isEmpty() ? answer : NodeReadiness.of(Reason.READY, answer.detail() + losses));
   }
 
-  /** A member that must not bootstrap a network has a floor before it has any report. */
+  /**
+   * Returns whether this member is waiting to join an existing chain of which no peer has reported anything. Such a member must not bootstrap a network, and is recognized by having a signing floor before any report.
+   */
   private boolean waitsForChain() {
     ReplicaStatus status = replica;
     return status != null
@@ -207,7 +211,8 @@ public final class ReadinessTracker {
     }
     long now = nanoClock.getAsLong();
     long network = Math.max(minHeight, decidedByNetwork(status));
-    // On a new disk, a node may pass through an old epoch in which its own word was enough.
+    // // Rely on this node's own position only in the latest epoch. On a new disk, it may pass
+    // through an old epoch in which it was a quorum by itself.
     boolean isCurrent =
         status.homecoming().isEmpty() && status.record().epoch().equals(latestEpoch);
     if (lag == null
@@ -225,9 +230,7 @@ public final class ReadinessTracker {
   }
 
   /**
-   * Estimates the height that the network has decided. The highest certified block is not decided
-   * yet, and each failed view can leave one more undecided: faulty leaders cause those, and they
-   * are no lag.
+   * Estimates the height that the network has decided. The highest certified block is not decided yet, and each failed view can leave one more block undecided. Faulty leaders cause those views, so they do not count as lag.
    */
   public static long decidedByNetwork(ReplicaStatus status) {
     long decided = status.decided().height().value();

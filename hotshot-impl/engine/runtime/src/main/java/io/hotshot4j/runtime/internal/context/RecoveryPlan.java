@@ -32,7 +32,9 @@ public record RecoveryPlan(
     return isFromBackups ? Setting.RECOVER_FROM_BACKUPS : Setting.RECOVER_FROM;
   }
 
-  /** Returns a block as operators name it. */
+  /**
+   * Formats a block as {@code height:commitment}, the form in which operators specify it.
+   */
   public static String name(Block block) {
     return block.height() + ":" + block.commitment();
   }

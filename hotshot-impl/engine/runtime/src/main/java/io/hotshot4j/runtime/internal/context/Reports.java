@@ -49,12 +49,13 @@ public final class Reports {
   private final AtomicLong decidedByCommitVotes = new AtomicLong();
 
   /**
-   * The last view of this epoch in which each member has equivocated. It gets one log line for each
-   * view, and one proof.
+   * The last view of this epoch in which each member has equivocated, by member index. A member gets one log line for each such view, and one proof per epoch.
    */
   private final Map<Integer, View> warned = new ConcurrentHashMap<>();
 
-  /** The first for each member and epoch. */
+  /**
+   * The first equivocation proof for each member and epoch.
+   */
   private final List<EquivocationProof> proofs = new CopyOnWriteArrayList<>();
 
   Reports(String node, Committee committee, EventStream events, LongSupplier nanoClock) {
@@ -136,7 +137,9 @@ public final class Reports {
     return names(members.stream().map(member -> committee.member(member).key()), members.size());
   }
 
-  /** Lists the first few of so many keys. */
+  /**
+   * Formats the first few keys for a log line. {@code count} is the total number of keys.
+   */
   public static String names(Stream<PublicKey> keys, int count) {
     String named =
         keys.limit(MISSING_NAMED).map(PublicKey::toString).collect(Collectors.joining(", "));
@@ -217,7 +220,9 @@ public final class Reports {
         number -> new NodeEvent.ChangeDue(number, next.committee(), next.protocolVersion()));
   }
 
-  /** {@code obstacle} is why this node is not ready itself, if it is not. */
+  /**
+   * Logs which members a pending change is waiting for. {@code obstacle} is the reason why this node itself is not ready, if any.
+   */
   public void changeWaits(List<PublicKey> missing, Optional<String> obstacle) {
     info(
         "the change is waiting; not ready: "
@@ -249,7 +254,8 @@ public final class Reports {
   }
 
   public void failed(Throwable cause) {
-    // A failure that the node has found by itself explains itself, and its stack adds nothing.
+    // // Omit the stack trace for a failure that the node has detected itself: its message is
+    // enough.
     boolean isExplained = cause instanceof HotShotException && cause.getCause() == null;
     if (isExplained) {
       LOG.get().error("{} is stopping: {}", node, cause.getMessage());

@@ -6,11 +6,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.function.BiPredicate;
 
 /**
- * The blocks that an application keeps in the log.
+ * Describes which blocks an application keeps in the log.
  *
- * @param mayBeKept whether its first block may be kept when its second is the latest
- * @param blocks no block further from the latest is certain to be kept
- * @param age no older block is certain to be kept
+ * @param mayBeKept tests whether the block in its first argument may be kept while the block in its second is the latest
+ * @param blocks the largest distance from the latest block at which a block can be guaranteed to be kept
+ * @param age the largest age at which a block can be guaranteed to be kept
  */
 public record RetainedHistory(BiPredicate<Block, Block> mayBeKept, long blocks, Duration age) {
   /** Describes a retention whose predicate is exact. */

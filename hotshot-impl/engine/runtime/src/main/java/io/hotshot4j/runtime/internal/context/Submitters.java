@@ -60,7 +60,9 @@ public final class Submitters {
     }
   }
 
-  /** Must be created before the stored ends are loaded. */
+  /**
+   * Creates the filter. Must be called before the stored epoch ends are loaded, because it learns of removals from them.
+   */
   Submitters(
       EpochTable epochs,
       MemberPeers members,
@@ -91,14 +93,14 @@ public final class Submitters {
 
   /** Returns when a key was removed, unless it is a member again or a due change names it. */
   public Optional<Removal> removal(PeerId key) {
-    // The peers of a replica that lags include the members and the changes of a past epoch.
+    // // Trust the pending change only if the replica is in the latest epoch. A lagging replica
+    // still has the members and the changes of a past epoch.
     return Optional.ofNullable(removals.get(key))
         .filter(any -> !members.isNamed(key) || !epochs.current().epoch().equals(epochs.latest()));
   }
 
   /**
-   * Returns whether a peer's forward may enter the pool. With an empty one, a removed key announces
-   * that it sends only what it accepted as a member; earlier releases never do.
+   * Returns whether the transactions that a peer forwards may enter the pool. A removed key must first send an empty forward, which announces that it sends only what it accepted as a member. Earlier releases never send that announcement.
    */
   public boolean admit(PeerId from, boolean isEmpty) {
     Removal removal = removal(from).orElse(null);
@@ -126,7 +128,8 @@ public final class Submitters {
 
   /** Returns why the members would not take transactions from this node, if it is an observer. */
   public Optional<String> problemOf(PeerId self) {
-    // A member that is behind may take a new member for an observer.
+    // // Ignore the problem if this node is a member: a lagging member may mistake a new one for an
+    // observer.
     Optional<String> problem = transport.submissionProblem();
     return problem.isEmpty() || members.contains(self) ? Optional.empty() : problem;
   }

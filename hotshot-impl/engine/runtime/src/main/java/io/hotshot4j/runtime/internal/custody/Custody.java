@@ -29,8 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Assigns payloads and shares to the members of an epoch, and computes shares. Any thread. */
 public class Custody {
   /**
-   * A dispersal is cached, because it is needed to build a block, to send it, and for each request
-   * for one of its shares.
+   * The number of cached dispersals. A dispersal is needed to build a block, to send it, and for each request for one of its shares.
    */
   private static final int DISPERSALS_HELD = 2;
 
@@ -46,7 +45,9 @@ public class Custody {
 
   private record Made(Payload payload, Dispersal dispersal) {}
 
-  /** Creates the custody of a node in the first epoch. */
+  /**
+   * Creates the payload and share assignment of a node in the first epoch.
+   */
   protected Custody(Genesis genesis, PublicKey self) {
     this(Membership.of(genesis), self);
   }
@@ -61,12 +62,16 @@ public class Custody {
         membership.genesis().availability().isDispersed() ? VidScheme.of(committee) : null;
   }
 
-  /** Returns this node's custody in another epoch. */
+  /**
+   * Returns this node's payload and share assignment in another epoch.
+   */
   public Custody in(Membership membership) {
     return new Custody(membership, key);
   }
 
-  /** Returns the custody of a node in the first epoch. */
+  /**
+   * Returns the payload and share assignment of a node in the first epoch.
+   */
   public static Custody of(Genesis genesis, PublicKey self) {
     return new Custody(genesis, self);
   }
@@ -86,7 +91,9 @@ public class Custody {
     return isDispersed() && self >= 0 && !daCommittee.contains(self);
   }
 
-  /** Whether nodes store and serve the shares that prove a block void. */
+  /**
+   * Returns whether nodes store and serve evidence: the shares that prove that no payload matches a block's header.
+   */
   public boolean keepsEvidence() {
     return keepsEvidence;
   }
@@ -159,7 +166,9 @@ public class Custody {
     }
   }
 
-  /** Makes the shares of a payload that is not empty; they are held until it is {@link #sent}. */
+  /**
+   * Computes the shares of a non-empty payload and returns their VID commitment. The shares are cached until {@link #sent} is called.
+   */
   public Hash disperse(Payload payload) {
     return dispersal(payload).commitment();
   }
@@ -203,7 +212,9 @@ public class Custody {
         .map(own -> new PayloadShare(own.vid(), self, own.common(), own.share()));
   }
 
-  /** Returns any member's share. Another member's needs the payload or the evidence. */
+  /**
+   * Returns a member's share of a stored block, if it is available. Another member's share can only be taken from the stored evidence or computed from the payload.
+   */
   public Optional<VidShare> share(BlockRecord stored, int member) {
     View view = stored.block().view();
     Hash vid = stored.block().header().vidCommitment();

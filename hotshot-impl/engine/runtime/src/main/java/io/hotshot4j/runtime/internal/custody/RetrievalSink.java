@@ -16,13 +16,15 @@ public interface RetrievalSink {
     return false;
   }
 
-  /** The custody of the block with this commitment to its shares, if that is being retrieved. */
+  /**
+   * Returns the share assignment for the block with this VID commitment, or empty if that block's payload is not being retrieved.
+   */
   default Optional<Custody> takesShares(Hash vid) {
     return Optional.empty();
   }
 
   /**
-   * Whether a share may be evidence from a peer that was asked for the payload; counts it if so.
+   * Returns whether to accept a share as evidence that no payload matches its block, and if so counts it against the sender's quota. Only a peer that was asked for the payload may send evidence.
    */
   default boolean admitsEvidence(PeerId from, Hash vid) {
     return false;

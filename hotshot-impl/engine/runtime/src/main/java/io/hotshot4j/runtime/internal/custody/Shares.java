@@ -18,7 +18,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Collects verified shares of one block until they give a verdict on it. Not thread-safe. */
+/**
+ * Collects verified shares of one block until they either reconstruct its payload or prove that no payload matches its header. Not thread-safe.
+ */
 public final class Shares {
   private final BlockHeader header;
   private final VidScheme scheme;
@@ -76,7 +78,8 @@ public final class Shares {
     if (known == null) {
       return Optional.empty();
     }
-    // The commitment covers both, so one share is proof. More could far exceed the size of a block.
+    // // A wrong length or namespace table proves that no payload matches. One share is enough,
+    // because the commitment covers both. Collecting more could far exceed the size of a block.
     if (known.payloadLength() != header.payloadLength()
         || !known.namespaces().equals(NamespaceRanges.NONE)) {
       return Optional.of(Payload.EMPTY);

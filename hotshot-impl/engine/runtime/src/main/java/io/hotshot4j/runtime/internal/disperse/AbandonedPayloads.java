@@ -21,10 +21,14 @@ import java.util.stream.Collectors;
  * them. Thread-safe.
  */
 final class AbandonedPayloads {
-  /** A member that keeps connecting and leaving must not keep this node unready. */
+  /**
+   * The most retries that one member can trigger by connecting. A member that keeps connecting and leaving must not keep this node unready.
+   */
   static final int MAX_RETRIES_PER_MEMBER = 8;
 
-  /** Members may count as connected for this long after this node's own link has failed. */
+  /**
+   * How long an abandoned height counts as recent. Members may still appear connected for this long after this node's own link has failed.
+   */
   private static final long RECENT_NANOS = 60_000_000_000L;
 
   private static final int MAX_HEIGHTS = Retrieval.MAX_WAITING;
@@ -35,10 +39,14 @@ final class AbandonedPayloads {
   private final Set<PeerId> unasked = new LinkedHashSet<>();
   private final Map<PeerId, Integer> retries = new HashMap<>();
 
-  /** By height, when the latest ones were given up on, oldest first. */
+  /**
+   * The time at which each recent height was abandoned, oldest first.
+   */
   private final Map<Long, Long> recent = new LinkedHashMap<>();
 
-  /** Whether heights between the lowest and the highest were left out. Those two then stay. */
+  /**
+   * Whether {@code heights} has overflowed, so that it omits some between its lowest and its highest. From then on, those two are not removed individually.
+   */
   private boolean overflowed;
 
   synchronized void add(long height, Collection<PeerId> notAsked, long now) {
@@ -55,7 +63,9 @@ final class AbandonedPayloads {
         .forEach(unasked::add);
   }
 
-  /** A payload has arrived after all, or its block is pruned. Returns whether that is a change. */
+  /**
+   * Removes a height whose payload has arrived after all, or whose block is pruned. Returns whether the set of abandoned heights has changed.
+   */
   synchronized boolean remove(long height) {
     recent.remove(height);
     boolean removed = !overflowed && heights.remove(height);
@@ -95,7 +105,9 @@ final class AbandonedPayloads {
     return unasked.stream().filter(present).findFirst();
   }
 
-  /** All are tried again, because this member has connected. */
+  /**
+   * Clears all heights so that they are retried, and counts the retry against the member whose connection triggered it.
+   */
   synchronized void clear(PeerId newcomer) {
     retries.merge(newcomer, 1, Integer::sum);
     clear();

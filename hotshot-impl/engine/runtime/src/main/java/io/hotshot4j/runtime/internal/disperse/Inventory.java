@@ -22,7 +22,9 @@ public final class Inventory {
   private final BlockLog log;
   private final Retrieval retrieval;
 
-  /** The heights last found complete, so that several former members cost one pass. */
+  /**
+   * The start of the height range, up to {@code completeUntil}, in which all payloads were last found stored. Cached so that requests from several former members cost one pass.
+   */
   private long completeFrom;
 
   private long completeUntil;
@@ -78,7 +80,8 @@ public final class Inventory {
       } else if (!fetch || !retrieval.hasRoom()) {
         break;
       } else if (!retrieval.takeOver(at)) {
-        // It is under way, and may never arrive. Continue where the last search stopped.
+        // // This payload is already being retrieved, and may never arrive. Continue where the last
+        // search stopped.
         height = Math.max(height, searchedUpTo);
       }
       searchedUpTo = fetch ? Math.max(searchedUpTo, height) : 0;
@@ -121,7 +124,7 @@ public final class Inventory {
           long height = keptFrom;
           long bytes = 0;
           for (; height <= last && bytes < MAX_BYTES; height++) {
-            // A block that cannot be read now may still have something.
+            // // Stop at an unreadable block too: it may still have a payload or a share.
             Optional<BlockRecord> record = read(height);
             if (record
                 .map(

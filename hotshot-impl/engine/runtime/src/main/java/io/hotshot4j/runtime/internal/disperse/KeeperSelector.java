@@ -15,7 +15,9 @@ final class KeeperSelector {
   /** The time charged to each member, by its index. */
   private final long[] waited;
 
-  /** The least time charged to a reachable keeper. One that was offline starts again from here. */
+  /**
+   * The least time charged to any reachable keeper. A keeper that is offline is raised to this level, so that it does not get all requests when it returns.
+   */
   private long level;
 
   KeeperSelector(List<Integer> keepers, int members) {
@@ -53,7 +55,9 @@ final class KeeperSelector {
     return best;
   }
 
-  /** A keeper delivered a payload with so much of its time to spare. */
+  /**
+   * Credits a keeper that has delivered a payload with the unused part of the timeout that it was charged.
+   */
   void onDelivered(int keeper, long spareNanos) {
     waited[keeper] -= Math.max(0, spareNanos);
   }

@@ -89,7 +89,9 @@ final class PayloadHolders {
         : chosen;
   }
 
-  /** A peer delivered a payload with so much of its time to spare. */
+  /**
+   * Credits a peer that has delivered a payload with the unused part of the timeout that it was charged.
+   */
   void onDelivered(PeerId from, long spareNanos) {
     int index = peers.indexOf(from);
     if (index >= 0) {

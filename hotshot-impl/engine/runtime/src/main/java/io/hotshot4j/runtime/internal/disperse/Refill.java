@@ -54,7 +54,9 @@ public final class Refill implements Holdings, Retrieval.Follower {
   private final SoleCopies soleCopies;
   private final AtomicBoolean hasBegun;
 
-  /** The heights under way, each with the number of times that its block could not be read. */
+  /**
+   * The heights whose payloads are being retrieved, each with the number of times that its block could not be read.
+   */
   private final TreeMap<Long, Integer> missing = new TreeMap<>();
 
   /** The next height to read, and the last one. */
@@ -198,7 +200,8 @@ public final class Refill implements Holdings, Retrieval.Follower {
 
   @Override
   public Optional<String> progress() {
-    // In this order, because a retry clears the newcomer after the others.
+    // // Check newcomer() before the two fields, because a retry resets them before it clears the
+    // newcomer.
     return !soleCopies.isDue() && newcomer().isEmpty() && (isComplete || background.isPresent())
         ? Optional.empty()
         : Optional.of(
@@ -248,7 +251,7 @@ public final class Refill implements Holdings, Retrieval.Follower {
     if (!node.net().connection().isConnected()) {
       abandoned.takeRecent(now).forEach(height -> seek(new BlockHeight(height)));
     }
-    // The retrieval drops a block that it cannot read.
+    // // Queue the missing heights again, because the retrieval drops a block that it cannot read.
     missing.keySet().forEach(height -> parts.retrieval().takeOver(new BlockHeight(height)));
   }
 
@@ -271,7 +274,9 @@ public final class Refill implements Holdings, Retrieval.Follower {
     parts.retrieval().insist(height);
   }
 
-  /** The application asks for the payloads of the blocks that it has not applied yet. */
+  /**
+   * Returns whether the next block may be checked now. The search stops at the applied height, because the application itself asks for the payloads of later blocks.
+   */
   private boolean maySearch() {
     return missing.size() < MAX_MISSING && next <= Math.min(last, parts.applied().get().value());
   }
@@ -302,7 +307,9 @@ public final class Refill implements Holdings, Retrieval.Follower {
             && (record.share().isPresent() || !custody(record.block()).keepsShares());
   }
 
-  /** Members that retrieve, and the DA committee, have taken over those of former members. */
+  /**
+   * Returns whether this node must store a block's whole payload. That holds if it was on the DA committee of the block's epoch. For a past epoch it also holds if this node has retrieval on or is on the current DA committee, because such members take over the payloads of former members, or if the payload may be a sole copy.
+   */
   private boolean needsPayload(Block block) {
     Custody current = node.epochs().current().custody();
     return custody(block).storesPayloads()
@@ -320,7 +327,9 @@ public final class Refill implements Holdings, Retrieval.Follower {
     return node.epochs().parts(block.leaf().epoch()).custody();
   }
 
-  /** Retrieved payloads are written without a sync, and the next disk may be replaced at once. */
+  /**
+   * Syncs the log before the refill counts as complete. Retrieved payloads are written without a sync, and the operator may replace another member's disk as soon as this node is ready.
+   */
   private void sync() {
     needsSync = false;
     isSyncing = true;

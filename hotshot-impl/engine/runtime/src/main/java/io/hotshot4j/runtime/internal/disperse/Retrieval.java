@@ -73,18 +73,26 @@ public final class Retrieval implements RetrievalSink {
   /** Tasks for the loop. The outstanding requests bound their number. */
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
-  /** The attempts that wait for answers, for other threads. */
+  /**
+   * A snapshot of the attempts that are waiting for answers, published for other threads.
+   */
   private volatile List<RetrievalAttempt> open = List.of();
 
   private final Set<BlockHeight> waiting = new LinkedHashSet<>();
 
-  /** The heights under way that only the log needs, and not the application. */
+  /**
+   * The heights being retrieved that only the log needs, and not the application.
+   */
   private final Set<BlockHeight> logOnly = new HashSet<>();
 
-  /** Copies from members of the waiting blocks whose records are damaged. */
+  /**
+   * Copies of waiting blocks whose local records are damaged, as supplied by other members.
+   */
   private final Map<BlockHeight, Block> copies = new HashMap<>();
 
-  /** Payloads that nobody supplied, with the passes that their next attempt may take. */
+  /**
+   * The heights of payloads that no peer has supplied, each with the number of passes through the committee that its next attempt may take.
+   */
   private final Map<BlockHeight, Long> postponed = new LinkedHashMap<>();
 
   private final Map<BlockHeight, RetrievalAttempt> active = new TreeMap<>();
@@ -103,26 +111,34 @@ public final class Retrieval implements RetrievalSink {
 
   private Follower follower = new Follower() {};
 
-  /** Shares the loop, and learns what becomes of each payload. */
+  /**
+   * A task that runs on the retrieval's loop and is told the outcome for each payload.
+   */
   interface Follower {
     /** Does the work that is due, and returns the nanoseconds until there is more. */
     default long turn() {
       return Turn.IDLE;
     }
 
-    /** Whether it needs the outcome for a height, however many payloads are postponed. */
+    /**
+     * Returns whether the follower needs the outcome for this height. Such a height is kept even if the queue of postponed payloads is full.
+     */
     default boolean awaits(BlockHeight height) {
       return false;
     }
 
-    /** Whether the log keeps only this node's share of a payload that nothing else needs. */
+    /**
+     * Returns whether the log needs only this node's share of the block's payload. Asked only for payloads that the application does not need.
+     */
     default boolean needsOnlyShare(Block block) {
       return false;
     }
 
     default void onStoredOrPruned(BlockHeight height) {}
 
-    /** No connected member has supplied a payload, and these possible holders were absent. */
+    /**
+     * Called when every connected member has been asked for a payload in vain. {@code absent} lists the possible holders that were unreachable.
+     */
     default void onAllAsked(BlockHeight height, Collection<PeerId> absent) {}
 
     default void onUnreadable(BlockHeight height) {}
@@ -179,7 +195,9 @@ public final class Retrieval implements RetrievalSink {
     loop.close();
   }
 
-  /** The payload of this decided block is missing. Any thread. */
+  /**
+   * Queues the retrieval of this decided block's missing payload. Thread-safe.
+   */
   public void want(BlockHeight height) {
     want(List.of(height), false);
   }
@@ -227,7 +245,9 @@ public final class Retrieval implements RetrievalSink {
     follower = next;
   }
 
-  /** Retrieves a payload for the log ahead of the others, which may all be lost. On the loop. */
+  /**
+   * Gives a payload an extra retrieval slot, so that it does not wait behind others that may all be lost. Runs on the retrieval's loop.
+   */
   void hasten(BlockHeight height) {
     awaited = Optional.of(height);
   }
@@ -244,7 +264,9 @@ public final class Retrieval implements RetrievalSink {
     requests.askAlso(formerMember);
   }
 
-  /** The application has taken a payload. Any thread. */
+  /**
+   * Frees the retrieval slot of a payload that the application has taken. Thread-safe.
+   */
   public void delivered(BlockHeight height) {
     execute(() -> active.remove(height));
   }
@@ -327,7 +349,9 @@ public final class Retrieval implements RetrievalSink {
     }
   }
 
-  /** Returns whether more payloads may be taken over. On the loop. */
+  /**
+   * Returns whether the queue has space for more heights. Runs on the retrieval's loop.
+   */
   boolean hasRoom() {
     return waiting.size() < MAX_WAITING;
   }
@@ -381,7 +405,9 @@ public final class Retrieval implements RetrievalSink {
     }
   }
 
-  /** Payloads may be lost with the members that held them, and must not hold up the others. */
+  /**
+   * Postpones the idle attempts that have used up their passes while other payloads wait, and drops those whose blocks are pruned. A payload may be lost with the members that held it, and must not hold up the others.
+   */
   private void postponeFruitless() {
     long now = scheduling.nanoTime();
     for (RetrievalAttempt each : List.copyOf(active.values())) {
@@ -422,7 +448,7 @@ public final class Retrieval implements RetrievalSink {
   }
 
   /**
-   * While payloads are lost, the newest go first: older ones may be lost too, and are slow to fail.
+   * Returns the next waiting height: the first one queued or, while any payload is postponed, the highest. Older payloads may then be lost too, and are slow to fail.
    */
   private BlockHeight nextWaiting() {
     return postponed.isEmpty() ? waiting.iterator().next() : Collections.max(waiting);
@@ -444,7 +470,8 @@ public final class Retrieval implements RetrievalSink {
     }
     Block block = stored.get().block();
     Custody custody = requests.holders(block).custody();
-    // One attempt stays with the DA committee, to notice when that is fast again.
+    // // Ask for shares first only while another attempt asks the DA committee, to notice when that
+    // is fast again.
     boolean sharesFirst =
         !waiting.isEmpty()
             && requests.areSharesFaster()
@@ -457,7 +484,8 @@ public final class Retrieval implements RetrievalSink {
       finish(attempt, BlockLog.payload(stored.get()));
       return;
     }
-    // The shares of a member with more than a third of the stake are enough by themselves.
+    // // Start with this node's own shares. They are enough by themselves if it has more than a
+    // third of the stake.
     custody
         .share(stored.get(), custody.self())
         .flatMap(custody::proven)
@@ -465,7 +493,9 @@ public final class Retrieval implements RetrievalSink {
         .ifPresent(payload -> finish(attempt, payload));
   }
 
-  /** A block that cannot be read is tried again later, since the error may be transient. */
+  /**
+   * Reads a decided block's record, or returns empty if it is pruned or unreadable. An unreadable block is tried again later, because the error may be transient.
+   */
   private Optional<BlockRecord> read(BlockHeight height) {
     Block copy = copies.remove(height);
     try {

@@ -29,13 +29,19 @@ import org.jspecify.annotations.Nullable;
 
 /** One attempt to retrieve the payload of a decided block. One thread at a time. */
 final class RetrievalAttempt {
-  /** After this many timeouts, a payload does not wait for the rest of the DA committee. */
+  /**
+   * After this many timeouts, the attempt asks all members for shares without waiting for the rest of the DA committee.
+   */
   private static final int MAX_TIMEOUTS = 2;
 
-  /** Each attempt at a payload may take twice as many passes as the last, up to this number. */
+  /**
+   * The most passes through the committee that one attempt may take. Up to this limit, each attempt may take twice as many as the previous one.
+   */
   private static final long MAX_PASSES = 16;
 
-  /** Every member is asked for the payload this often, so that one lost frame does not matter. */
+  /**
+   * The number of passes in which every member is asked for the payload before it counts as unavailable. More than one, so that a single lost frame does not matter.
+   */
   static final long FULL_PASSES = 2;
 
   private final Block block;
@@ -55,7 +61,9 @@ final class RetrievalAttempt {
   /** When the last requests were made; negative before the first. */
   private long askedNanos = -1;
 
-  /** How long their answers are awaited. */
+  /**
+   * The timeout of the last requests.
+   */
   private long timeoutNanos;
 
   /** The peer that was last asked for the whole payload. */
@@ -272,7 +280,9 @@ final class RetrievalAttempt {
     return next;
   }
 
-  /** A keeper that lacks the payload ends only the wait for its own answer. */
+  /**
+   * Records a peer's answer to a request for the whole payload. An answer without the payload makes the next request due at once, but only if it comes from the peer that was asked last.
+   */
   void onAnswer(RetrievalRequests requests, PeerId from, boolean hasPayload, long now) {
     boolean isLate = !Objects.equals(from, asked);
     requests.onAnswer(isLate);
@@ -294,7 +304,9 @@ final class RetrievalAttempt {
     requests.onNeedless(outstandingBytes(now), now);
   }
 
-  /** A member's share has arrived. */
+  /**
+   * Marks the request for a member's share as answered, and records the transfer time if that share completes the set.
+   */
   void onShare(RetrievalRequests requests, int member, long now) {
     Sent request = unanswered.remove(new Asked(requests.holders(block).peer(member), true));
     if (request != null && shares.missing() <= custody.sharesOf(member)) {
@@ -309,7 +321,7 @@ final class RetrievalAttempt {
   }
 
   /**
-   * Whether a share is valid in this block's epoch. Another epoch's block may claim its commitment.
+   * Returns whether a share belongs to this block and verifies in the block's epoch. A matching commitment is not enough, because a block of another epoch may claim the same one.
    */
   boolean isOf(VidShare message) {
     return block.header().vidCommitment().equals(message.vid())

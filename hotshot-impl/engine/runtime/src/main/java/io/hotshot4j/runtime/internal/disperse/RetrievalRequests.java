@@ -36,7 +36,9 @@ final class RetrievalRequests {
   /** Former members that still offer their payloads. */
   private final Set<PeerId> formerMembers = new LinkedHashSet<>();
 
-  /** The least recently used come first. */
+  /**
+   * The cached holders of each epoch, least recently used first.
+   */
   private final Map<Epoch, PayloadHolders> holders = new LinkedHashMap<>(EPOCHS, 1, true);
 
   private final TransferTimes transfers = new TransferTimes();
@@ -103,7 +105,9 @@ final class RetrievalRequests {
     return new Sent(bytes, payloadBytes, now, now + Math.max(timeoutNanos(now), transit));
   }
 
-  /** Answers of this total length may still arrive for a payload that has been supplied. */
+  /**
+   * Records that answers of this total length may still arrive, although their payload has already been supplied.
+   */
   void onNeedless(long bytes, long now) {
     transfers.onNeedless(bytes, now);
   }
@@ -128,7 +132,8 @@ final class RetrievalRequests {
       sharesNanos += (nanos - sharesNanos) / 4;
     } else {
       keepersNanos += (nanos - keepersNanos) / 4;
-      sharesNanos -= sharesNanos / 64; // So that they are tried again after a slow period.
+      // // Decay, so that shares are tried again after a slow period.
+      sharesNanos -= sharesNanos / 64;
     }
   }
 

@@ -9,22 +9,27 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The epochs whose payloads may be on a single disk, such as that of a network's only founder. The
- * members of later epochs keep them too, because that disk can then be replaced. Thread-safe.
+ * Tracks the epochs whose payloads may exist on only a single disk, such as that of the only member of a new network. The members of later epochs copy those payloads, so that this disk can be replaced. Thread-safe.
  */
 final class SoleCopies {
   private final NodeContext node;
   private final RefillMarker marker;
 
-  /** The epochs before this one have been considered. All guarded by this. */
+  /**
+   * The first epoch that has not been examined for sole copies. This field and the following ones are guarded by this.
+   */
   private Epoch considered = Epoch.FIRST;
 
   private boolean isMember;
 
-  /** The end of the last such epoch. */
+  /**
+   * The last height of the latest ended epoch whose payloads may be on a single disk.
+   */
   private long needed;
 
-  /** A check has begun up to the first of these heights, and has ended up to the second. */
+  /**
+   * The height up to which a check for missing payloads has begun. {@code copied} is the height up to which one has ended.
+   */
   private long taken;
 
   private long copied;
@@ -38,7 +43,9 @@ final class SoleCopies {
     this.taken = copied;
   }
 
-  /** Returns whether a member of the DA committee needs no other member's vote. */
+  /**
+   * Returns whether an epoch's payloads may be on a single disk, because one member of its DA committee has a quorum of the stake by itself.
+   */
   static boolean areIn(Membership epoch) {
     return IntStream.range(0, epoch.committee().size())
         .anyMatch(
@@ -47,7 +54,9 @@ final class SoleCopies {
                     && epoch.committee().member(member).stake() >= epoch.committee().quorum());
   }
 
-  /** Returns whether this node is a member, and has not checked all such epochs that have ended. */
+  /**
+   * Returns whether this node is a member and has not yet checked all ended epochs whose payloads may be on a single disk.
+   */
   synchronized boolean isDue() {
     for (; considered.compareTo(node.epochs().latest()) < 0; considered = considered.next()) {
       Membership next = membership(considered.next());
@@ -73,8 +82,7 @@ final class SoleCopies {
   }
 
   /**
-   * The payloads of these heights are durable, or given up on. If a possible holder was absent, the
-   * next start checks them again. On one thread.
+   * Records that the payloads of these heights are durable or abandoned. If a possible holder was absent, this is not persisted, so the next start checks them again. Called on one thread.
    */
   void onChecked(Heights heights, boolean wasHolderAbsent) {
     if (!wasHolderAbsent) {

@@ -21,8 +21,7 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Tells peers in earlier epochs how those ended, and asks peers in later epochs. It sends nothing
- * in a network whose first epoch has not ended, unless it is polled. One thread at a time.
+ * Exchanges epoch ends with peers: sends them to peers in earlier epochs, and requests them from peers in later ones. Sends nothing in a network whose first epoch has not ended, unless it is polled. Used by one thread at a time.
  */
 public final class EndExchange {
   /** A peer is told or asked at most once in this time, unless a transfer is making progress. */
@@ -59,7 +58,9 @@ public final class EndExchange {
     epochs.onEnd(end -> pieces.clear());
   }
 
-  /** A peer has sent a message of this epoch. */
+  /**
+   * Reacts to the epoch of a peer's message. Asks the peer for epoch ends if it is ahead of this node, and sends it the ends if it is behind.
+   */
   public void onEpochSeen(PeerId peer, Epoch epoch) {
     int order = epoch.compareTo(epochs.latest());
     if (order > 0) {
@@ -93,7 +94,8 @@ public final class EndExchange {
     if (last != null
         && now - last.nanos() < PAUSE_NANOS
         && !last.next().equals(Optional.of(request))
-        // An empty answer may have shown the peer that it lacks an end.
+        // // Do not throttle a request that follows an empty answer, which may have shown the peer
+        // that it lacks an end.
         && !(last.wasEmpty() && epochs.history().end(request.from()).isPresent())) {
       return Optional.empty();
     }
@@ -113,7 +115,9 @@ public final class EndExchange {
           return;
         }
         if (piece.certificate().epoch().equals(epochs.latest())) {
-          break; // A frame has one piece for each epoch, and each may cost a certificate.
+          // // Take one piece per epoch: a valid frame has no more, and each may cost a certificate
+          // check.
+          break;
         }
       }
     }

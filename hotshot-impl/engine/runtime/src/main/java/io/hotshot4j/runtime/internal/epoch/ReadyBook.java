@@ -37,13 +37,19 @@ import org.jspecify.annotations.Nullable;
  * came from the member itself, so that nobody can replay it for an unrelated change.
  */
 public final class ReadyBook {
-  /** Members repeat their announcement at least every 64 s. A leader counts no older one. */
+  /**
+   * The age at which an announcement becomes stale, so that a leader no longer counts it. Members repeat their announcement at least every 64 s.
+   */
   private static final long FRESH_NANOS = 150_000_000_000L;
 
-  /** An announcement may arrive before this node has seen the change that it is for. */
+  /**
+   * The number of committees for which each member's announcements are kept. More than one, because an announcement may arrive before this node has seen the change that it is for.
+   */
   private static final int COMMITTEES_PER_MEMBER = 3;
 
-  /** A member that is this many committees behind this node is not ready. */
+  /**
+   * The number of recently named committees whose sizes are remembered. A member whose latest announcement is for an older one does not count as ready.
+   */
   private static final int RECENT_COMMITTEES = 1_024;
 
   private final Membership membership;
@@ -69,7 +75,9 @@ public final class ReadyBook {
   /** A member's latest own announcement for a committee whose size this node knows. */
   private record Standing(int members, int protocolVersion, long nanos) {}
 
-  /** An announcement, and when its signer was last known to stand by it. */
+  /**
+   * An announcement, and the time at which its signer last confirmed it.
+   */
   private record Heard(Announcement announcement, long nanos) {}
 
   /** Creates an empty book. */
@@ -107,7 +115,9 @@ public final class ReadyBook {
     }
   }
 
-  /** Ignores the size, because nobody may have had the time to announce for a larger committee. */
+  /**
+   * Returns whether the required quorums are ready for this committee. Counts announcements for committees of any size, because members may not have had time to announce for a larger one.
+   */
   private boolean hasQuorums(Committee named) {
     NextEpoch next = NextEpoch.of(membership.protocolVersion(), named);
     return missingQuorum(named, ready(next, false, 0)).isEmpty();
@@ -161,7 +171,8 @@ public final class ReadyBook {
     Map<Hash, Heard> ofSigner = heard.computeIfAbsent(said.signer(), key -> new LinkedHashMap<>());
     Heard known = ofSigner.get(said.committee());
     boolean direct = from.equals(said.signer().toPeerId());
-    // Only the member itself can lower its version, or show that it is still there.
+    // // Ignore a relayed announcement that does not raise the version. Only the member itself can
+    // lower its version, or show that it is still online.
     if (known != null
         && !direct
         && known.announcement().protocolVersion() >= said.protocolVersion()) {
@@ -174,7 +185,9 @@ public final class ReadyBook {
     }
     long now = nanoTime.getAsLong();
     if (known != null && !direct && now - known.nanos() < FRESH_NANOS) {
-      return true; // It may be a replay from before the member lowered its version.
+      // // Keep the fresh one. The relayed one may be a replay from before the member lowered its
+      // version.
+      return true;
     }
     Heard recorded = new Heard(said, direct ? now : now - FRESH_NANOS);
     ofSigner.put(said.committee(), recorded);
@@ -189,7 +202,9 @@ public final class ReadyBook {
     return true;
   }
 
-  /** A peer has become unreachable. This node proposes no end that counts on it. */
+  /**
+   * Marks the announcements of an unreachable peer as stale, so that this node proposes no epoch end that relies on that peer.
+   */
   public synchronized void onAbsent(PeerId peer) {
     long stale = nanoTime.getAsLong() - FRESH_NANOS;
     heard.forEach(
@@ -241,7 +256,7 @@ public final class ReadyBook {
   }
 
   /**
-   * Returns why the host holds back an end: without those that it discounts, no quorum is ready.
+   * Returns why the host delays this epoch end, or empty if it does not. The host may exclude members from the count; the end is delayed while the other ready members are not a quorum.
    */
   public Optional<String> heldBack(NextEpoch next) {
     return heldBack(next, any -> true);
@@ -275,8 +290,7 @@ public final class ReadyBook {
   }
 
   /**
-   * Returns why a member must not announce that it is ready. One that is discounted in a committee
-   * waits until the others suffice there, because peers may not know that it does not count.
+   * Returns why a member must not announce that it is ready yet, or empty if it may. A member that the host excludes from a committee's count waits until the others are a quorum there, because peers may not know that it does not count.
    */
   public Optional<String> objectionToAnnouncing(PublicKey member, Committee named) {
     NextEpoch next = NextEpoch.of(membership.protocolVersion(), named);
@@ -286,7 +300,8 @@ public final class ReadyBook {
   private Optional<Objection> objection(NextEpoch next, Set<PublicKey> ready) {
     Committee named = next.committee();
     Due own = due;
-    // Announcements can be replayed after operators have gone back to a lower version.
+    // // Check the version against this node's own setting, because announcements can be replayed
+    // after operators have gone back to a lower version.
     int allowed = own == null ? membership.protocolVersion() : own.next().protocolVersion();
     if (next.protocolVersion() > allowed) {
       return Optional.of(Objection.VERSION_NOT_ALLOWED);
@@ -303,7 +318,7 @@ public final class ReadyBook {
   }
 
   /**
-   * The second limit keeps a series of newly named, silent members from preventing every change.
+   * Returns whether a change no longer waits for this member: it has been named for the whole timeout, or the change has been pending for twice the timeout. The second limit keeps a series of newly named, silent members from preventing every change.
    */
   private boolean isOverdue(PublicKey member) {
     long now = nanoTime.getAsLong();

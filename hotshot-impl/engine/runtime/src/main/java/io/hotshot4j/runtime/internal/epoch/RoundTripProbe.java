@@ -18,15 +18,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Measures the round trip to the other members when a view is overdue, so that a congested network
- * lengthens its waits at once. The probe is a request for the ends of a future epoch, which every
- * release with epochs answers with a few bytes. On the replica thread.
+ * Measures the round-trip time to the other members when a view is overdue, so that the node can lengthen its timeouts at once in a congested network. The probe is a request for the ends of a future epoch, which every release with epochs answers with a few bytes. Runs on the replica thread.
  *
  * <p>It asks a few members, and all of them if none answers soon. The result is the time for which
  * connected members with over a third of the stake have not answered, so one of them is honest.
  */
 public final class RoundTripProbe {
-  /** A shorter round trip fits the least timeout. */
+  /**
+   * The time after which all members are probed if the first few have not answered. A shorter round trip fits within the minimum view timeout.
+   */
   private static final long LATE_NANOS = 250_000_000L;
 
   private static final long LONGEST_NANOS = 4_000_000_000L;
@@ -35,7 +35,9 @@ public final class RoundTripProbe {
   /** How often the result is raised while answers are missing. */
   private static final long TICK_NANOS = 50_000_000L;
 
-  /** A member answers a peer only once in 500 ms, so an earlier request would seem to be slow. */
+  /**
+   * The least time between two probes of one member. A member answers a peer only once in 500 ms, so an earlier probe would look like a slow answer.
+   */
   private static final long PAUSE_NANOS = 1_000_000_000L;
 
   private enum Stage {
@@ -52,7 +54,9 @@ public final class RoundTripProbe {
   /** The stakes of the members that have yet to answer. */
   private final Map<PeerId, Long> awaited = new HashMap<>();
 
-  /** When members were asked during the last pause. */
+  /**
+   * The time of the last probe of each member that was probed within {@code PAUSE_NANOS}.
+   */
   private final Map<PeerId, Long> lastNanos = new HashMap<>();
 
   private Stage stage = Stage.IDLE;
@@ -79,7 +83,9 @@ public final class RoundTripProbe {
     tickNanos = nanoTime.getAsLong();
   }
 
-  /** A view takes longer than expected. */
+  /**
+   * Starts a probe unless one is running. Called when a view takes longer than expected.
+   */
   public void onOverdue() {
     if (stage == Stage.IDLE) {
       ask(Stage.ASKED_FEW, Responders.FIRST);
@@ -116,7 +122,9 @@ public final class RoundTripProbe {
     return new EndsRequest(membership.get().epoch().next(), BlockHeight.GENESIS);
   }
 
-  /** A peer has answered or disconnected. */
+  /**
+   * Stops waiting for a peer that has answered or disconnected, and ends the probe if enough members have.
+   */
   public void onPeer(PeerId peer) {
     if (awaited.remove(peer) != null && (stage == Stage.ASKED_FEW || !awaitsHonestMember())) {
       stop();

@@ -26,7 +26,9 @@ final class EventSubscription implements Flow.Subscription {
   private @Nullable Throwable failure;
   private boolean ended;
 
-  /** Still set after the loop is closed if the subscriber blocks it. */
+  /**
+   * Whether a subscriber callback is running. Still true after the loop is closed if that callback blocks.
+   */
   private volatile boolean calling;
 
   EventSubscription(

@@ -10,10 +10,14 @@ import java.util.function.LongSupplier;
  * lasting delays count, and only those that a block's content cannot cause. Thread-safe.
  */
 public final class OwnDelays {
-  /** A delay counts once so many calls in a row, which did not overlap, have had it. */
+  /**
+   * The number of consecutive, non-overlapping calls that must all be slow before a delay counts.
+   */
   private static final int CALLS = 3;
 
-  /** The part of a sync that is put down to each byte of payload, as on a disk with 10 MB/s. */
+  /**
+   * The time per payload byte that is subtracted from a sync's duration. It corresponds to a disk that writes 10 MB/s.
+   */
   private static final long NANOS_PER_BYTE = 100;
 
   /** Validations that take this long are compared with that of an empty block. */
@@ -30,7 +34,9 @@ public final class OwnDelays {
   private long syncedBytes;
   private volatile Delay longest = new Delay(Step.SYNC, 0);
 
-  /** The time that a step takes at least. */
+  /**
+   * A step, and the least time that it has recently taken.
+   */
   public record Delay(Step step, long nanos) {}
 
   /** The latest calls of one step. */
@@ -47,7 +53,9 @@ public final class OwnDelays {
       this.step = step;
     }
 
-    /** Returns the least of the first durations. */
+    /**
+     * Returns the minimum of the first {@code count} entries of {@code nanos}.
+     */
     long least(int count) {
       long least = Long.MAX_VALUE;
       for (int i = 0; i < count; i++) {
@@ -56,7 +64,9 @@ public final class OwnDelays {
       return least;
     }
 
-    /** Any quick call lowers the delay at once. */
+    /**
+     * Records a call's duration. A quick call lowers all recorded durations at once; a slow one is recorded only if it did not overlap the previous call.
+     */
     void add(long began, long ended, long duration, boolean hasTransactions) {
       Arrays.setAll(nanos, i -> Math.min(nanos[i], duration));
       if (began >= endedNanos) {

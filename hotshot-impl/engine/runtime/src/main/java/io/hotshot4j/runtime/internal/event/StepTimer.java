@@ -25,7 +25,9 @@ public final class StepTimer {
           .filter(StepTimer.class.getModule()::canRead)
           .isPresent();
 
-  /** False for a throwaway member of a warm-up, whose events would hide those of the real node. */
+  /**
+   * Whether this timer may emit JFR events. False without JFR, and for the temporary nodes of a warm-up, whose events would hide those of the real node.
+   */
   private final boolean mayRecord = HAS_JFR && !WarmUpThreads.isCurrent();
 
   private final String node;
@@ -72,7 +74,7 @@ public final class StepTimer {
   }
 
   public Span begin(Step step) {
-    // Loading an event's class costs time, so it waits until the JVM has a recorder.
+    // // Check for a recorder first, to avoid the cost of loading the event class without one.
     boolean isRecorded = mayRecord && FlightRecorder.isInitialized() && StepEvent.isWanted();
     if (!isRecorded && listeners.isEmpty()) {
       return Span.NONE;

@@ -102,7 +102,9 @@ public final class CallbackTracker {
     this.scheduling = scheduling;
   }
 
-  /** From now on, a thread of the node that enters or leaves the application ends instead. */
+  /**
+   * Closes the tracker. From now on, a node thread that enters or leaves the application throws {@code Abandoned}, which ends it.
+   */
   public void close() {
     closed = true;
   }
@@ -127,9 +129,11 @@ public final class CallbackTracker {
     call.sinceNanos = UNSEEN;
   }
 
-  /** The call has thrown or returned, possibly a stage. */
+  /**
+   * Records that a call has thrown or returned. If it returned an incomplete stage, tracking continues until that stage completes.
+   */
   void end(Call call, @Nullable CompletionStage<?> stage) {
-    // Other implementations may refuse the conversion.
+    // // Convert only a CompletableFuture, because other stages may refuse toCompletableFuture().
     boolean isAwaited =
         stage != null
             && (awaitsSnapshots || !call.method.equals("snapshot"))

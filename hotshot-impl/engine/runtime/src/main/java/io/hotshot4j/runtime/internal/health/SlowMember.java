@@ -9,8 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Reports why this member stands back as leader, and finds out when its clients' transactions need
- * its turn nevertheless. On the replica thread, unless a method says otherwise.
+ * Reports why this member skips its turns as leader when it is slow, and detects when its clients' transactions need it to lead anyway. Runs on the replica thread, unless a method says otherwise.
  */
 public final class SlowMember {
   private static final long LOG_NANOS = 60_000_000_000L;
@@ -37,7 +36,9 @@ public final class SlowMember {
     this.pool = pool;
   }
 
-  /** This member has given up a turn. */
+  /**
+   * Records and logs the cause after this member has skipped its turn as leader because it is slow.
+   */
   public void onStoodBack() {
     OwnDelays.Delay delay = node.steps().delays().longest();
     String cause =
@@ -60,20 +61,22 @@ public final class SlowMember {
     }
   }
 
-  /** This member takes its turn, or may have none in the epoch that begins. */
+  /**
+   * Clears the reason for skipping turns. Called when this member leads again, and when an epoch begins in which it may have no turn.
+   */
   public void clear() {
     reason = Optional.empty();
   }
 
-  /** A block is requested, perhaps for transactions that only this member has. Any thread. */
+  /**
+   * Records that a block is requested, perhaps for transactions that only this member has. Thread-safe.
+   */
   public void onBlockRequested() {
     isRequested.set(true);
   }
 
   /**
-   * Returns whether this member needs a turn although it may be slow. If its application has fallen
-   * behind by standing back, the others have to wait until it has caught up. It asks for that only
-   * while the application makes progress and keeps requesting blocks.
+   * Returns whether this member must take its turn as leader although it may be slow. If its application has fallen behind while turns were skipped, the other members then have to wait until it has caught up. In that case this returns true only while the application makes progress and keeps requesting blocks.
    */
   public boolean needsTurn(boolean canBuild, BlockHeight applied) {
     if (!canBuild) {
@@ -90,7 +93,9 @@ public final class SlowMember {
     return isRequested.get() && isRequested.getAndSet(false);
   }
 
-  /** Adds the reason for standing back to a readiness, which it does not change. Any thread. */
+  /**
+   * Appends the reason for skipping leader turns to a readiness detail, without changing whether the node is ready. Thread-safe.
+   */
   public NodeReadiness explain(NodeReadiness readiness) {
     return reason
         .map(why -> NodeReadiness.of(readiness.reason(), readiness.detail() + "; " + why))

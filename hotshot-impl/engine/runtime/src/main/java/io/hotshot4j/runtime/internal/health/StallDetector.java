@@ -19,10 +19,14 @@ import java.util.stream.IntStream;
 
 /** Detects that work is pending and is not decided. It must be checked regularly. Any thread. */
 public final class StallDetector {
-  /** Added for each member that may be faulty, because they may lead one after the other. */
+  /**
+   * The time added to the stall limit for each member that may be faulty, because faulty members may lead one after the other.
+   */
   private static final long FAULTY_LEADER_NANOS = 3_000_000_000L;
 
-  /** Work may arrive just after a proposal, and its block is decided by the next one. */
+  /**
+   * The number of views that pending work may normally take. Work may arrive just after a proposal, and its block is decided only by the proposal that follows that block.
+   */
   private static final int VIEWS = 3;
 
   private static final String CHANGE_IS_DUE = "a change of members or version is due";
@@ -120,7 +124,8 @@ public final class StallDetector {
     if (workNanos >= limit) {
       return pending.map(what -> undecided(status, workNanos, what));
     }
-    // Only idle views are expected for skipped transactions, and while a change waits for members.
+    // // Use a longer limit for skipped transactions and for a change that waits for members,
+    // because views then advance only at the idle pace.
     return unhurried
         .filter(any -> idleNanos >= limit + (VIEWS + faulty) * timing.viewTimeout().toNanos())
         .map(what -> undecided(status, idleNanos, what));
@@ -165,9 +170,7 @@ public final class StallDetector {
   }
 
   /**
-   * Without a quorum of the DA committee, only empty blocks are decided. The same happens when the
-   * application skips a transaction, which is no stall. But then no view needs to fail, and a
-   * member stops waiting for that transaction once it has led a view.
+   * Returns a stall message if payloads are dispersed and no transaction has been decided for too long. Without a quorum of the DA committee, only empty blocks are decided. The same happens when the application skips a transaction, which is not a stall. In that case, however, no view needs to fail, and a member stops waiting for the transaction once it has led a view.
    */
   private Optional<String> leftOut(NodeStatus status, Membership membership, long limit, long now) {
     if (!membership.genesis().availability().isDispersed()) {

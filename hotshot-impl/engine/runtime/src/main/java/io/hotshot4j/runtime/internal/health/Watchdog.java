@@ -63,7 +63,9 @@ public final class Watchdog {
     }
   }
 
-  /** Has a loop of its own, because the application may block it. */
+  /**
+   * Polls the application's {@code unreadyReason}. Runs on a loop of its own, because the application may block it.
+   */
   private long ask() {
     try {
       ownReason =
@@ -108,7 +110,8 @@ public final class Watchdog {
     if (reason == Reason.NOT_RUNNING) {
       return compared;
     }
-    // These two come first, because they may be the cause of everything else.
+    // // Report overdue callbacks and the application's own reason first, because they may cause
+    // all other problems.
     Optional<String> own = ownReason;
     List<CallbackTracker.Overdue> overdue = callbacks.overdue(limitNanos);
     if (!overdue.isEmpty()) {

@@ -36,9 +36,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extends a member's log downwards from a peer's snapshot, as far as its retention reaches, while
- * the member votes. Then it has the payloads of those blocks checked. A new member begins as soon
- * as a pending change names it. Public methods are for any thread.
+ * Backfills a member's log with the blocks below the snapshot that it started from, as far back as its retention reaches, while the member votes. Afterwards it triggers a check for the missing payloads of those blocks. A new member begins as soon as a pending change names it. Public methods are thread-safe.
  */
 public final class HistoryFill implements Holdings {
   /** The pause after an error, and between the checks whether an observer has become a member. */
@@ -47,16 +45,24 @@ public final class HistoryFill implements Holdings {
   /** After giving up, all members are asked again this often. */
   private static final long RETRY_NANOS = 60_000_000_000L;
 
-  /** Each check of payloads makes the node unready, so the pause after one doubles up to this. */
+  /**
+   * The longest pause between two checks of payloads. Each check makes the node unready, so the pause doubles up to this limit.
+   */
   private static final long MAX_CHECK_PAUSE_NANOS = 64 * RETRY_NANOS;
 
-  /** A member that keeps connecting and leaving must not keep this node unready. */
+  /**
+   * The most retries that one member can trigger by connecting. A member that keeps connecting and leaving must not keep this node unready.
+   */
   private static final int MAX_RETRIES_PER_MEMBER = 8;
 
-  /** Peers get this many pauses to repair the lowest block. */
+  /**
+   * The number of failed steps after which the fill gives up. The pauses between them give peers time to repair the lowest block.
+   */
   private static final int MAX_FAILURES = 60;
 
-  /** After this long without its network, an application should serve the blocks that it has. */
+  /**
+   * After this long without a quorum in reach, the fill no longer promises older blocks, so that the application serves those that it has.
+   */
   private static final long MAX_DISCONNECTED_NANOS = 5_000_000_000L;
 
   private enum State {
@@ -83,7 +89,9 @@ public final class HistoryFill implements Holdings {
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final Map<PeerId, Integer> retries = new HashMap<>();
 
-  /** Most nodes never need it. Both guarded by this. */
+  /**
+   * The fill's loop, created on first use because most nodes never need it. This field and {@code isClosed} are guarded by this.
+   */
   private @Nullable Loop loop;
 
   private boolean isClosed;
@@ -161,7 +169,9 @@ public final class HistoryFill implements Holdings {
     marker(node).write(Optional.of(Heights.ALL));
   }
 
-  /** The same for a suspended fill of a running node, unless the log has that height. */
+  /**
+   * Records that a fill is due below a snapshot that a running node restores, unless the log already has that height. The fill must be suspended.
+   */
   public CompletableFuture<Void> scheduleBelow(BlockHeight snapshot) {
     var recorded = new CompletableFuture<Void>();
     execute(
@@ -180,7 +190,9 @@ public final class HistoryFill implements Holdings {
     return recorded;
   }
 
-  /** Begins, once the node listens. */
+  /**
+   * Starts the fill if one is due. Called once the node is listening for peers.
+   */
   public void start() {
     startedNanos = Optional.of(node.nanoTime());
     if (state != State.COMPLETE) {
@@ -208,7 +220,8 @@ public final class HistoryFill implements Holdings {
     if (offering.add(formerMember)) {
       wake();
     }
-    // In this order, because an offer counts as checked only after the state has changed.
+    // // Read checkedOffers before state, because an offer counts as checked only after the state
+    // has changed.
     return offering.size() == checkedOffers && state == State.COMPLETE
         ? OptionalLong.empty()
         : OptionalLong.of(lowest);
@@ -223,7 +236,7 @@ public final class HistoryFill implements Holdings {
   }
 
   private boolean isFetching() {
-    // In this order, because each of them ends only after the state has changed.
+    // // Read state last, because the other two conditions end only after the state has changed.
     return (isSuspended || newcomer().isPresent() || state == State.FETCHING) && isMember();
   }
 
@@ -262,7 +275,9 @@ public final class HistoryFill implements Holdings {
         .isPresent();
   }
 
-  /** With a DA committee the blocks are useless without payloads, which only members retrieve. */
+  /**
+   * Returns whether this node should fetch older blocks: it is a member, or a pending change names it and payloads are not dispersed. Dispersed blocks are useless without their payloads, which only members retrieve.
+   */
   private boolean needsHistory() {
     NodeComponents own = node.components();
     return isMember()
@@ -469,7 +484,9 @@ public final class HistoryFill implements Holdings {
     }
   }
 
-  /** Pauses the fill until the result is run. The task is dropped if the log may be another one. */
+  /**
+   * Pauses the fill until the returned callback is run. The callback then runs {@code task} on the fill's loop, unless the log may have been replaced in the meantime.
+   */
   private Runnable afterWaiting(Runnable task) {
     isWaiting = true;
     LogStart before = start;
@@ -512,7 +529,7 @@ public final class HistoryFill implements Holdings {
   }
 
   /**
-   * Hands over to the check of payloads first, so that neither readiness nor a crash finds a gap.
+   * Ends the fill in the given state, and persists the heights that are still missing. If blocks were added, the check of their payloads is scheduled first, so that neither a readiness query nor a crash can fall between the two.
    */
   private void end(State next, Optional<Heights> missing) {
     Runnable then =

@@ -58,15 +58,15 @@ final class LogStart {
     return !log.keeps(lowest.height());
   }
 
-  /** Returns whether the block below is retained. */
+  /**
+   * Returns whether the retention requires the block below the lowest one.
+   */
   boolean needsParent() {
     return height() > 1 && (isKeptByApplication() || isKeptByOptions(distance(0), age(), 1));
   }
 
   /**
-   * Returns whether to report that no member supplies the block below. Members with the same
-   * retention have just pruned it, which is no loss. Automatic retention is an estimate, so it gets
-   * a margin.
+   * Returns whether to report it as a loss that no member supplies the block below the lowest one. It is no loss if members with the same retention have just pruned it. Automatic retention is an estimate, so it gets a margin.
    *
    * @param mayExist whether a member that has not denied the block may have it
    */
@@ -121,13 +121,17 @@ final class LogStart {
     return low;
   }
 
-  /** Returns whether a verified range has the parent, which proves all of its blocks up to that. */
+  /**
+   * Returns whether a verified range contains the parent of the lowest block, which authenticates the range's blocks up to that parent.
+   */
   boolean hasParentIn(RangeResponse range) {
     return (range.proof().isPresent() || lowestProof.isPresent())
         && range.blocks().stream().anyMatch(it -> lowest.leaf().isChildOf(it.block().leaf()));
   }
 
-  /** Moves down over the retained blocks of a range with the parent, and adds them to the batch. */
+  /**
+   * Adds the retained blocks of a range to the batch, from the parent of the lowest block downwards, and lowers the start accordingly.
+   */
   void extend(RangeResponse range) {
     for (int i = (int) (height() - 1 - RangeProofs.first(range)); i >= 0 && needsParent(); i--) {
       RangeResponse.Entry entry = range.blocks().get(i);
@@ -146,7 +150,9 @@ final class LogStart {
     }
   }
 
-  /** Returns whether the batch can take another range. A vote may have to wait for its sync. */
+  /**
+   * Returns whether another range is needed and fits in the batch. Batches are kept small, because a vote may have to wait for their sync.
+   */
   boolean hasRoom() {
     return batchBytes < BATCH_BYTES && needsParent();
   }

@@ -21,18 +21,24 @@ import java.util.TreeMap;
  * ones. Further requests close the gaps.
  */
 final class RangePipeline {
-  /** The most ranges that are planned at once, and their expected bytes. */
+  /**
+   * The most ranges that are planned at once. {@code MAX_BYTES} limits their expected total size.
+   */
   static final int MAX_RANGES = 32;
 
   static final long MAX_BYTES = 8 << 20;
 
-  /** A quicker answer adds one range to the window, and one that takes twice as long halves it. */
+  /**
+   * An answer within this time grows the window by one range. An answer that takes at least twice this time halves the window.
+   */
   private static final long PROMPT_NANOS = 1_000_000_000L;
 
   /** If a block would get a longer proof than this, further suppliers are asked for its range. */
   private static final int MAX_USUAL_PATH = RangeResponse.MAX_BLOCKS + 8;
 
-  /** The parent is requested this many times, in case a denial was meant for an earlier request. */
+  /**
+   * How often the parent of the lowest block is requested. More than once, because a supplier's denial may have been meant for an earlier request.
+   */
   private static final int ATTEMPTS = 3;
 
   private static final long ATTEMPT_NANOS = 500_000_000L;
@@ -176,7 +182,9 @@ final class RangePipeline {
     return !cancelled.isEmpty();
   }
 
-  /** Walks down over the received and wanted ranges, and wants those that are missing. */
+  /**
+   * Walks down from the lowest height over the ranges that are received or requested, and schedules requests for the gaps, within the window.
+   */
   private void plan(long lowest) {
     NavigableMap<Long, Long> covered = search.wanted();
     received.forEach((first, answer) -> covered.put(first, above(answer)));

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  * behind them than the range contains.
  */
 public final class PeerQueue {
-  /** One place in this many is reserved for ranges: frames already taken cannot be displaced. */
+  /**
+   * One in this many queue slots is reserved for block ranges, because frames that are already being processed cannot be evicted to make space.
+   */
   private static final int RANGE_RESERVE = 32;
 
   private final Map<PeerId, AccountQueue> queues = new HashMap<>();

@@ -39,8 +39,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Runs this node's rounds of a joint recovery until a later block is decided. It takes its own
- * messages out of those about epochs. On the replica thread unless stated otherwise.
+ * Runs this node's rounds of a joint recovery until a later block is decided. Recovery messages travel as epoch messages, so this class wraps the sink for those and picks out its own. Runs on the replica thread unless stated otherwise.
  */
 public final class JointRecovery implements EpochSink {
   private static final long TICK_NANOS = 250_000_000L;
@@ -61,7 +60,8 @@ public final class JointRecovery implements EpochSink {
   private final Hash start;
   private final long startNanos;
 
-  // In each tick, a participant costs one verification and one signature at most.
+  // // The members asked, and those answered, in this tick. They limit each participant's cost to
+  // one verification and one signature per tick.
   private final BitSet asked = new BitSet();
   private final BitSet answered = new BitSet();
 
@@ -133,7 +133,9 @@ public final class JointRecovery implements EpochSink {
     return attestations.lane().size() == 0 && !attestations.lane().isRejoining();
   }
 
-  /** Returns why this member neither asks nor answers (R1, and the quorum of R3). */
+  /**
+   * Returns why this member can neither send nor answer recovery requests (R1, and the quorum of R3), or empty if it can.
+   */
   private Optional<String> obstacle() {
     Block decided = loop.status().decided();
     if (LostViews.of(loop.status().record(), decided, Optional.empty()).isPresent()
@@ -286,7 +288,8 @@ public final class JointRecovery implements EpochSink {
   private void answer(PeerId peer, RecoveryMessage request) {
     Block decided = loop.status().decided();
     if (plan.height().isAfter(decided.height())) {
-      // The peer has the block. In a halted network, nothing else may show that it is decided.
+      // // Fetch the plan's block from the peer, which has it. In a halted network, nothing else
+      // may show that the block is decided.
       node.net().askForRange(peer, new RangeRequest(decided.height().next()));
     } else if (obstacle().isEmpty() && isDurable()) {
       SafetyRecord record = loop.status().record();
