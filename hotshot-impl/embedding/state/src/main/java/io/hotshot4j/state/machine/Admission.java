@@ -3,7 +3,9 @@ package io.hotshot4j.state.machine;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The answer of {@link StateMachine#check}. */
+/**
+ * The result of {@link StateMachine#check}: either acceptance into the pool with a priority, or a refusal with a reason.
+ */
 public final class Admission {
   private static final Admission ORDINARY = new Admission(0, null);
 

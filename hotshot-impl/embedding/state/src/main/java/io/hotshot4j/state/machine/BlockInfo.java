@@ -7,7 +7,9 @@ import io.hotshot4j.api.types.PublicKey;
 import java.time.Instant;
 import java.util.List;
 
-/** The block that a transaction is executed in, and its sender. It is the same on every node. */
+/**
+ * Describes the block in which a transaction is executed, and the transaction's sender. The values are the same on every node.
+ */
 public interface BlockInfo {
   /** Returns the block's height. */
   BlockHeight height();

@@ -54,7 +54,9 @@ public interface StateMachine<R> {
    */
   default void beginBlock(Store state, BlockInfo block) throws Exception {}
 
-  /** Like {@link #beginBlock}, after the transactions. */
+  /**
+   * Runs after the transactions of every block. Otherwise like {@link #beginBlock}.
+   */
   default void endBlock(Store state, BlockInfo block) throws Exception {}
 
   /**

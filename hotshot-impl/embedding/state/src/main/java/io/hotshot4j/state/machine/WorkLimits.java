@@ -7,7 +7,9 @@ package io.hotshot4j.state.machine;
  * computation with {@link Store#charge}.
  */
 public final class WorkLimits {
-  /** 250,000 units for a call or a message, and 2,000,000 for a block. */
+  /**
+   * The default limits: 250,000 units for a call or a message, and 2,000,000 for a block.
+   */
   public static final WorkLimits DEFAULT = of(250_000, 2_000_000);
 
   private final long perCall;
@@ -20,7 +22,9 @@ public final class WorkLimits {
     this.perMessage = perMessage;
   }
 
-  /** Returns limits. Both must be positive. A message from L1 gets the limit of a call. */
+  /**
+   * Returns the limits with these amounts of work for a call and for a block, which must both be positive. A message from L1 gets the limit of a call.
+   */
   public static WorkLimits of(long perCall, long perBlock) {
     if (perCall < 1 || perBlock < 1) {
       throw new IllegalArgumentException(

@@ -5,12 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A part of a search through a node's receipts. Each part does limited work, so it can be empty
- * although more follow.
+ * One page of results from a search through a node's receipts. The work for each page is limited, so a page can be empty although more follow.
  *
- * @param calls the newest first
- * @param next the cursor of the next part, which is valid at any node; empty at the end
- * @param oldest the first height of the node's history. The search says nothing about earlier
- *     blocks
+ * @param calls the matching calls, newest first
+ * @param next the cursor of the next page, which is valid at any node; empty at the end
+ * @param oldest the first height of the node's history. The search does not cover earlier blocks
  */
 public record CallPage(List<PastCall> calls, Optional<String> next, BlockHeight oldest) {}

@@ -12,8 +12,8 @@ import java.util.Optional;
 /**
  * A call's receipt, with its place in the chain.
  *
- * @param id that of its request
- * @param time that of its block
+ * @param id the id of the call's request
+ * @param time the timestamp of the call's block
  */
 public record PastCall(
     Hash id,

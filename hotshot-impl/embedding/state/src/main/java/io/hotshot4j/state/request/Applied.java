@@ -14,8 +14,7 @@ public interface Applied<R> {
   BlockHeight height();
 
   /**
-   * Returns whether this node has the result. Results are not part of the state, so a node lacks
-   * one if it has skipped the block with a snapshot, or if a retry comes after it has forgotten it.
+   * Returns whether this node has the result. Results are not part of the state, so a node lacks one if it has skipped the block with a snapshot, or has evicted the result before the request is retried.
    */
   boolean hasResult();
 

@@ -88,7 +88,7 @@ public final class Codec<T> {
   }
 
   /**
-   * Like {@link #decode(Bytes)}, but refuses what {@link Since} assigns to a later version.
+   * Decodes a value like {@link #decode(Bytes)}, but refuses records and enum constants that {@link Since} assigns to a version after {@code machineVersion}.
    *
    * @param machineVersion the version in force, which {@code state.machineVersion()} returns
    */

@@ -5,7 +5,9 @@ import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.machine.Store;
 import java.util.Optional;
 
-/** Events that are records. The type is the record's simple name, and the data is its JSON. */
+/**
+ * Emits and decodes events that are Java records. An event's type is the record's simple name, and its data is the record's JSON.
+ */
 public final class Events {
   private Events() {}
 

@@ -3,7 +3,7 @@ package io.hotshot4j.state.typed;
 import io.hotshot4j.state.machine.StateView;
 
 /**
- * A read-only question about the state. One that clients may ask is a record of its arguments:
+ * A read-only query on the state. A query that clients may send is a record of its arguments:
  *
  * <pre>{@code
  * record NamesOf(Account owner) implements Query<List<String>> {

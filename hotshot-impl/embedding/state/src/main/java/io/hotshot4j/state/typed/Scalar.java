@@ -98,7 +98,9 @@ interface Scalar extends Shape {
       out.append('"').append(checked(value)).append('"');
     }
 
-    /** A small number has the key of a long, so that a client needs no schema to build it. */
+    /**
+     * Returns the key form of a number. A number that fits in a long has the same key as that long, so that a client needs no schema to build it.
+     */
     @Override
     public String toKey(Object value) {
       BigInteger number = checked(value);
@@ -118,7 +120,9 @@ interface Scalar extends Shape {
       return "{\"type\":\"uint256\",\"min\":\"" + min + "\"}";
     }
 
-    /** Parsing takes quadratic time, so the length is checked first. */
+    /**
+     * Parses a decimal number. Checks the length first, because parsing takes quadratic time.
+     */
     private static BigInteger parse(String digits) {
       if (digits.length() > DIGITS) {
         throw new IllegalArgumentException("expected at most " + DIGITS + " digits");

@@ -136,7 +136,9 @@ interface Shape {
   /** An alternative, and the first version of the machine that has it. */
   record Case<T>(T value, int since) {}
 
-  /** Alternatives by name. Not even an error reveals one whose version is not yet in force. */
+  /**
+   * The alternatives of an enum or a sealed interface, by name. One whose machine version is not yet in force is hidden, even from error messages.
+   */
   record Cases<T>(SortedMap<String, Case<T>> all) {
     Optional<T> find(String name, int version) {
       return Optional.ofNullable(all.get(name))
@@ -190,7 +192,9 @@ interface Shape {
     }
   }
 
-  /** An error, such as a lack of memory, may strike one node alone, so it must not be a refusal. */
+  /**
+   * Converts a failure of a record's constructor or accessor into an {@code IllegalArgumentException}, which refuses the value. Rethrows an {@code Error}, such as a lack of memory, because it may affect only one node.
+   */
   private static IllegalArgumentException refusal(ReflectiveOperationException failure) {
     Throwable thrown = Objects.requireNonNullElse(failure.getCause(), failure);
     if (thrown instanceof Error error) {

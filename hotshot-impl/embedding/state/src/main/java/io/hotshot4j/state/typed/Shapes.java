@@ -105,7 +105,7 @@ final class Shapes {
         throw unsupported(path, "@Since cannot add a component; add a record instead");
       }
       Shape shape = of(each.getGenericType(), path);
-      // Kotlin annotates only the field.
+      // Check the field too, because Kotlin puts the annotation only there.
       if (each.isAnnotationPresent(Positive.class)
           || type.getDeclaredField(each.getName()).isAnnotationPresent(Positive.class)) {
         if (shape instanceof Scalar.Whole whole) {

@@ -1,4 +1,6 @@
-/** Records as calls, and typed tables, on top of a state machine's bytes. */
+/**
+ * Typed calls (Java records) and typed tables, built on the byte-oriented state machine API.
+ */
 @NullMarked
 package io.hotshot4j.state.typed;
 

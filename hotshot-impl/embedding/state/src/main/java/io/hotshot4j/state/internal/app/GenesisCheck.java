@@ -25,7 +25,9 @@ public final class GenesisCheck {
     this.wrongVersion = objectionToFounding(genesis, machineVersion);
   }
 
-  /** Returns why a machine must not begin a chain, although it may join one that has begun. */
+  /**
+   * Returns the reason why a node with this state machine version must not start a new chain, or empty if it may. Such a node may still join an existing chain.
+   */
   public static Optional<String> objectionToFounding(Genesis genesis, int machineVersion) {
     return machineVersion > 1 && GenesisRules.of(genesis).machineVersion() == GenesisRules.UNNAMED
         ? Optional.of(
@@ -56,10 +58,12 @@ public final class GenesisCheck {
     }
   }
 
-  /** Notes the state that this node has computed for a proposal. */
+  /**
+   * Records a mismatch if the state that this node computed for a proposed first block differs from the commitment in the block's header.
+   */
   void onExecuted(Block block, Hash computed) {
     if (isDeclared) {
-      return; // The start has settled it.
+      return; // The initial state was already checked against the genesis at startup.
     }
     Hash claimed = block.header().stateCommitment();
     // A leader whose first build is late proposes the genesis's commitment, which is zero.
@@ -71,7 +75,9 @@ public final class GenesisCheck {
     }
   }
 
-  /** Returns the disagreement, until a first block is applied and settles it. */
+  /**
+   * Returns why this node's initial state may differ from the other members', if there is a sign of that. Always empty once the first block is applied.
+   */
   Optional<String> doubt(BlockHeight applied) {
     return applied.equals(BlockHeight.GENESIS) ? wrongVersion.or(() -> mismatch) : Optional.empty();
   }

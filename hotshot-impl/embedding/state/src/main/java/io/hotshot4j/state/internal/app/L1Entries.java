@@ -27,15 +27,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the entries from L1 for this node's blocks, and holds back messages whose blocks fail.
- * They never expire, so they could otherwise halt the network. This affects no block's validity.
+ * Chooses the entries (signed batches of L1 messages) for this node's blocks, and delays messages whose blocks fail to be decided. L1 messages never expire, so they could otherwise halt the network. This affects no block's validity.
  */
 public final class L1Entries {
   private static final NodeLog LOG = new NodeLog(L1Entries.class);
   private static final long FIRST_PAUSE_NANOS = 1_000_000_000L;
   private static final int MAX_DOUBLINGS = 5;
 
-  /** A block or two may fail for other reasons. */
+  /**
+   * The number of failures of this node's blocks with L1 messages at which an error is logged. A block or two may fail for other reasons.
+   */
   private static final int FAILURES_TO_ALERT = 3;
 
   private final LongSupplier nanoTime;
@@ -45,10 +46,14 @@ public final class L1Entries {
   private volatile boolean hasFirstRules;
   private volatile boolean hasThirdRules;
 
-  /** The undelivered messages that a quorum has agreed to fail. */
+  /**
+   * The indexes of the undelivered L1 messages that a quorum has agreed to mark as failed without executing them.
+   */
   private volatile List<Long> skips = List.of();
 
-  /** The undelivered messages that this node's operator has agreed to fail. */
+  /**
+   * The indexes of the undelivered L1 messages that this node's operator has agreed to mark as failed without executing them.
+   */
   private final NavigableSet<Long> consents = new ConcurrentSkipListSet<>();
 
   /** This node has seen a quorum's signatures for all messages below this index. */
@@ -70,7 +75,9 @@ public final class L1Entries {
     L1Step.requireCapacity(genesis, new L1Step.Size(1, bytes), HotShotException::new);
   }
 
-  /** Takes entries from a source. Before the start. */
+  /**
+   * Sets the source of L1 entries. Call it before the node starts.
+   */
   public void follow(L1Source entries) {
     source = entries;
   }
@@ -97,8 +104,7 @@ public final class L1Entries {
   }
 
   /**
-   * Notes the operator's consent to failing a message, unless that is delivered. The message must
-   * be certified, so the index can never stand for another. Any thread.
+   * Records the operator's consent to mark an L1 message as failed, unless the message is already delivered. The message must be in a batch that a quorum has signed, so that the index can never refer to another message. Thread-safe.
    */
   public void consentToFail(long index, Committee members) {
     source.entry(position, members).ifPresent(this::onCertified);
@@ -126,7 +132,9 @@ public final class L1Entries {
     consents.addAll(previous.consents);
   }
 
-  /** Returns whether the operators have freed a batch that waits for a block. Any thread. */
+  /**
+   * Returns whether a stuck batch of L1 messages can now be proposed, because a quorum of operators has agreed to skip a message and nothing else blocks the batch. Thread-safe.
+   */
   public boolean isFreed(Supplier<Committee> members) {
     return !skips.isEmpty()
         && openConsents().isEmpty()
@@ -134,7 +142,9 @@ public final class L1Entries {
         && source.entry(position, members.get()).isPresent();
   }
 
-  /** Returns whether any block may bring a consent that matters to this node. */
+  /**
+   * Returns whether this node has failed to deliver L1 messages, or its operator has consented to skip one. Any decided block may then complete a quorum for a skip that matters here.
+   */
   boolean awaitsOperators() {
     return ownFailures > 0 || !consents.isEmpty();
   }
@@ -152,8 +162,7 @@ public final class L1Entries {
   }
 
   /**
-   * Takes the position from the applied state, whenever that, the skips or the regime may have
-   * changed.
+   * Reloads the L1 position and the skipped messages from the applied state. Call it whenever they or the state rules may have changed.
    */
   void onDecided(Trie state, Regime regime) {
     hasFirstRules = regime.rules() == 1;
@@ -183,7 +192,8 @@ public final class L1Entries {
     if (regime.rules() == 1) {
       alert(needsSecondRules(), null);
     }
-    // The block that replaces a failed one is left to calls, so they cannot starve.
+    // After a block with messages has failed, its replacement gets no L1 entry, so that client
+    // calls cannot starve.
     if (!regime.allowsEntries()
         || slot.height().value() <= failedHeight
         || ownFailures > 0 && nanoTime.getAsLong() - pausedUntilNanos < 0) {
@@ -192,7 +202,8 @@ public final class L1Entries {
     Optional<L1Entry> chosen =
         new L1Step(L1Table.position(parent), slot.epoch().committee(), endsEpoch).choose(source);
     chosen.ifPresent(this::onCertified);
-    // A slow handler must not keep the declarations out of blocks.
+    // Offer no entry while a consent lacks its quorum: a slow message handler must not keep the
+    // members' declarations of consent out of blocks.
     return chosen.filter(entry -> openConsents().isEmpty() && fits(entry, limits));
   }
 
@@ -207,12 +218,16 @@ public final class L1Entries {
     return size.fits(limits);
   }
 
-  /** Returns whether a block with messages has failed, so that they share none with calls. */
+  /**
+   * Returns whether a block with the pending L1 messages has failed. If so, the messages are not proposed in the same block as client calls.
+   */
   boolean areSuspect() {
     return failedHeight > 0;
   }
 
-  /** Only this node's own failures make it pause, so a faulty leader cannot censor messages. */
+  /**
+   * Records that a block with L1 messages was not decided. Proposing messages pauses only if the block was this node's own and had no requests, so a faulty leader cannot censor messages.
+   */
   void onFailed(Attempt block) {
     failedHeight = block.slot().height().value();
     if (block.isOwn() && block.requests().isEmpty()) {
@@ -228,7 +243,9 @@ public final class L1Entries {
     }
   }
 
-  /** Notes that a message has no outcome on this node. */
+  /**
+   * Pauses proposing L1 messages and alerts the operator, because this node's JVM failed to execute the message with this index.
+   */
   void onNoOutcome(long index, JvmFailure failure) {
     onUndeliverable(
         failure.getMessage()

@@ -13,7 +13,9 @@ import java.util.stream.Stream;
  * as compiled ones, so a fresh JVM may overflow on a block that a quorum has executed.
  */
 final class LargeStack {
-  /** Address space, of which only the used part takes memory. */
+  /**
+   * The stack size of the thread that repeats an execution. This reserves address space; only the used part takes memory.
+   */
   private static final long BYTES = 512 << 20;
 
   private static final int MAX_CAUSES = 32;

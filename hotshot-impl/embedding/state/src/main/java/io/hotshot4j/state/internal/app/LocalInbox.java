@@ -46,7 +46,9 @@ public final class LocalInbox implements L1Source {
     return message;
   }
 
-  /** Each message has an L1 block of its own, numbered from 1, at a time of 0. */
+  /**
+   * Returns a signed batch of the messages after the parent's position, or empty if there are none. Each message has a simulated L1 block of its own, numbered from 1, with timestamp 0.
+   */
   @Override
   public synchronized Optional<L1Entry> entry(Optional<L1Position> parent, Committee committee) {
     int first = Math.toIntExact(parent.map(L1Position::next).orElse(0L));

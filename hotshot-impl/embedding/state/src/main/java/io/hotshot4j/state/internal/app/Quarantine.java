@@ -23,9 +23,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Separates the requests whose blocks fail from the others, and excludes them in the end. One such
- * request could otherwise halt the network: without decisions, block time stands still and nothing
- * expires. This affects no block's validity.
+ * Isolates the requests whose blocks fail to be decided, and eventually stops proposing them. One such request could otherwise halt the network: without decisions, block time stands still and nothing expires. This affects no block's validity.
  *
  * <p>Any leader's failed block halves the groups in which its requests are proposed. Only this
  * node's own failed block excludes a call, so a faulty leader cannot censor one.
@@ -34,22 +32,32 @@ final class Quarantine {
   private static final NodeLog LOG = new NodeLog(Quarantine.class);
   private static final int CAPACITY = 32_768;
 
-  /** Limits the signatures that voters verify within their budget, unlike the leader. */
+  /**
+   * The maximum number of requests with calls in a proposed block. Voters, unlike the leader, must verify the requests' signatures within their time budget.
+   */
   static final int MAX_REQUESTS = 1024;
 
-  /** After so many failed blocks, none has calls or messages until one is decided. */
+  /**
+   * After this many failed blocks, this node proposes neither calls nor L1 messages until a block is decided.
+   */
   private static final int MAX_FAILED_BLOCKS = 2;
 
-  /** The failed trials that exclude a call. One is enough if a cause is known. */
+  /**
+   * The number of failed trials (this node's blocks with only one suspect call) after which the call is excluded. One is enough if a cause is known.
+   */
   private static final int TRIALS = 3;
 
   private static final long TRIAL_PAUSE_NANOS = 1_000_000_000L;
   private static final long HEAVY_NANOS = 30_000_000_000L;
 
-  /** A prime above the size of any batch, so that trials reach all calls and are spread out. */
+  /**
+   * The step between the indexes of the calls that successive trials pick from a request. It is a prime above the size of any batch, so that trials reach all calls and are spread out.
+   */
   private static final long STRIDE = 7919;
 
-  /** The queues that take turns at blocks. */
+  /**
+   * The classes of pending requests, which take turns at filling this node's blocks.
+   */
   private enum Lane {
     FRESH,
     SUSPECT,
@@ -58,10 +66,10 @@ final class Quarantine {
   }
 
   /**
-   * Requests that may share a block.
+   * The key by which pending requests are grouped. Requests with the same key may share a block.
    *
-   * @param limit how many of them
-   * @param isTrial whether one of their calls has failed in a block without others
+   * @param limit the maximum number of these requests in one block
+   * @param isTrial whether a call of each request has already failed as the only call of a block
    */
   record Group(Lane lane, int limit, boolean isTrial) {}
 
@@ -74,12 +82,16 @@ final class Quarantine {
     /** Selects the call to try next. */
     long turn;
 
-    /** The call that has last failed in a block without others, and the leaders of such blocks. */
+    /**
+     * The index of the call that last failed as the only call of a block. {@code leaders} holds the leaders that proposed such a block.
+     */
     int loneCall;
 
     final Set<PublicKey> leaders = new HashSet<>();
 
-    /** Whether that call has yet to get the longer budget. */
+    /**
+     * Whether too few leaders have proposed {@code loneCall} to include an honest one, so that voters do not yet give it the longer time budget.
+     */
     boolean isUnproven;
 
     final BitSet excluded = new BitSet();
@@ -150,7 +162,9 @@ final class Quarantine {
         false);
   }
 
-  /** Any thread. */
+  /**
+   * Returns whether a client has slowed down or failed a block of this node in the last 30 s. Thread-safe.
+   */
   boolean isHeavy(PublicKey client) {
     Long since = heavySince.get(client);
     return since != null && nanoTime.getAsLong() - since < HEAVY_NANOS;
@@ -161,7 +175,9 @@ final class Quarantine {
     return standing != null && standing.excluded.nextClearBit(0) >= request.calls().size();
   }
 
-  /** Returns the calls to skip: the excluded ones, or all but one if the request needs a block. */
+  /**
+   * Returns the indexes of the request's calls to skip: the excluded ones, or all but one if failures have restricted the request to a block of its own.
+   */
   BitSet skips(Envelope request) {
     BitSet skips = new BitSet();
     Standing standing = standings.get(request.id());
@@ -180,8 +196,7 @@ final class Quarantine {
   }
 
   /**
-   * Returns whether a block has only one call, which an honest leader has proposed so, and this one
-   * has not tried before.
+   * Returns whether a block retries a call that has failed as the only call of a block, its leader has not proposed that call before, and the call's leaders so far, with this one, have enough stake to include an honest member.
    */
   boolean hasHonestLeader(Attempt block) {
     Standing standing = block.isLoneCall() ? standings.get(block.requests().get(0).id()) : null;
@@ -207,7 +222,9 @@ final class Quarantine {
 
   // ---------------------------------------------------------------- what has happened
 
-  /** A block is being built or voted on. The latest one has failed unless this is higher. */
+  /**
+   * Records that this node is building or voting on a block for this slot. The previous attempt counts as failed unless the new block has a greater height.
+   */
   void onProposing(Slot slot) {
     Attempt before = latest;
     latest = null;
@@ -226,14 +243,15 @@ final class Quarantine {
   }
 
   /**
-   * A lane also uses its turn if none of its requests can run, since they may have taken all the
-   * time.
+   * Records that a group's lane has had its turn. This applies even if none of its requests could run, since trying them may have taken all the time for the block.
    */
   void onTurn(Group tried) {
     lastTurnOfLane[tried.lane().ordinal()] = ++turns;
   }
 
-  /** A block that is not this node's draft is executed without a vote, and may replace one. */
+  /**
+   * Records that this node executes, without voting, a block that it did not build. The previous attempt counts as failed if this block replaces it at the same height.
+   */
   void onExecuting(Slot slot) {
     Attempt before = latest;
     if (before != null
@@ -288,7 +306,9 @@ final class Quarantine {
     }
   }
 
-  /** Proposes a call no more, because this node cannot execute it or get it decided. */
+  /**
+   * Excludes a call from this node's future proposals, because this node cannot execute it or get it decided.
+   */
   void exclude(Envelope request, int call, String cause, @Nullable Throwable failure) {
     standing(request).excluded.set(call);
     causes.put(request.id(), cause);
@@ -297,7 +317,9 @@ final class Quarantine {
     }
   }
 
-  /** Keeps a client's requests out of the blocks of others for a while. */
+  /**
+   * Marks a client as heavy for 30 s, during which its requests share no block with those of ordinary clients.
+   */
   void onHeavy(PublicKey client) {
     heavySince.put(client, nanoTime.getAsLong());
   }

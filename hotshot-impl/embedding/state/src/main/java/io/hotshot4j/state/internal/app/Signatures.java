@@ -23,7 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Decodes requests and verifies each signature once, for the pool and the block. Any thread. */
 public final class Signatures {
-  /** More than a node's own requests, the forwarded ones and a few blocks. About 33 MB. */
+  /**
+   * The number of verified requests to cache, which takes about 33 MB. It exceeds the sum of a node's own requests, the forwarded ones and those of a few blocks.
+   */
   static final int REMEMBERED = 163_840;
 
   private static final int PER_TASK = 64;
@@ -72,7 +74,9 @@ public final class Signatures {
     return areSigned;
   }
 
-  /** A voter may have to wait for this, so a batch must be short. */
+  /**
+   * Verifies a batch of requests, waits for those that another thread is already verifying, and returns whether all are signed. A voter may have to wait for a batch, so it must be short.
+   */
   private boolean verifyBatch(List<Envelope> requests) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     List<Envelope> own = new ArrayList<>();
@@ -117,7 +121,9 @@ public final class Signatures {
     return areSigned;
   }
 
-  /** Returns the standing of a request, unless its signature has yet to be verified. */
+  /**
+   * Returns the cached summary of a request whose signature has been verified, or null if the request is not in the cache.
+   */
   @Nullable Standing standing(Transaction request) {
     return valid.get(request.hash());
   }

@@ -39,7 +39,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Builds and executes blocks, each once, and keeps their layers until a block is decided. */
+/**
+ * Builds and executes undecided blocks, each only once, and keeps the resulting states (layers) until a block is decided.
+ */
 final class Speculation<R> {
   /** Begins the execution of a block on its parent's state. */
   interface RunFactory<R> {
@@ -186,7 +188,8 @@ final class Speculation<R> {
     for (Transaction each : payload) {
       requests.add(signatures.open(each));
     }
-    // Drafts and votes keep the normal stack, which bounds the depth of a certified block.
+    // Only an execution without a vote is retried on a larger stack. Building and voting keep the
+    // normal stack, which bounds the call depth of a certified block.
     return LargeStack.ifNeeded(() -> run(slot, entry, requests, skipped, null));
   }
 

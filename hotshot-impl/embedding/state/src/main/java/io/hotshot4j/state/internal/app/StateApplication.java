@@ -73,7 +73,9 @@ import org.jspecify.annotations.Nullable;
 public final class StateApplication<R> implements StreamingSnapshotApplication {
   private static final NodeLog LOG = new NodeLog(StateApplication.class);
 
-  /** Validation waits while more decided blocks are unapplied, so that layers do not pile up. */
+  /**
+   * Validation waits while more than this many decided blocks are unapplied, so that speculative states do not pile up.
+   */
   static final int MAX_UNAPPLIED = 8;
 
   /** The running node. */
@@ -162,18 +164,24 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
             initial.isMissing() ? Regime.of(genesis) : Regime.of(versions.current().trie()));
   }
 
-  /** Runs {@code genesis} if the state is at height 0. Otherwise the start does, if it must. */
+  /**
+   * Computes and stores the initial state if the stored state is at height 0. If this is not called, the node does it at startup when necessary.
+   */
   public void initialize() {
     initial.create();
   }
 
-  /** Shares headers with the Members extension, which alone changes members. Before the start. */
+  /**
+   * Declares that the network uses the Members extension, which shares block headers with this application and alone changes the members. The function extracts this application's data from a header. Call it before the node starts.
+   */
   public void readHeadersWith(Function<BlockHeader, Bytes> ownData) {
     this.ownData = ownData;
     hasMembers = true;
   }
 
-  /** Keeps receipts of this total size, and tells a listener of new ones. Before the start. */
+  /**
+   * Enables the receipt log with this size limit in bytes, and sets a listener for new receipts. Call it before the node starts.
+   */
   public void keepReceipts(long bytes, Runnable listener) {
     receipts.open(bytes, listener);
   }
@@ -209,7 +217,9 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     return regime.get();
   }
 
-  /** Returns whether this node has the code for the next switch. Any thread. */
+  /**
+   * Returns whether this node's state machine implements the version of the next upgrade. Thread-safe.
+   */
   public boolean implementsNext(Regime current) {
     return current.next().machineVersion() <= machine.machineVersion();
   }
@@ -289,7 +299,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
             decided.height(),
             lastDecided);
     if (lastDecided.equals(BlockHeight.GENESIS)) {
-      initialize(); // Otherwise a snapshot may follow.
+      initialize(); // Only at height 0: at a later height, a snapshot may replace the state.
     }
     isAhead = decided.height().isAfter(lastDecided);
     decided.resumeAt(lastDecided);
@@ -326,7 +336,9 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     return Optional.of(admissions);
   }
 
-  /** Does not ask the machine's check, whose refusals are not permanent. */
+  /**
+   * Returns why a transaction must not enter the pool, if it is malformed, wrongly signed, expired or expires too far ahead. Does not call the state machine's {@code check}, whose refusals are not permanent.
+   */
   @Override
   public Optional<String> objectionTo(Transaction transaction) {
     return objection(transaction, request -> false);
@@ -345,7 +357,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         return Optional.of(request + " has expired");
       }
       Host<R> node = host;
-      // It becomes valid one day, but must not occupy the pool until then.
+      // Reject a request with a distant expiry: it will become valid, but must not occupy the pool
+      // until then.
       if (node != null && request.isPrematureAt(node.nowMillis() + Envelope.MAX_LIFETIME_MILLIS)) {
         return Optional.of(request + " expires too far in the future");
       }
@@ -418,7 +431,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   private Layer<R> execute(Block block, Payload payload, Optional<VoteContext> vote)
       throws DecodeException {
-    initialize(); // A wrapper need not pass on stateCommitmentAtStart.
+    // Needed here too, because a wrapping application may not forward stateCommitmentAtStart.
+    initialize();
     Leaf leaf = block.leaf();
     long millis = block.header().timestampMillis();
     Slot slot =
@@ -439,7 +453,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         apply(decision);
       } else if (block.height().equals(decided.height())) {
         confirm(block.commitment());
-        onChanged(regime()); // A restore may have failed after its switch.
+        // A restore may have replaced the state and then failed before this call.
+        onChanged(regime());
       }
       return CompletableFuture.completedStage(null);
     } catch (BackendException e) {
@@ -505,7 +520,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     if (isAhead) {
       throw new IOException("the stored state is already at height " + decided.height());
     }
-    versions.beginFlush(); // The log is pruned only up to both.
+    // The log is pruned only up to the lower of the snapshot and the flushed state.
+    versions.beginFlush();
     return decided.openSnapshot();
   }
 
@@ -533,7 +549,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         try {
           onChanged(before);
         } finally {
-          // Even if that read fails, the state has skipped blocks in which waiting requests ran.
+          // Report the restore even if onChanged fails to read the state: waiting requests may have
+          // run in the skipped blocks.
           onProgress(node -> node.onRestored(at));
         }
       } else if (at.height().equals(decided.height())) {

@@ -25,7 +25,9 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Switches {
   private static final NodeLog LOG = new NodeLog(Switches.class);
 
-  /** A member may consent and then not vote, so most of a leader's turns stay free for calls. */
+  /**
+   * The number of leader rotations between this node's attempts to propose the switch. A member may consent and then not vote, so most of a leader's turns must stay free for calls.
+   */
   private static final long ROUNDS_BETWEEN_ATTEMPTS = 4;
 
   private final Map<Refusal, Long> counts = new EnumMap<>(Refusal.class);
@@ -39,12 +41,16 @@ public final class Switches {
 
   Switches() {}
 
-  /** Delays switches while an end lacks its signatures, because they stop leavers of release 4. */
+  /**
+   * Makes switches wait while signatures on an epoch's end are still being collected. A switch would stop departing members that run release 4 before they have signed.
+   */
   public void awaitEnds(EndSigning signing) {
     ends = signing;
   }
 
-  /** Returns whether this node must neither declare anything nor propose a switch now. */
+  /**
+   * Returns whether signatures on an epoch's end are still being collected. Until then, this node must neither submit declarations (such as approvals) nor propose a switch.
+   */
   public boolean mustWait() {
     return ends.isCollecting();
   }
@@ -64,7 +70,9 @@ public final class Switches {
     return isDue;
   }
 
-  /** Returns how many operations that later rules refuse this run has applied. */
+  /**
+   * Returns the number of operations applied since the node's start that the current state rules tolerate and later rules would refuse.
+   */
   public long tolerated() {
     return tolerated.get();
   }
@@ -92,7 +100,9 @@ public final class Switches {
         && Declaration.allowRules(rules, state, slot.millis(), slot.epoch().committee());
   }
 
-  /** Takes the reason for which this node could not execute a block. */
+  /**
+   * Records the exception with which a block's execution failed, if a failed migration caused it.
+   */
   void onFailed(BlockHeight height, Exception thrown) {
     Throwable cause = thrown instanceof JvmFailure ? thrown.getCause() : thrown;
     if (cause instanceof FailedMigration) {
@@ -101,7 +111,9 @@ public final class Switches {
     }
   }
 
-  /** Takes a decided block, before its state is stored. */
+  /**
+   * Updates the status of the switch and the migration from a decided block, and logs the block's operations that later rules would refuse. Called before the block's state is stored.
+   */
   void onDecided(Layer<?> layer) {
     BlockHeight height = layer.slot().height();
     if (!failedHeight.isAfter(height)) {
@@ -111,7 +123,9 @@ public final class Switches {
     layer.tolerated().forEach((what, times) -> report(what, times, height));
   }
 
-  /** Logs each kind again only when its count reaches the next power of two. */
+  /**
+   * Counts operations that later rules would refuse, and logs a warning whenever the count of their kind reaches the next power of two.
+   */
   private void report(Refusal what, long times, BlockHeight height) {
     tolerated.addAndGet(times);
     long count = counts.merge(what, times, Long::sum);

@@ -15,15 +15,21 @@ import java.util.function.Supplier;
  * doubles with each failed view.
  */
 final class ValidationBudget {
-  /** The timeout of a view already covers most of the difference between members that vote. */
+  /**
+   * The longest time that a view waits for members that validate more slowly than this one, before doubling for failed views. It is short because the view timeout already covers most of the difference between members that vote.
+   */
   static final Duration SPREAD = Duration.ofMillis(200);
 
-  /** A leader's 200 ms and one call with the default work limit, with a margin. */
+  /**
+   * The time budget when no view has failed. It covers the 200 ms in which a leader adds calls, one more call with the default work limit, and a margin.
+   */
   private static final long BASE_NANOS = 600_000_000;
 
   private static final int MAX_DOUBLINGS = 12;
 
-  /** The multiple for a call that an honest leader has finished within its time to build. */
+  /**
+   * The factor by which the budget grows for a block's only call, if an honest leader has finished that call within its time to build a block.
+   */
   private static final int PROVEN_CALL_FACTOR = 32;
 
   private final VoteContext vote;
@@ -55,7 +61,9 @@ final class ValidationBudget {
     nanos *= PROVEN_CALL_FACTOR;
   }
 
-  /** Throws if it is too late for a request. An honest block without calls is never late. */
+  /**
+   * Throws if the time budget is used up before the request with this index. The first {@code MAX_BARRIERS + 1} requests are exempt, so an honest block without calls never times out.
+   */
   void beforeRequest(int index) {
     if (index > BlockAssembler.MAX_BARRIERS) {
       requireTime();
@@ -87,7 +95,9 @@ final class ValidationBudget {
     isInCall = true;
   }
 
-  /** A call that does not touch the store cannot be interrupted, so it may end late. */
+  /**
+   * Throws if the call that has just ended exceeded the time budget. A call that does not touch the store cannot be interrupted, so it may end late.
+   */
   private void afterCall() {
     if (isInCall) {
       isInCall = false;
@@ -97,7 +107,8 @@ final class ValidationBudget {
 
   /** Returns whether to interrupt the state machine. Hooks are not timed. */
   boolean interrupts() {
-    // A member that lags sees the views of certified blocks as over, so it finishes a short block.
+    // Stop for a finished view only after half the base budget. A lagging member sees the views of
+    // certified blocks as over, and should still finish a short block.
     long spent = nanoTime.getAsLong() - startNanos;
     return spent > BASE_NANOS / 2 && vote.isOver() || isInCall && isLate();
   }

@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  * discards an in-memory database.
  */
 final class Connections {
-  /** Pools wrap or extend these classes. */
+  /**
+   * The class names of the drivers' own connections, which identify a connection as unpooled. Pools wrap or extend these classes.
+   */
   private static final Set<String> UNPOOLED =
       Set.of(
           "org.sqlite.jdbc4.JDBC4Connection",
@@ -39,7 +41,9 @@ final class Connections {
   private final PostgresGuard guard;
   private final Deque<Connection> idle = new ArrayDeque<>();
 
-  /** One call runs at a time until the database is known. */
+  /**
+   * Limits the number of concurrent calls. It has one permit until the type of the database is known.
+   */
   private final Semaphore turns = new Semaphore(1, true);
 
   private volatile String name;
@@ -65,7 +69,8 @@ final class Connections {
     try {
       Connection kept = takeIdle();
       Connection connection = kept != null ? kept : open();
-      // A data source may give every caller the same one, where a read would roll back a write.
+      // Lock the connection: a data source may give every caller the same one, and a read would
+      // then roll back a write.
       synchronized (connection) {
         return useOn(connection, writes, work);
       }
@@ -74,7 +79,9 @@ final class Connections {
     }
   }
 
-  /** A pool has a timeout of its own, and must be quick; an embedded database has no handshake. */
+  /**
+   * Opens a connection, with the watchdog's timeout if opening may hang. A pool needs no watchdog, because it has its own timeout and must be quick, nor does an embedded database, which has no handshake.
+   */
   private Connection open() throws SQLException, InterruptedException {
     Dialect dialect = identified;
     boolean mayHang = dialect == null || dialect == Dialect.POSTGRESQL && !guard.hasSeenPool();
@@ -93,7 +100,8 @@ final class Connections {
         loan.begin(writes, guard);
         T result = work.run(loan);
         if (writes) {
-          // The next start waits for this transaction's locks, so it sees a commit that follows.
+          // Do not commit after close(). If close() comes after this check, the next start waits
+          // for this transaction's locks, and so sees the commit.
           requireOpen();
           loan.commit();
         }
@@ -110,7 +118,8 @@ final class Connections {
     } finally {
       if (!isReusable || !UNPOOLED.contains(connection.getClass().getName()) || !keep(connection)) {
         Watchdog.release(connection);
-        // If it broke, the others probably did too, and each could take a timeout to find out.
+        // Close the idle connections too: if this one broke, they probably did as well, and each
+        // could take a timeout to find out.
         dropIdle();
       }
     }
@@ -156,7 +165,9 @@ final class Connections {
     idle.clear();
   }
 
-  /** Connections that are in use are closed when their call ends, which commits nothing. */
+  /**
+   * Closes the idle connections and rejects further calls. A connection in use is closed when its call ends, without a commit.
+   */
   synchronized void close() {
     closed = true;
     dropIdle();

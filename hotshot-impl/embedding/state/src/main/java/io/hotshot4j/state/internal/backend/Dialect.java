@@ -11,20 +11,28 @@ import java.util.stream.Stream;
 
 /** The differences between the supported databases. */
 enum Dialect {
-  /** An INTEGER key is the row id, which needs no separate index. */
+  /**
+   * SQLite. Ids have the type INTEGER, because such a key is the row id and needs no separate index.
+   */
   SQLITE("org.xerial:sqlite-jdbc", "INTEGER", "BLOB", 10_000),
 
-  /** H2 holds the rows of a DELETE on the heap. */
+  /**
+   * H2. Each DELETE removes few rows, because H2 holds them on the heap.
+   */
   H2("com.h2database:h2", "BIGINT", "VARBINARY", 16),
 
   POSTGRESQL("org.postgresql:postgresql", "BIGINT", "BYTEA", 1_000);
 
-  /** A broken connection keeps the head locked for this long. */
+  /**
+   * The time after which PostgreSQL ends an idle transaction. A broken connection keeps the head row locked for this long.
+   */
   static final int IDLE_SECONDS = 30;
 
   private static final int MIN_STATEMENT_SECONDS = 55;
 
-  /** Enough that the application thread does not queue behind checks. They are opened on demand. */
+  /**
+   * The maximum number of connections to SQLite in WAL mode, opened on demand. There are enough that the application thread does not queue behind admission checks.
+   */
   private static final int WAL_CONNECTIONS = 12;
 
   final String driver;
@@ -40,8 +48,7 @@ enum Dialect {
   }
 
   /**
-   * Changes PostgreSQL's settings until the transaction ends. A plan cached while the table was
-   * small must not scan it, and a working server ends a slow statement before it counts as silent.
+   * On PostgreSQL, disables sequential scans and sets timeouts until the transaction ends. A plan cached while the table was small must not scan it, and a working server must cancel a slow statement before the client considers the server unreachable.
    */
   void beforeWrite(Connection connection) throws SQLException {
     if (this == POSTGRESQL) {
@@ -83,7 +90,9 @@ enum Dialect {
     return value.equals(Tables.value(connection, "PRAGMA " + pragma));
   }
 
-  /** H2's background writer can save a table without the matching undo log. */
+  /**
+   * Returns whether a crash can leave a partial transaction on disk. That applies to an H2 file with a nonzero WRITE_DELAY, whose background writer can save a table without the matching undo log.
+   */
   boolean savesPartialTransactions(Connection connection) throws SQLException {
     if (this != H2) {
       return false;

@@ -6,12 +6,16 @@ import java.util.List;
 
 /** Makes one transaction survive a power failure, if the database's settings allow it. */
 final class Durability {
-  /** All other values flush the commit on the server itself. */
+  /**
+   * PostgreSQL statement that enables a synchronous commit for this transaction if {@code synchronous_commit} is off. All other values already flush the commit on the server itself.
+   */
   private static final String FLUSH =
       "SELECT set_config('synchronous_commit', 'local', true)"
           + " WHERE current_setting('synchronous_commit') = 'off'";
 
-  /** A crash empties unlogged tables, and a standby that takes over may lack the commit. */
+  /**
+   * PostgreSQL query that returns a row if a commit survives a crash or a failover. It rules out unlogged tables, which a crash empties, and asynchronous standbys, which may lack the commit.
+   */
   private static final String IS_SAFE =
       """
       SELECT 1 WHERE current_setting('fsync') = 'on' AND current_setting('full_page_writes') = 'on'
@@ -26,7 +30,9 @@ final class Durability {
 
   private Durability() {}
 
-  /** Returns whether the commit will be durable. Call it before the transaction's first change. */
+  /**
+   * Asks the database to sync this transaction's commit to disk, and returns whether the commit will be durable. Call it before the transaction's first change.
+   */
   static boolean request(Loan loan, String tablePrefix) throws SQLException {
     return switch (loan.dialect()) {
       case SQLITE -> ofSqlite(loan);
@@ -34,13 +40,12 @@ final class Durability {
         Tables.execute(loan.connection(), List.of(FLUSH));
         yield !Tables.value(loan.connection(), IS_SAFE.formatted(tablePrefix)).isEmpty();
       }
-      case H2 -> false; // Only an administrator can sync it.
+      case H2 -> false; // Only an administrator can make H2 sync its file.
     };
   }
 
   /**
-   * Without syncs or a journal on disk, any later write can damage the file, also one of the host.
-   * EXTRA differs from FULL in syncing the deletion of a rollback journal, which is the commit.
+   * Sets {@code synchronous = EXTRA} for this SQLite transaction, and returns whether it will be durable. Returns false for a database without syncs or a journal on disk, because any later write, also by the host application, can damage it. Unlike FULL, EXTRA syncs the deletion of a rollback journal, which is the commit.
    */
   private static boolean ofSqlite(Loan loan) throws SQLException {
     Connection connection = loan.connection();
@@ -53,7 +58,8 @@ final class Durability {
     }
     // On macOS, a sync flushes the drive's cache only with fullfsync.
     String flush = Tables.value(connection, "PRAGMA fullfsync");
-    // The level cannot change in a transaction, and without autocommit the driver always has one.
+    // Roll back and begin again around each change of the level: it cannot change in a transaction,
+    // and without autocommit the driver always has one open.
     loan.atEnd(
         () -> {
           Tables.execute(connection, List.of("ROLLBACK", "PRAGMA synchronous = " + level));
@@ -66,7 +72,9 @@ final class Durability {
     return true;
   }
 
-  /** The only copy of the state should survive the loss of the -wal file too. */
+  /**
+   * Tries to checkpoint SQLite's write-ahead log into the main file, so that the only copy of the state also survives the loss of the -wal file.
+   */
   private static void copyToMainFile(Connection connection) {
     try {
       Tables.execute(connection, List.of("PRAGMA wal_checkpoint(PASSIVE)"));

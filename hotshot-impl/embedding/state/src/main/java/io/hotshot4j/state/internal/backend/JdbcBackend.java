@@ -66,14 +66,16 @@ public final class JdbcBackend implements StateBackend {
     }
   }
 
-  /** Returns a view for a caller that repeats failed calls itself. */
+  /**
+   * Returns a backend that shares this one's connections but does not retry, for a caller that repeats failed calls itself.
+   */
   JdbcBackend withoutRetries() {
     return new JdbcBackend(connections, prefix, Retries.none());
   }
 
   @Override
   public Optional<Bytes> head() throws IOException {
-    // Only the start warns, and only the start uses these retries.
+    // Warn only at startup, which is the only time that the backend has retries enabled.
     if (retries.repeats
         && query(loan -> loan.dialect().savesPartialTransactions(loan.connection()))) {
       LOG.get().warn("A crash can damage the state in {}; add ;WRITE_DELAY=0 to its URL", this);
@@ -81,7 +83,8 @@ public final class JdbcBackend implements StateBackend {
     // Separate calls, because a missing table aborts a transaction of PostgreSQL.
     Optional<Tables.Row> found = query(loan -> tables.findHead(loan.connection()));
     if (found.isPresent() && retries.repeats && !hasOpened) {
-      // The backend of a node that was closed may still be committing.
+      // Wait for the lock on the head row, because the backend of a closed node may still be
+      // committing.
       found = Optional.of(transact(loan -> tables.awaitHead(loan.connection(), loan.dialect())));
     }
     hasOpened = true;
@@ -128,7 +131,9 @@ public final class JdbcBackend implements StateBackend {
           if (!mayHaveCommitted.get() || !found.head().equals(Optional.of(update.head()))) {
             throw conflict(found);
           }
-          return false; // The earlier commit may have been visible before it was replicated.
+          // An earlier attempt has committed. It is not known to be durable, since it may be
+          // visible before it is replicated.
+          return false;
         });
   }
 

@@ -18,7 +18,9 @@ final class JdbcUrls {
     return hasCredentials ? place.split("//", 2)[0] + "//..." : place;
   }
 
-  /** Rejects a URL that a driver would repeat in its log or its errors. */
+  /**
+   * Rejects an unsupported or malformed URL before a driver can print it, with its password, in a log or an error.
+   */
   static void check(String url) {
     String[] parts = url.split(":", 3);
     Dialect dialect =

@@ -7,7 +7,9 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** One use of a connection, which may be the host's. Every change of its settings is undone. */
+/**
+ * One use of a JDBC connection, which may belong to the host application. Every change to the connection's settings is undone at the end.
+ */
 final class Loan {
   interface Undo {
     void run() throws SQLException;
@@ -58,14 +60,18 @@ final class Loan {
     inTransaction = false;
   }
 
-  /** A former primary keeps its connections open, so a pool would lend them for good. */
+  /**
+   * Aborts the connection if the failure shows that the PostgreSQL server is no longer the primary. A former primary keeps its connections open, so a pool would otherwise lend them forever.
+   */
   void onFailure(SQLException failure) {
     if (dialect == Dialect.POSTGRESQL && ServerErrors.isPrimaryLost(ServerErrors.origin(failure))) {
       Watchdog.abort(connection);
     }
   }
 
-  /** Returns whether the connection can be used again. */
+  /**
+   * Rolls back any open transaction, restores the connection's settings, and returns whether the connection can be used again.
+   */
   boolean end(boolean hasSucceeded) {
     try {
       // If this fails, autocommit must stay off: turning it on would commit half an update.

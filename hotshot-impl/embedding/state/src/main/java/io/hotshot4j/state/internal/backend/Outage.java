@@ -8,21 +8,29 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Repeats the calls to a node's backend until they succeed, and reports why. Thread-safe. */
+/**
+ * Retries the calls to a node's backend until they succeed, and reports the cause of the outage meanwhile. Thread-safe.
+ */
 public final class Outage {
   private static final NodeLog LOG = new NodeLog(Outage.class);
 
-  /** The timeout of the threads that execute and apply blocks. */
+  /**
+   * The timeout that means retrying forever. The threads that execute and apply blocks use it.
+   */
   public static final long UNLIMITED = Long.MAX_VALUE;
 
   private static final long MAX_PAUSE_MILLIS = 500;
 
-  /** Every caller has this long to replace a connection that broke while it was idle. */
+  /**
+   * The minimum time for which any call is retried, so that it can replace a connection that broke while it was idle.
+   */
   private static final long RECONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private static final long LOG_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** The run that makes a call. Any thread. */
+  /**
+   * The caller's side of a retried call: one run of the node, from its start to its stop. Thread-safe.
+   */
   public interface Waiter {
     /** Returns whether the run is ending, so that its calls must return. */
     boolean isOver();
@@ -72,7 +80,8 @@ public final class Outage {
     long timeout = run.timeoutNanos();
     long began = nanos.getAsLong();
     if (known.isPresent() && timeout == 0) {
-      throw new IOException(known.get()); // Even one attempt may take a pool's whole timeout.
+      // Fail without trying: even one attempt may take a connection pool's whole timeout.
+      throw new IOException(known.get());
     }
     boolean isWaiting = false;
     boolean hasSucceeded = false;

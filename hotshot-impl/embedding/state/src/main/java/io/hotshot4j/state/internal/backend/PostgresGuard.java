@@ -21,7 +21,9 @@ final class PostgresGuard {
   private final PgConnection.Finder drivers = new PgConnection.Finder();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-  /** By physical connection, so that a read from a host's pool takes only one round trip. */
+  /**
+   * The sessions that have passed the checks, keyed by physical connection. With this cache, a read through the host application's pool takes only one round trip.
+   */
   private final Map<Object, ServerSession> admitted =
       Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -31,12 +33,16 @@ final class PostgresGuard {
     this.watchdog = watchdog;
   }
 
-  /** Returns whether the source has lent one physical connection twice, in a wrapper. */
+  /**
+   * Returns whether the data source is known to be a pool, because it has lent the same physical connection twice, in a wrapper.
+   */
   boolean hasSeenPool() {
     return hasSeenPool;
   }
 
-  /** Returns the connection on which to run the loan's statements. */
+  /**
+   * Checks the server's session, sets the connection's timeout for this loan, and returns the connection on which to run the loan's statements.
+   */
   Connection protect(Loan loan, boolean writes) throws SQLException {
     Connection connection = loan.connection();
     if (connection.getNetworkTimeout() == 0) {
@@ -60,11 +66,14 @@ final class PostgresGuard {
         driver.get().setPrepareThreshold(0);
       }
     }
-    // The request of a read fits into the socket's buffer.
+    // Only writes need the watchdog. A read's query fits into the socket's buffer, so sending it
+    // cannot block.
     return writes ? watchdog.watch(connection) : connection;
   }
 
-  /** A node may already have its state in the other schema, so it neither moves nor refuses. */
+  /**
+   * Checks a new connection's session, and warns once if a pooler ignores the URL's {@code currentSchema}. It neither changes the schema nor rejects the connection for that, because the node may already have its state in the other schema.
+   */
   private ServerSession admit(Connection connection) throws SQLException {
     ServerSession session = ServerSession.admit(connection);
     String url = String.valueOf(connection.getMetaData().getURL());

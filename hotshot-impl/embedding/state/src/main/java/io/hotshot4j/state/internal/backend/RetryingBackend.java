@@ -14,8 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ToLongFunction;
 
 /**
- * The backend as one run of a node uses it. Calls wait for the end of an outage. If the backend
- * comes back without the latest writes, the run is replaced, and the next one replays their blocks.
+ * Wraps the backend for one run of a node, and makes calls wait for the end of an outage. If the backend comes back without the latest writes, the node is restarted, and the new run replays the lost blocks.
  */
 public final class RetryingBackend implements StateBackend {
   private final Shared shared;
@@ -72,10 +71,12 @@ public final class RetryingBackend implements StateBackend {
     }
   }
 
-  /** From now on calls wait. A backend that has never worked fails the node's start instead. */
+  /**
+   * Marks the backend as opened, after which calls wait for the end of an outage. Before that, a failing backend fails the node's start.
+   */
   public void onOpened() {
     shared.hasOpened = true;
-    // Its own retries would hide the outage from the node's readiness.
+    // Turn off JdbcBackend's own retries, which would hide the outage from the node's readiness.
     backend = shared.backend instanceof JdbcBackend jdbc ? jdbc.withoutRetries() : shared.backend;
     waits = true;
   }
@@ -92,7 +93,8 @@ public final class RetryingBackend implements StateBackend {
                     known = found;
                     reach(found);
                     if (!shared.hasOpened && found.isPresent()) {
-                      // The last write before this start may have outlasted its node's close().
+                      // Allow for one more revision: the previous node's last write may still
+                      // complete after its close().
                       shared.reached.accumulateAndGet(revision(found) + 1, Math::max);
                     }
                   }
@@ -114,13 +116,16 @@ public final class RetryingBackend implements StateBackend {
             throw e;
           }
           if (found.size() < ids.size() && found.size() < Set.copyOf(ids).size()) {
-            checkHead(); // Only with the right head is a missing record damage.
+            // A missing record means damage only if the stored head is still the expected one.
+            checkHead();
           }
           return found;
         });
   }
 
-  /** Once this run is over, the head belongs to the next. */
+  /**
+   * Throws if the stored head is not the one that this run expects. Does nothing before the backend is opened, or once this run is over, because the head then belongs to the next run.
+   */
   private void checkHead() throws IOException {
     if (waits && !run.isOver()) {
       requireOwnHead();
@@ -137,7 +142,9 @@ public final class RetryingBackend implements StateBackend {
     return call(() -> withHead(() -> attempt(update, true)));
   }
 
-  /** Returns whether the update is durable, which is unknown if the backend's answer was lost. */
+  /**
+   * Writes an update, unless an earlier attempt has done so, and returns whether it is known to be durable. Returns false if the backend's response was lost.
+   */
   private boolean attempt(Update update, boolean syncs) throws IOException {
     Optional<Bytes> next = Optional.of(update.head());
     boolean isDurable = false;
@@ -172,7 +179,9 @@ public final class RetryingBackend implements StateBackend {
     return head.isPresent() ? shared.revision.applyAsLong(head.get()) : 0;
   }
 
-  /** Returns the stored head, if this run has seen it last or has just tried to write it. */
+  /**
+   * Returns the stored head if it is the one that this run last saw or has just tried to write. Otherwise throws, and restarts the node if the backend has lost updates.
+   */
   private Optional<Bytes> requireOwnHead() throws IOException {
     return withHead(
         () -> {

@@ -12,7 +12,9 @@ import java.util.List;
 final class SqlFailures {
   private static final int MAX_MESSAGE = 400;
 
-  /** Prefixes of SQLSTATE. */
+  /**
+   * The SQLSTATE prefixes of transient errors.
+   */
   private static final List<String> TRANSIENT =
       List.of(
           "08", // No connection.

@@ -25,7 +25,9 @@ final class Tables {
   private static final int IDS_PER_DELETE = 1_000;
   private static final int RANGES_PER_BATCH = 1_000;
 
-  /** A shorter range is deleted by listing its ids, together with those of others. */
+  /**
+   * A range with at most this many ids is deleted by listing its ids, in one statement with those of other short ranges.
+   */
   private static final int SHORT_RANGE = 16;
 
   private static final int BYTES_PER_INSERT = 4 << 20;
@@ -75,7 +77,9 @@ final class Tables {
     }
   }
 
-  /** Can be repeated after a crash, since H2 commits each CREATE separately. */
+  /**
+   * Creates the tables and the head row if they are missing, and returns that row. It is safe to repeat after a crash, which matters because H2 commits each CREATE separately.
+   */
   Row create(Connection connection, Dialect dialect) throws SQLException, IOException {
     String create = "CREATE TABLE IF NOT EXISTS %s (id " + dialect.idType + " PRIMARY KEY, %s)";
     execute(
@@ -128,7 +132,8 @@ final class Tables {
             case POSTGRESQL -> List.of(limit.formatted(Dialect.IDLE_SECONDS), select);
           });
     } catch (SQLException e) {
-      // A connection that cannot write cannot take the lock, nor overwrite a newer head.
+      // Ignore the error from a read-only database: the connection cannot take the lock, but cannot
+      // overwrite a newer head either.
       if (!SqlFailures.isReadOnlyFile(e)) {
         throw e;
       }
@@ -159,7 +164,9 @@ final class Tables {
     }
   }
 
-  /** The ids are literals, so that PostgreSQL plans for the current size of the table. */
+  /**
+   * Returns the existing records with these ids. The ids are SQL literals, so that PostgreSQL plans for the current size of the table.
+   */
   Map<Long, Bytes> read(Connection connection, List<Long> ids) throws SQLException {
     String sql = "SELECT id, content" + among(ids);
     Map<Long, Bytes> found = new HashMap<>();
@@ -200,7 +207,9 @@ final class Tables {
     removeLarge(connection, large, rowsPerDelete);
   }
 
-  /** Splits large ranges, which limits the time and memory of each statement. */
+  /**
+   * Deletes large ranges of records in slices, which limits the time and memory of each statement.
+   */
   private void removeLarge(Connection connection, List<Range> ranges, int rowsPerDelete)
       throws SQLException {
     String within = " FROM " + records + " WHERE id BETWEEN ? AND ?";
@@ -237,9 +246,12 @@ final class Tables {
     }
   }
 
-  /** Uses only two forms of statement, because drivers and servers cache each. */
+  /**
+   * Inserts records. It uses only two forms of statement, for one row and for 128, because drivers and servers cache each form.
+   */
   void add(Connection connection, Dialect dialect, Map<Long, Bytes> added) throws SQLException {
-    // For a statement with several rows, SQLite copies the changed pages to a temporary file.
+    // Insert single rows into SQLite, which copies the changed pages to a temporary file for a
+    // statement with several rows.
     boolean joinsRows = dialect != Dialect.SQLITE;
     String sql = "INSERT INTO " + records + " (id, content) VALUES (?, ?)";
     List<Map.Entry<Long, Bytes>> rows = new ArrayList<>(added.entrySet());

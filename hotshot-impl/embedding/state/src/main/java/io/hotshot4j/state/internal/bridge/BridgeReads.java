@@ -20,7 +20,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Reads the account of a node. */
+/**
+ * Reads the L1 bridge's account and withdrawals, with their proofs, from a node's state.
+ */
 public record BridgeReads(Reads.Source node) implements BridgeAccess {
   @Override
   public boolean isIdle(Payload payload) throws DecodeException {

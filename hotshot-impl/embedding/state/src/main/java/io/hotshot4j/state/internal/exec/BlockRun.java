@@ -39,7 +39,9 @@ import org.jspecify.annotations.Nullable;
 public final class BlockRun<R> {
   private static final NodeLog LOG = new NodeLog(BlockRun.class);
 
-  /** A node without Members reads that extension's part of a header as calls to skip. */
+  /**
+   * The rejection reason for a request that has no effect because the header skips its calls. It mentions Members, because a node without that extension misreads the extension's part of a header as calls to skip.
+   */
   private static final String SKIPPED =
       "has no effect, because the block's header skips calls of it. Either the leader is faulty, or"
           + " the network uses the extension Members, as every rollup does, and this node does not";
@@ -65,7 +67,9 @@ public final class BlockRun<R> {
   private long work;
   private long bytesBeforeCalls;
 
-  /** Null until the first hook has run. */
+  /**
+   * The events of {@code beginBlock} or of the migration step; null until that has run.
+   */
   private @Nullable List<Event> beginEvents;
 
   private Optional<Delivery> delivery = Optional.empty();
@@ -170,8 +174,7 @@ public final class BlockRun<R> {
   }
 
   /**
-   * Delivers the messages of the block's entry, before any request, or returns why the block cannot
-   * have it and changes nothing. The block's limits never hold a message back.
+   * Delivers the messages of the block's L1 entry, before any request. If the entry is invalid here, returns the reason and changes nothing. The block's limits never hold a message back.
    *
    * @throws JvmFailure if a message has no outcome. After any exception, this run is unusable
    */
@@ -180,7 +183,8 @@ public final class BlockRun<R> {
     if (!regime.allowsEntries()) {
       return Optional.of("a block cannot have an L1 entry under " + regime);
     }
-    // Speculation has refused an entry in an ending block, before any hook ran.
+    // Passes false for the end of an epoch: Speculation has already rejected an entry in an epoch's
+    // last block, before any hook ran.
     L1Step step = new L1Step(L1Table.position(state), slot.epoch().committee(), false);
     Optional<String> objection = step.objectionTo(entry, new L1Rules(slot.epoch().genesis(), keys));
     if (objection.isEmpty()) {
@@ -223,13 +227,15 @@ public final class BlockRun<R> {
       }
       return result;
     }
-    // Unlike a call, a message cannot be sent again, so a fault of the code must not consume it.
+    // An Error from the handler fails the block, not the message. Unlike a call, a message cannot
+    // be sent again, so a bug must not consume it.
     if (result.thrown() instanceof Error error && !(error instanceof Meter.Stop)) {
       throw new JvmFailure(
           "onL1Message has thrown %s for %s at height %s".formatted(error, what, slot.height()),
           error);
     }
-    state.rollBack(true); // A failed message has no effect, whatever it has kept.
+    // A failed message has no effect, even on writes that it marked with keep().
+    state.rollBack(true);
     return fail(message, result.thrown());
   }
 
@@ -351,7 +357,9 @@ public final class BlockRun<R> {
     return result.with(store.end(result.status()));
   }
 
-  /** Runs the first hook or a step of the migration, once, and returns its events. */
+  /**
+   * Runs the state machine's {@code beginBlock}, or a step of the migration, unless that has already run, and returns its events.
+   */
   public List<Event> begin() {
     if (beginEvents == null) {
       beginEvents = regime.isMigrating() ? migrate() : hook("beginBlock", this::beginBlock);
@@ -374,7 +382,9 @@ public final class BlockRun<R> {
     return result.events();
   }
 
-  /** A failed step must not be decided: corrected code could not replay it. */
+  /**
+   * Runs one step of the state machine's migration and returns its events. If the step fails, this throws, so that the block is not decided: corrected code could not replay it.
+   */
   private List<Event> migrate() {
     CallResult<Boolean> result;
     try {
@@ -385,7 +395,7 @@ public final class BlockRun<R> {
               limits.perBlock(),
               block -> Outcome.done(machine.migrate(store, block)));
     } catch (JvmFailure e) {
-      // It keeps its type, because a decided block is then tried again with a larger stack.
+      // Rethrow as a JvmFailure, because a decided block is then tried again with a larger stack.
       throw new JvmFailure(String.valueOf(e.getMessage()), new FailedMigration(regime, slot, e));
     }
     if (result.thrown() != null) {
@@ -406,9 +416,7 @@ public final class BlockRun<R> {
   }
 
   /**
-   * Returns whether the calls have used up the block's work. Members do not vote for a block that
-   * begins another then. It has no effect on the state, so versions that count differently still
-   * agree on decided blocks.
+   * Returns whether the calls so far have reached the block's work limit. Members do not vote for a block that begins another call after that. The limit has no effect on the state, so versions that count work differently still agree on decided blocks.
    */
   public boolean isOverLimit() {
     return regime.rules() > 1 && work >= limits.perBlock();

@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** The ether that the machine holds, and the tree of its withdrawals. Nothing here is metered. */
+/**
+ * The L1 bridge's account in the state: the ether that the state machine holds, and the Merkle tree of its withdrawals. Nothing here counts against work limits.
+ */
 public final class BridgeAccount {
   private static final Bytes ZERO_ADDRESS = Bytes.wrap(new byte[20]);
   private static final Bytes KEY = Space.ACCOUNT.prefix();
@@ -50,7 +52,9 @@ public final class BridgeAccount {
     return new CanonicalWriter(48).i64(held).i64(tree.size()).hash(tree.root()).toBytes();
   }
 
-  /** Applies rule W1. */
+  /**
+   * Adds a deposit to the balance (rule W1).
+   */
   void credit(long gwei) {
     long held = held() + gwei;
     if (held < 0) {
@@ -60,7 +64,9 @@ public final class BridgeAccount {
     state.setAll(Map.of(KEY, new CanonicalWriter(48).i64(held).raw(rest).toBytes()));
   }
 
-  /** Applies rule W2, after the credit has been undone. */
+  /**
+   * Appends a withdrawal that refunds a failed deposit to its sender (rule W2). The deposit's credit must already have been undone.
+   */
   Withdrawal refund(L1Message deposit) {
     OptionalLong message = OptionalLong.of(deposit.index());
     return append(new Withdrawal(count(), deposit.sender(), deposit.gwei(), message), held());
@@ -71,7 +77,9 @@ public final class BridgeAccount {
     return L1Table.position(state).filter(at -> at.inbox().equals(to)).isPresent();
   }
 
-  /** Applies rule W3. */
+  /**
+   * Deducts an amount from the balance and appends a withdrawal of it (rule W3).
+   */
   Withdrawal withdraw(Bytes to, long gwei) {
     if (address(to).equals(ZERO_ADDRESS)) {
       throw new IllegalArgumentException("cannot withdraw to the zero address, which nobody owns");
@@ -111,7 +119,9 @@ public final class BridgeAccount {
         .map(entry -> withdrawal(entry.getKey().slice(prefix.length(), Long.BYTES).toLong()));
   }
 
-  /** Returns the claim for the root at a count, which must be above the index and reached. */
+  /**
+   * Returns the withdrawal with this index and its Merkle path in the tree of the first {@code count} withdrawals. The count must be above the index, and at most the current number of withdrawals.
+   */
   public Claim claim(long index, long count) {
     return new Claim(withdrawal(index), count, BlockTree.path(index, count, this::subtree));
   }

@@ -15,7 +15,9 @@ public record CallResult<R>(
     @Nullable String reason,
     @Nullable Throwable thrown,
     List<Event> events) {
-  /** The state stores the ordinal. */
+  /**
+   * How a call ended. The state stores the ordinal, so the order must not change.
+   */
   public enum Status {
     DONE,
     LATER,

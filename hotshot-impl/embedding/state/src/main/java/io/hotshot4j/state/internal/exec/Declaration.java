@@ -13,10 +13,7 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
- * A member's statement about a switch or a message from L1. It is a request without calls, whose
- * sequence number says what it declares. The request table records it like any other, so it needs
- * no rule that an older release lacks. Declarations count together if they have the same expiry, so
- * they lapse unless members renew them.
+ * A member's on-chain statement that it is ready for or approves an upgrade, or consents to failing an L1 message. A declaration is a request without calls, whose sequence number encodes what it declares. The request table records it like any other, so it needs no rule that an older release lacks. Declarations count together only if they have the same expiry, so they lapse unless members renew them.
  */
 public enum Declaration {
   /** The member has the next version of the machine. All members must declare this. */
@@ -37,7 +34,9 @@ public enum Declaration {
     this.tag = tag;
   }
 
-  /** Returns the sequence number that declares this about the switch after a regime. */
+  /**
+   * Returns the sequence number that encodes this declaration for the next upgrade after {@code current}.
+   */
   public long sequence(Regime current) {
     return tag << Integer.SIZE | current.next().machineVersion();
   }
@@ -47,7 +46,9 @@ public enum Declaration {
     return RULES_TAG << Integer.SIZE | rules;
   }
 
-  /** Returns the sequence number that consents to failing a message without its handler. */
+  /**
+   * Returns the sequence number that consents to marking an L1 message as failed without running its handler.
+   */
   public static long ofSkip(long index) {
     return SKIP_TAG << INDEX_BITS | Objects.checkIndex(index, 1L << INDEX_BITS);
   }
@@ -72,7 +73,7 @@ public enum Declaration {
   }
 
   /**
-   * Returns the message whose failure has a quorum's consent with this recorded request, if any.
+   * Returns the index of an L1 message if this request, which the state has recorded, completes a quorum's consent to failing that message.
    */
   static OptionalLong completedSkip(
       Envelope request, Overlay state, Regime current, Committee members) {

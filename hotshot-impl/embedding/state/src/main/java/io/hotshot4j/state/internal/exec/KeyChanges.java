@@ -6,13 +6,14 @@ import java.util.Arrays;
 import java.util.Collection;
 
 /**
- * Tells whether a key may have changed since it was read. Keys that share a slot look changed
- * together. One thread reports each change after it has become visible, and any thread may ask.
+ * Tracks whether a state key may have changed since it was read. Keys are hashed into slots, so a change to one key also marks the others in its slot. One thread reports each change after it has become visible, and any thread may query.
  */
 public final class KeyChanges {
   private static final int SLOT_BITS = 16;
 
-  /** A reader of more keys depends on the whole state. */
+  /**
+   * The maximum number of keys that a read set tracks. A reader of more keys is treated as depending on the whole state.
+   */
   private static final int MAX_KEYS = 32;
 
   /** The round in which each slot has last changed. Published by the write of {@link #round}. */
@@ -53,7 +54,9 @@ public final class KeyChanges {
     return new ReadSet();
   }
 
-  /** Returns a number that grows with each report. */
+  /**
+   * Returns a counter that increases with each reported block or snapshot.
+   */
   public int round() {
     return round;
   }

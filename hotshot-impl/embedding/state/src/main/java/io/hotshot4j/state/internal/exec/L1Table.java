@@ -51,7 +51,9 @@ public final class L1Table {
         .toList();
   }
 
-  /** Records that a message must fail, if the next batch can have it. */
+  /**
+   * Records that an L1 message must fail without being executed. Does nothing unless the index is within the range of the next batch.
+   */
   static void addSkip(Overlay state, long index) {
     long next = position(state).map(L1Position::next).orElse(0L);
     if (index >= next && index - next < L1Batch.MAX_MESSAGES) {
@@ -59,7 +61,9 @@ public final class L1Table {
     }
   }
 
-  /** Removes that record, and returns whether there was one. */
+  /**
+   * Removes the record that an L1 message must fail, and returns whether there was one.
+   */
   static boolean takeSkip(Overlay state, long index) {
     Bytes key = Space.L1_SKIPS.key(Bytes.ofLong(index));
     boolean isPresent = state.get(key).isPresent();

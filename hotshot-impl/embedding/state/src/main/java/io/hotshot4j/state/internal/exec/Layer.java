@@ -13,9 +13,9 @@ import java.util.SortedMap;
  * The state after a block that is not applied yet.
  *
  * @param replaced the nodes of the parent's trie that are not in this one
- * @param beginEvents those of the first hook, or of a migration
- * @param regime that of the next block
- * @param tolerated how often the block has done what later rules refuse
+ * @param beginEvents the events of {@code beginBlock}, or of a migration step
+ * @param regime the state rules and machine version for the next block
+ * @param tolerated the number of the block's operations that later rules would refuse, by kind
  */
 public record Layer<R>(
     Slot slot,

@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Writes on top of a trie, the latest of which can be undone. */
+/**
+ * Buffers writes on top of a trie. The writes since the last {@code begin} can be rolled back.
+ */
 final class Overlay {
   /** The bytes that a write counts in addition to its key and value. */
   private static final int WRITE_OVERHEAD = 128;
@@ -79,7 +81,9 @@ final class Overlay {
     }
   }
 
-  /** Moves the writes off the heap whenever they reach a size. They cannot be undone then. */
+  /**
+   * Makes this overlay pass its writes to {@code store}, as a new trie, whenever they reach this size, so that they leave the heap. Stored writes cannot be rolled back.
+   */
   void storeInParts(long bytes, BiConsumer<Trie, List<Ref>> store) {
     partBytes = bytes;
     parts = store;
@@ -90,7 +94,8 @@ final class Overlay {
     List<Ref> replaced = new ArrayList<>();
     Trie next = paths.with(writes, replaced::add);
     parts.accept(next, replaced);
-    // The outermost writes stay, because they decide where an exhausted scan continues.
+    // Keep the writes with the lowest and the highest key, because they decide where an exhausted
+    // scan continues.
     writes.subMap(writes.firstKey(), false, writes.lastKey(), false).clear();
     begin();
     return next;
@@ -124,7 +129,7 @@ final class Overlay {
   }
 
   /**
-   * Returns the least key above all with a prefix. Its first byte names a space, so there is one.
+   * Returns the least key above all keys with this prefix. One always exists, because the prefix's first byte identifies a key space and is never 0xFF.
    */
   private static Bytes endOf(Bytes prefix) {
     int length = prefix.length();
@@ -143,7 +148,9 @@ final class Overlay {
     keep();
   }
 
-  /** Marks the writes so far as kept. */
+  /**
+   * Marks the writes so far as kept, so that {@code rollBack(false)} does not undo them.
+   */
   void keep() {
     requireOpen();
     keptWrites = undo.size();
@@ -254,7 +261,8 @@ final class Overlay {
         }
         gaps.add(isBackward ? position : start, isBackward ? start : position);
       }
-      // An iterator may ask again after a write. The result must not depend on the gaps.
+      // Set the position of an exhausted scan independently of the gaps, because an iterator may
+      // advance it again after a write.
       Bytes last = writes.isEmpty() ? null : writes.lastKey();
       if (!isBackward) {
         position = last != null && last.compareTo(start) >= 0 ? Gaps.after(last) : start;
@@ -296,7 +304,9 @@ final class Overlay {
       return key.length() >= prefix.length() && key.slice(0, prefix.length()).equals(prefix);
     }
 
-    /** A parallel stream would make the execution nondeterministic. */
+    /**
+     * Never splits, because a parallel stream would make the execution nondeterministic.
+     */
     @Override
     public @Nullable Spliterator<Map.Entry<Bytes, Bytes>> trySplit() {
       return null;

@@ -30,7 +30,9 @@ public class Reading implements StateView {
   final BridgeAccount account;
   private final BlockHeight height;
 
-  /** Null except in a check. */
+  /**
+   * Collects the keys that an admission check reads; null outside such a check.
+   */
   private KeyChanges.@Nullable ReadSet reads;
 
   private Recipients recipients = Recipients.WITHOUT_L1;
@@ -82,7 +84,8 @@ public class Reading implements StateView {
             state.meter.requireNotStopped();
             return Objects.requireNonNull(answer, "check returned null");
           } catch (Throwable e) {
-            // Failure policy: the answer is this node's alone, so any failure may be a refusal.
+            // Failure policy: an admission check is local to this node, so any failure may be
+            // treated as a refusal.
             return Admission.refuse(e.toString());
           }
         });
@@ -97,7 +100,8 @@ public class Reading implements StateView {
       meter.requireNotStopped();
       return Objects.requireNonNull(answer, "the answer is null; use Optional for a missing value");
     } catch (Throwable e) {
-      // Failure policy: an outsider chooses the arguments, and learns why they have failed.
+      // Failure policy: an untrusted client chooses the query's arguments, and is told why the
+      // query failed.
       overlay.requireHealthy();
       var failure =
           new RequestException(RequestException.Reason.THREW, false, "the query has failed: " + e);
@@ -159,7 +163,8 @@ public class Reading implements StateView {
 
   @Override
   public Optional<String> objectionToRecipient(Bytes to) {
-    // A change of the position must not repeat the check: its inbox stays the same.
+    // No dependOnAll() here: only the inbox address is used, which stays the same when the L1
+    // position changes.
     return recipients.objectionTo(to, L1Table.position(overlay).map(L1Position::inbox));
   }
 
@@ -176,8 +181,8 @@ public class Reading implements StateView {
     meter.read(0);
     return all.map(
         each -> {
-          meter.read(0); // The entry of the index,
-          meter.read(0); // and the withdrawal.
+          meter.read(0); // Charge for the recipient index's entry.
+          meter.read(0); // Charge for the withdrawal itself.
           return each;
         });
   }

@@ -13,7 +13,9 @@ import io.hotshot4j.state.machine.WorkLimits;
 import io.hotshot4j.support.internal.genesis.GenesisRules;
 import java.util.Optional;
 
-/** The rules and the version of the machine that apply to the block after a state. */
+/**
+ * The versions of the state rules and of the state machine that apply to the next block, and whether a migration to that machine version is in progress.
+ */
 public record Regime(int rules, int machineVersion, boolean isMigrating) {
   /** The regime of a state that records none. */
   public static final Regime FIRST = new Regime(1, 1, false);
@@ -34,7 +36,9 @@ public record Regime(int rules, int machineVersion, boolean isMigrating) {
     return new Regime(named.rules(), Math.max(1, named.machineVersion()), false);
   }
 
-  /** Returns the regime that a node of the trie records, if it is that leaf. */
+  /**
+   * Returns the regime stored in a trie node, or empty if the node is not the leaf with the regime's key.
+   */
   public static Optional<Regime> in(Node node) {
     return node.valueOf(Space.REGIME.prefix()).map(value -> decode(Optional.of(value)));
   }
@@ -53,7 +57,7 @@ public record Regime(int rules, int machineVersion, boolean isMigrating) {
   }
 
   /**
-   * Returns the regime after the next upgrade: the second rules, and then one version at a time.
+   * Returns the regime after the next upgrade. From state rules version 1, that is rules version 2; each later upgrade migrates to the next machine version.
    */
   public Regime next() {
     return rules == 1 ? new Regime(2, 1, false) : new Regime(rules, machineVersion + 1, true);

@@ -24,8 +24,7 @@ public final class RequestTable {
   }
 
   /**
-   * Stores the height and the statuses, without the trailing ones that are {@code DONE}. The second
-   * rules store an exception as a refusal.
+   * Records an executed request: its height and its calls' statuses, without the trailing ones that are {@code DONE}. From state rules version 2 on, {@code THREW} is stored as {@code REFUSED}.
    */
   static <R> void add(Overlay state, Envelope request, Executed<R> executed, Regime regime) {
     List<CallResult<R>> results = executed.results();
@@ -39,7 +38,8 @@ public final class RequestTable {
       value.u8((isMerged ? CallResult.Status.REFUSED : each.status()).ordinal());
     }
     if (regime.hasThirdRules()) {
-      // Release 4 does not check the rules of a state that it opens or restores. This stops it.
+      // The extra byte changes the state commitment, which stops a node of release 4. That release
+      // does not check the rules of a state that it opens or restores.
       value.u8(0);
     }
     state.set(key(request), Optional.of(value.toBytes()));

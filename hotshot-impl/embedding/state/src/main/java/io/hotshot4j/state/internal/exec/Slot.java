@@ -16,7 +16,9 @@ public record Slot(Hash parent, BlockHeight height, long millis, Membership epoc
     return epoch.leader(view);
   }
 
-  /** Returns the leaders since the parent, which do not depend on the header. */
+  /**
+   * Returns the leaders of the views between the parent and this block. The result does not depend on the block's header.
+   */
   public List<Proposer> missedLeaders(EpochHistory history) {
     return history.missedLeaders(new Leaf(view, epoch.epoch(), height, parent, Hash.ZERO));
   }

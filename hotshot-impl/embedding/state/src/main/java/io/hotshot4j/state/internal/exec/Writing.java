@@ -48,7 +48,9 @@ final class Writing extends Reading implements Store {
     meter.begin(workLimit);
   }
 
-  /** Ends it, discards what its status does not keep, and returns the remaining events. */
+  /**
+   * Ends the current call or hook, rolls back the writes and events that its status does not keep, and returns the remaining events.
+   */
   List<Event> end(CallResult.Status status) {
     if (status != CallResult.Status.LATER) {
       toleratedInCall.forEach(this::count);
@@ -131,7 +133,8 @@ final class Writing extends Reading implements Store {
 
   @Override
   public Optional<String> objectionToRecipient(Bytes to) {
-    return Optional.empty(); // A machine may call its check during execution.
+    // Never object during execution, where a state machine may also call its check.
+    return Optional.empty();
   }
 
   @Override
@@ -167,7 +170,7 @@ final class Writing extends Reading implements Store {
 
   private void admit(Committee next) {
     overlay.requireOpen();
-    // Checking a key takes about as long as a write.
+    // Charge one write for each member, because validating a key takes about as long.
     next.members().forEach(member -> meter.write(0));
     if (committees.isOverridden(next)) {
       refuse(Refusal.COMMITTEE, IllegalStateException::new);

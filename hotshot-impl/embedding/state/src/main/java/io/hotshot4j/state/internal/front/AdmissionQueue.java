@@ -7,7 +7,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The admitted requests of this node's callers, by rank. Barriers bypass it. */
+/**
+ * The admitted requests of this node's callers, ordered by rank for eviction. Barriers (requests without calls) bypass this queue.
+ */
 final class AdmissionQueue<R> {
   private final TreeSet<PendingRequest<R>> taken =
       new TreeSet<>(
@@ -16,7 +18,8 @@ final class AdmissionQueue<R> {
   private final FrontendContext<R> node;
   private final Congestion congestion;
 
-  // Leaders serve heavy clients in turn with the others, so each kind has its own delay.
+  // Heavy clients, which have recently slowed down a block, have their own queue. Leaders alternate
+  // between them and the others, so each kind has its own delay.
   private final WaitQueue<R> ordinary;
   private final WaitQueue<R> heavy;
 
@@ -33,7 +36,9 @@ final class AdmissionQueue<R> {
     /** The calls' current or last position in a wait queue. */
     private WaitQueue.@Nullable Position<R> position;
 
-    /** The calls' mark of congestion, unless they wait for something other than space. */
+    /**
+     * The value of the congestion clock after which the calls count as crowded out, or {@code NEVER} if they wait for something other than block space.
+     */
     private long mark = Congestion.NEVER;
 
     Rank rank() {
@@ -62,7 +67,9 @@ final class AdmissionQueue<R> {
     this.heavy = new WaitQueue<>(node.scheduler(), congestion);
   }
 
-  /** Any thread. */
+  /**
+   * Returns the wait queue for a client: the heavy one if the client has recently slowed down a block, otherwise the ordinary one. Thread-safe.
+   */
   WaitQueue<R> queueOf(PublicKey client) {
     return node.application().admissions().isHeavy(client) ? heavy : ordinary;
   }
@@ -82,7 +89,8 @@ final class AdmissionQueue<R> {
       evict.accept(victim.get());
     }
     WaitQueue<R> queue = queueOf(pending);
-    // Not the request's own time: a short expiry must not let it evict others sooner.
+    // Use the default deadline, not the request's own: a short expiry must not let it evict others
+    // sooner.
     long dueNanos = node.nextDueNanos();
     for (int left = pending.entry().isNew() ? pending.calls().size() : 0; left > 0; ) {
       Optional<PendingRequest<R>> victim = queue.displacedBy(pending.rank().priority(), dueNanos);
@@ -121,7 +129,9 @@ final class AdmissionQueue<R> {
     heavy.onCrowdedOut();
   }
 
-  /** Returns whether a request has lacked space for half of its time, while others have run. */
+  /**
+   * Returns whether a request has waited for block space for half the time to its deadline, while other requests have run.
+   */
   boolean isCrowdedOut(PendingRequest<R> pending) {
     return congestion.hasPassed(pending.entry().mark);
   }
@@ -134,7 +144,7 @@ final class AdmissionQueue<R> {
   }
 
   /**
-   * Moves a request to the queue and priority that it has by now, or out if leaders pass it over.
+   * Moves a request to the wait queue and priority that now apply to it. Removes it from its wait queue instead if it is postponed or later requests have overtaken it.
    */
   void review(PendingRequest<R> pending, boolean isPostponed) {
     WaitQueue.Position<R> at = pending.entry().position;

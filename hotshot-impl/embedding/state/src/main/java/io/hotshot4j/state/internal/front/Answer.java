@@ -7,12 +7,12 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A caller's future. Completing it runs the caller's code, which may block, so that is left to a
- * limited pool. A thread that waits for the future does not depend on a free thread of that pool:
- * it completes the future itself once the outcome is known.
+ * The future that is returned to a caller. Completing it runs the caller's dependent actions, which may block, so the outcome is first recorded (settled) and a bounded thread pool completes the future later. A thread that waits for the future does not depend on a free thread of that pool: it completes the future itself once the outcome is known.
  */
 final class Answer<T> extends CompletableFuture<T> {
-  /** Null unless this is a stage that was derived from a caller's future. */
+  /**
+   * The caller's future from which this stage was derived, or null if this is that future itself.
+   */
   private final @Nullable Answer<?> origin;
 
   private final CompletableFuture<Boolean> settled;
@@ -38,7 +38,7 @@ final class Answer<T> extends CompletableFuture<T> {
     Runnable action = completion;
     if (action != null) {
       action.run();
-      completion = null; // It refers to the transaction, which may be large.
+      completion = null; // Release the action, which refers to the transaction; that may be large.
     }
   }
 
@@ -86,7 +86,9 @@ final class Answer<T> extends CompletableFuture<T> {
     return super.get(left, TimeUnit.NANOSECONDS);
   }
 
-  /** Dependent actions stay on the pool's threads. */
+  /**
+   * Returns whether a waiting thread may complete this future itself. It may if it is a callback thread or there are no dependent actions, which must stay on the callback pool's threads.
+   */
   private boolean mayDeliver() {
     return !isDone()
         && (SystemScheduler.isCallbackThread() || origin == null && getNumberOfDependents() == 0);

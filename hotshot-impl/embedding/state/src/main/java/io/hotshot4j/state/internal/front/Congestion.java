@@ -4,11 +4,12 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Measures the time in which a queue has been served and has still lacked capacity. This tells an
- * overload from an outage, which adds nothing. Any thread.
+ * A clock that advances only while a queue is being served and still lacks capacity. It distinguishes an overload from an outage, during which it stands still. Thread-safe.
  */
 final class Congestion {
-  /** A mark that is never passed. */
+  /**
+   * A value that the congestion clock never passes.
+   */
   static final long NEVER = Long.MAX_VALUE;
 
   private final LongSupplier nanoTime;
@@ -39,7 +40,9 @@ final class Congestion {
     }
   }
 
-  /** Returns a mark that is passed once congestion has taken half of an arrival's time. */
+  /**
+   * Returns the value that this clock will have once congestion has lasted for half the time until a deadline, and for at least 3 s. Pass it to {@code hasPassed}.
+   */
   long mark(long dueNanos) {
     return totalNanos + Math.max(QueueDelay.MAX_STEP_NANOS, (dueNanos - nanoTime.getAsLong()) / 2);
   }

@@ -24,13 +24,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Admits calls and reads from any thread, and batches them so that one signature covers many. */
 public final class Frontend<R> implements StateApplication.Host<R> {
-  /** A batch stays below what the pool forwards in one view. */
+  /**
+   * The maximum size of a batch of calls. It is below the amount that the pool forwards in one view.
+   */
   private static final int BATCH_BYTES = 60 << 10;
 
   /** The pause after a batch. A call on an idle node does not wait. */
   private static final long LINGER_MILLIS = 1;
 
-  /** How long a prepared request outlives its first attempt, so that a retry can settle it. */
+  /**
+   * The extra lifetime of a prepared request beyond that of its first attempt, so that a retry can still determine its outcome.
+   */
   private static final long RETRY_MILLIS = 600_000;
 
   private static final long TICK_MILLIS = 250;
@@ -42,7 +46,8 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   private final FrontendContext<R> node;
   private final Scheduler scheduler;
 
-  // Unchecked calls and requests cannot crowd out each other, or admitted requests.
+  // Separate limits for unchecked calls and unchecked requests, so that they cannot crowd out each
+  // other, or admitted requests.
   private final Capacity uncheckedCalls = new Capacity();
   private final Capacity uncheckedRequests = new Capacity();
 
@@ -132,7 +137,9 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     return reads;
   }
 
-  /** Completes once a barrier that is signed after this call has been applied. */
+  /**
+   * Submits a barrier (a request without calls), signed after this call, and returns a future that completes once the barrier has been applied.
+   */
   synchronized CompletableFuture<?> barrier() {
     Optional<String> unavailable = unavailable();
     if (unavailable.isPresent()) {
@@ -269,9 +276,12 @@ public final class Frontend<R> implements StateApplication.Host<R> {
     }
   }
 
-  /** Returns what has stopped the engine or the execution of blocks, unless it was closed. */
+  /**
+   * Returns the failure that stopped the engine or the execution of blocks; empty if the node is running or was closed normally.
+   */
   public Optional<Throwable> failure() {
-    // Not a copy: another listener, such as the node's own end, may hear of it before this one.
+    // Ask the engine instead of keeping a copy of the cause: another listener, such as the node's
+    // own termination, may be notified before this class.
     return Optional.ofNullable(node.engine().termination().toCompletableFuture().getNow(null))
         .flatMap(Termination::cause)
         .or(node.application()::outdated);

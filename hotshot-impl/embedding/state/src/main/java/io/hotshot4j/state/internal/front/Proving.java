@@ -31,12 +31,13 @@ record Proving(Versions.Pin pin, HotShotNode engine) {
   }
 
   /**
-   * Leaves out the ends below the epoch that the wallet knows, unless the block is linked to one.
+   * Returns the certified proof of a key. Omits the epoch ends before the epoch that the client already knows, unless the proof links its block to one of them.
    */
   CertifiedStateProof prove(Bytes key, Epoch known) {
     long height = pin.version().height().value();
     Decision decision = decision(height);
-    // A node that is catching up knows ends to which it has no links yet.
+    // Use the epoch of the applied state: a node that is catching up knows later epoch ends, but
+    // lacks the leaves that link to them.
     Membership current = engine.epochs().at(pin.latest().height().next());
     long lastEnd = current.root().height().value();
     Epoch needed = height > lastEnd ? current.epoch() : current.root().leaf().epoch();
@@ -63,7 +64,9 @@ record Proving(Versions.Pin pin, HotShotNode engine) {
     return pin.version().trie();
   }
 
-  /** The state lacks the decisions of the heights at which this node started or restored it. */
+  /**
+   * Returns the decided block and commit proof at a height, from the state's history or else from the engine. The state lacks them for the heights at which this node started or restored it.
+   */
   private Decision decision(long height) {
     if (height == 0) {
       throw new Unprovable("no header commits to the state before the first block");

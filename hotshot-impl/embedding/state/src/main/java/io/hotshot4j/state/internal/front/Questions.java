@@ -22,7 +22,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The reads whose cost an outsider chooses. They have their own queue and threads. Any thread. */
+/**
+ * Serves the reads whose cost an untrusted client controls: queries, simulations and searches for calls. They have their own queue and threads. Thread-safe.
+ */
 public final class Questions<R> {
   private final FrontendContext<R> node;
   private final Reads reads;

@@ -3,16 +3,18 @@ package io.hotshot4j.state.internal.front;
 import java.util.Comparator;
 
 /**
- * The order in which a full node evicts requests. The lowest rank sorts first.
+ * A request's place in the order in which an overloaded node evicts requests. The lowest rank sorts first, and is evicted first.
  *
- * @param isPostponed whether it has been tried, and could not run
+ * @param isPostponed whether the request has been tried, and could not run
  * @param callBytes the average length of its calls, so that a batch does not count as large
  */
 record Rank(boolean isPostponed, long priority, long callBytes) implements Comparable<Rank> {
   /** The rank of a barrier, which is above that of any call. */
   static final Rank FIRST = new Rank(false, Long.MAX_VALUE, -1);
 
-  /** The rank of a request whose callers have all cancelled, and of a further copy of one. */
+  /**
+   * The lowest rank. It is given to a request whose callers have all cancelled, and to a duplicate of a pending request.
+   */
   static final Rank LAST = new Rank(true, Long.MIN_VALUE, Long.MAX_VALUE);
 
   private static final Comparator<Rank> ORDER =

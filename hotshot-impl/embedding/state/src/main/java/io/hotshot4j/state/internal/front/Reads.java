@@ -36,7 +36,9 @@ public final class Reads {
   private final Frontend<?> frontend;
   private final Set<Read<?>> pending = ConcurrentHashMap.newKeySet();
 
-  /** A node, whose reads are those of its latest run. */
+  /**
+   * Supplies the {@code Reads} of a node's latest run, which changes when the node restarts.
+   */
   public interface Source {
     Reads reads();
   }
@@ -95,8 +97,7 @@ public final class Reads {
   }
 
   /**
-   * Builds a proof from a block and the state after it, for a client that knows that block. It is
-   * the one at a height, or else the latest that can be proved.
+   * Builds a proof from a block and the state after it, for a client that knows that block. Uses the block at {@code height} if that is given, or else the latest block that can be proved.
    */
   public <T> CompletableFuture<T> withBlock(
       Optional<BlockHeight> height, BiFunction<Block, Trie, T> proof) {
@@ -126,7 +127,9 @@ public final class Reads {
     }
   }
 
-  /** Fails where another read would wait for a later block. */
+  /**
+   * Runs a read at exactly this height. Fails with {@code NOT_RETAINED} if that state is half migrated or cannot be proved, where other reads would wait for a later block.
+   */
   private <T> CompletableFuture<T> exactly(BlockHeight height, Supplier<T> work) {
     return read(
         () -> reach(height),
@@ -145,7 +148,8 @@ public final class Reads {
   }
 
   private CompletableFuture<Void> reach(BlockHeight wanted) {
-    // No read goes back in time while blocks are replayed. An outdated node replays none.
+    // During a replay, wait at least for the height at the node's start, so that no read goes back
+    // in time. An outdated node replays no blocks.
     BlockHeight height =
         node.application().outdated().isPresent()
             ? wanted
@@ -164,8 +168,7 @@ public final class Reads {
   }
 
   /**
-   * Checks the very version that the query sees, since a migration or a restore may come at any
-   * time.
+   * Wraps a query so that it throws if this node is outdated or the state is in the middle of a migration. The check uses the same version that the query sees, since a migration or a restore may come at any time.
    */
   private <T> Function<StateView, T> migrated(Function<StateView, T> query) {
     return state -> {
@@ -180,7 +183,9 @@ public final class Reads {
     };
   }
 
-  /** Does some work on the state after a wait. */
+  /**
+   * Runs {@code work} on a query thread once the future from {@code ready} completes. Fails at once with {@code BUSY} if the node is overloaded.
+   */
   private <T> CompletableFuture<T> read(Supplier<CompletableFuture<?>> ready, Supplier<T> work) {
     if (queries.refuses(node.nextDueNanos())) {
       return CompletableFuture.failedFuture(QueueDelay.busy(false));
@@ -228,7 +233,9 @@ public final class Reads {
     private final Supplier<T> work;
     private volatile Phase phase = Phase.WAITING;
 
-    /** Its mark of congestion while it waits for other queries. */
+    /**
+     * The value of the congestion clock after which this read fails as busy; {@code NEVER} unless it is queued behind other queries.
+     */
     private volatile long mark = Congestion.NEVER;
 
     Read(Supplier<T> work) {

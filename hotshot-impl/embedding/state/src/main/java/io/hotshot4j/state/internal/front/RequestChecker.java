@@ -57,7 +57,9 @@ final class RequestChecker<R> {
 
   private BlockHeight rechecked = BlockHeight.GENESIS;
 
-  /** The first half of a job. It may add a request to those that are then verified together. */
+  /**
+   * A check in two steps. {@code begin} may add a request to the list whose signatures are then verified together. It returns the second step, which yields the action that reports the result.
+   */
   private interface Job {
     Supplier<Runnable> begin(List<Envelope> toVerify);
   }
@@ -75,7 +77,9 @@ final class RequestChecker<R> {
       this.perTask = perTask;
     }
 
-    /** Refuses new calls while the checks themselves are overloaded. */
+    /**
+     * Queues a check, or rejects a new request as busy if this backlog is overloaded.
+     */
     void offer(PendingRequest<R> pending, Runnable onEnd, Job job) {
       if (pending.entry().isNew() && delay.refuses(node.nextDueNanos())) {
         onEnd.run();
@@ -116,7 +120,7 @@ final class RequestChecker<R> {
       try {
         return job.begin(toVerify);
       } catch (RuntimeException e) {
-        // Failure policy: the second half reports it.
+        // Failure policy: the job's second step rethrows the exception, which is then reported.
         return () -> {
           throw e;
         };
@@ -192,7 +196,9 @@ final class RequestChecker<R> {
     return (pending.isShared() ? requests : calls).congestion.hasPassed(pending.checkMark());
   }
 
-  /** The state then lacks calls that this node has answered, on which a new one may depend. */
+  /**
+   * Returns whether the node is still replaying blocks after its start. The state then lacks calls that this node has answered, on which a new call may depend.
+   */
   private boolean isReplaying() {
     DecidedState<R> state = node.application().decided();
     BlockHeight height = state.height();
@@ -219,7 +225,8 @@ final class RequestChecker<R> {
       PendingRequest<R> pending, Envelope request, List<Envelope> toVerify) {
     Optional<String> objection = node.application().regime().objectionTo(request);
     if (objection.isPresent()) {
-      // In doubt, because this node may lag, or the rules may change before the expiry.
+      // The outcome is reported as in doubt, because this node may lag, or the rules may change
+      // before the request expires.
       return () -> invalid(pending, request + " " + objection.get());
     }
     long start = node.scheduler().nanoTime();
@@ -246,7 +253,7 @@ final class RequestChecker<R> {
     try {
       node.application().signatures().verify(request);
     } catch (DecodeException e) {
-      // An intact copy may have run.
+      // The outcome is reported as in doubt, because a copy with a valid signature may have run.
       return invalid(pending, String.valueOf(e.getMessage()));
     }
     // Fills the cache for the look-up on the scheduler's thread, which cannot wait for a backend.
@@ -254,7 +261,9 @@ final class RequestChecker<R> {
     return () -> listener.onVerified(pending, request, Admissions.priority(answers));
   }
 
-  /** The state is looked up after the check, which may have refused a request because it ran. */
+  /**
+   * Returns whether the check has refused a request that has neither run nor expired. The state is looked up after the check, which may have refused the request only because it had already run.
+   */
   private boolean isRefused(Envelope request, List<Admission> answers) {
     return Admissions.isRefused(answers) && mayRun(request);
   }
@@ -265,10 +274,10 @@ final class RequestChecker<R> {
   }
 
   /**
-   * Checks the submitted requests again if what they read has changed and the last round has ended.
+   * Repeats the admission check of each submitted request whose last result may be out of date. Does so at most once for each height, and only after the previous round has ended.
    */
   void recheck(Iterable<PendingRequest<R>> open, BlockHeight height) {
-    calls.start(); // They may have waited for a replay.
+    calls.start(); // Queued checks may have waited for the end of a replay.
     requests.start();
     if (!admissions.isChecking() || rechecks.tasks > 0 || height.equals(rechecked)) {
       return;
@@ -284,7 +293,9 @@ final class RequestChecker<R> {
     rechecks.start();
   }
 
-  /** A batch stays while any call is accepted. A leader skips the others, which then come back. */
+  /**
+   * Checks a submitted request again, and returns the action that reports the result. A batch stays pending while any of its calls is accepted. A leader skips the other calls, which then return to this node as postponed.
+   */
   private Runnable recheck(PendingRequest<R> pending, Envelope request) {
     List<Admission> answers = check(pending, request.client());
     if (!isRefused(request, answers)) {

@@ -48,7 +48,9 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   /** After this time without a block, a barrier makes the leaders try the waiting calls again. */
   private static final long IDLE_NANOS = 1_000_000_000L;
 
-  /** A caller gets BUSY for its own request while it has this much time to try another node. */
+  /**
+   * A caller-signed request that is crowded out fails with BUSY this long before its deadline, so that the caller has time to try another node.
+   */
   private static final long RETRY_NANOS = 5_000_000_000L;
 
   private static final long RESUBMIT_MILLIS = 50;
@@ -61,13 +63,15 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   private final Set<PendingRequest<R>> open = new LinkedHashSet<>();
   private final Map<Hash, Set<PendingRequest<R>>> byRequest = new HashMap<>();
 
-  /** The last block that was reported here. The state itself may be further. */
+  /**
+   * The last applied block that was reported to this tracker. The state itself may be at a later block.
+   */
   private Block seen;
 
   /** When the last block was applied, or no call was waiting. */
   private long idleSince;
 
-  // Of the last block that had calls.
+  // The time and the height of the last applied block that had calls.
   private long lastCallNanos;
   private long lastCallHeight;
 
@@ -96,7 +100,8 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   /** Sends a request without transactions, which needs neither a check nor admission. */
   PendingRequest<R> sendBarrier(List<Call<R>> reads) {
     PendingRequest<R> pending = newRequest(Kind.BARRIER, reads, node.nextExpiry());
-    // A reminder evicts nothing.
+    // A barrier without reads only prompts the leaders for a block, so it gets the lowest rank and
+    // evicts nothing.
     admitted.rerank(pending, reads.isEmpty() ? Rank.LAST : Rank.FIRST);
     sign(pending, List.of());
     return pending;
@@ -112,7 +117,9 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
     }
   }
 
-  /** Only accepted calls of equal priority stay in one request. */
+  /**
+   * Fails the calls that the check has refused, and sends the accepted ones as one request for each priority.
+   */
   @Override
   public void onChecked(PendingRequest<R> pending, List<Admission> answers) {
     if (!close(pending)) {
@@ -194,7 +201,8 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
                     false,
                     "cannot sign a request: " + failure.getCause());
               } else if (open.contains(pending)) {
-                // The pool verifies it otherwise, and has to compute its id again for that.
+                // Verify now to cache the result. Otherwise the pool would verify the request, and
+                // compute its id again to do so.
                 node.application().signatures().verifyAll(List.of(request));
                 track(pending, request);
                 submit(pending, request);
@@ -227,7 +235,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
       return;
     }
     track(pending, request);
-    // A copy has nothing more to offer than the first, so it evicts nothing.
+    // A duplicate of a pending request adds nothing, so it gets the lowest rank and evicts nothing.
     boolean isCopy = byRequest.getOrDefault(request.id(), Set.of()).size() > 1;
     admitted.rerank(
         pending, isCopy ? Rank.LAST : Rank.of(pending, admissions.isPostponed(request), priority));
@@ -267,7 +275,9 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
     fail(pending, reason);
   }
 
-  /** A request that has been admitted before stays. */
+  /**
+   * Fails a request whose first check could not be completed. A request that was admitted before stays pending.
+   */
   @Override
   public void onCheckFailed(PendingRequest<R> pending, RuntimeException failure) {
     if (pending.request() == null) {
@@ -291,7 +301,9 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
     }
   }
 
-  /** A stopped engine and an expired request are failures, but are reported in other ways. */
+  /**
+   * Handles the pool's response to a submission. Ignores the failures due to a stopped engine or an expired request, which are reported in other ways.
+   */
   private void onSubmitted(
       PendingRequest<R> pending,
       Envelope request,
@@ -325,7 +337,9 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
     }
   }
 
-  /** Copies of a request can differ in their signatures, and are then submitted separately. */
+  /**
+   * Returns whether another pending request has exactly the same encoding. Copies of a request can differ in their signatures, and are then submitted separately.
+   */
   private boolean isFollowedByOthers(PendingRequest<R> pending, Envelope request) {
     return byRequest.getOrDefault(request.id(), Set.of()).stream()
         .anyMatch(
@@ -378,7 +392,9 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
     }
   }
 
-  /** Postponed calls go into a new request, since this one will not run again. */
+  /**
+   * Answers the callers of an executed request and closes it. Postponed calls go into a new request, since this one will not run again.
+   */
   private void settle(PendingRequest<R> pending, Executed<R> executed) {
     List<Call<R>> calls = pending.calls();
     List<CallResult<R>> results =
@@ -437,11 +453,14 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
         && quarantined(pending).isEmpty();
   }
 
-  /** An observer never tries a request itself, so it goes by the time. */
+  /**
+   * Lowers the rank of a request that is postponed, overdue or no longer awaited by any caller, and updates its place in the wait queues. An observer never executes pending requests, so it can only tell from the waiting time that one is postponed.
+   */
   private void demote(PendingRequest<R> pending, Envelope request, long now) {
     boolean isPostponed = admissions.isPostponed(request);
     boolean isOverdue = isLongAgo(now - pending.submittedNanos(), pending.submittedHeight());
-    // While blocks have no calls, it does not wait for space in them.
+    // If recent blocks had no calls, an overdue request is not waiting for block space, so it
+    // leaves the wait queue.
     admitted.review(
         pending, isPostponed || isOverdue && isLongAgo(now - lastCallNanos, lastCallHeight));
     if (pending.calls().stream().allMatch(call -> call.answer().isDone())) {
@@ -455,7 +474,9 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
     return elapsedNanos >= OVERDUE_NANOS && seen.height().value() - height >= OVERDUE_BLOCKS;
   }
 
-  /** An observer cannot ask for a block in any other way. */
+  /**
+   * Sends a barrier to make the leaders propose, if admitted requests have waited for 1 s without a block. An observer cannot ask for a block in any other way.
+   */
   private void remind(long now) {
     if (admitted.isEmpty()) {
       idleSince = now;
@@ -527,7 +548,9 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
     answerEach(calls, i -> calls.get(i).settle(failure));
   }
 
-  /** Each answer is a task of its own, because one caller's code may wait for another's answer. */
+  /**
+   * Settles all calls, and then completes each caller's future in a separate callback task, because one caller's code may wait for another's result.
+   */
   private void answerEach(List<Call<R>> calls, IntConsumer settle) {
     IntStream.range(0, calls.size()).forEach(settle);
     Scheduler scheduler = node.scheduler();

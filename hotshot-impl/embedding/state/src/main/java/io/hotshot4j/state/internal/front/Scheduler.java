@@ -4,16 +4,22 @@ import io.hotshot4j.node.NodeRun;
 
 /** Threads, time and randomness, which a simulator replaces. Any thread. */
 public interface Scheduler {
-  /** A simulator's extension of a node. */
+  /**
+   * A node extension with which a simulator supplies its own scheduler.
+   */
   interface Source {
     /** Returns a scheduler that ends with the run. */
     Scheduler open(NodeRun run);
   }
 
-  /** Runs a task on the one thread of this package, in the order of the calls. */
+  /**
+   * Runs a task on the scheduler's single main thread, in submission order.
+   */
   void execute(Runnable task);
 
-  /** Runs a task on that thread after a delay. */
+  /**
+   * Runs a task on the scheduler's main thread after a delay.
+   */
   void schedule(long delayMillis, Runnable task);
 
   /** Runs a caller's code, which may block, on another thread. */
@@ -24,7 +30,9 @@ public interface Scheduler {
     callBack(task);
   }
 
-  /** Like {@link #query}, for an outsider's question, which must not delay those queries. */
+  /**
+   * Runs an untrusted client's query. Like {@link #query}, but the task must not delay the queries submitted with that method.
+   */
   default void question(Runnable task) {
     query(task);
   }

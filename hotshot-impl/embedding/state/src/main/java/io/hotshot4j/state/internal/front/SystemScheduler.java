@@ -12,11 +12,15 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Real threads and clocks. */
+/**
+ * The {@code Scheduler} that uses real threads and the system's clocks.
+ */
 public final class SystemScheduler implements Scheduler, AutoCloseable {
   private static final int CALLBACK_THREADS = 4;
 
-  /** The pool adds a thread while a caller's code waits for a future, up to this number. */
+  /**
+   * The maximum size of the callback pool, which adds a thread while a caller's code waits for a future.
+   */
   static final int MAX_CALLBACK_THREADS = 128;
 
   private static final int QUERY_THREADS = 16;
@@ -162,7 +166,9 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
     return random.nextLong();
   }
 
-  /** Finishes the tasks that are due, and waits up to 5 s for that unless one of them calls it. */
+  /**
+   * Shuts down after the tasks that are due. Waits up to 5 s for them, unless called from one of this scheduler's threads.
+   */
   @Override
   public void close() {
     long deadline = nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS);

@@ -12,8 +12,7 @@ final class WaitQueue<R> {
   private static final long QUICK_NANOS = 1_000_000_000L;
 
   /**
-   * The time in each second for checking requests that are then refused as excess load. Only a
-   * check tells a request's priority, but it competes with blocks for the backend and the cache.
+   * The time per second that may be spent on checking requests that are then refused as excess load. Only a check reveals a request's priority, but it competes with blocks for the backend and the cache.
    */
   private static final long REFUSAL_NANOS = 125_000_000L;
 
@@ -22,13 +21,15 @@ final class WaitQueue<R> {
   private final TokenBucket refusals;
   private long refusedPriority;
 
-  /** The one that leaders take last comes first. */
+  /**
+   * The waiting requests in reverse order of service: lowest priority first, and the newest first within a priority.
+   */
   private final TreeMap<Position<R>, PendingRequest<R>> waiting =
       new TreeMap<>(
           Comparator.comparingLong((Position<R> it) -> it.priority)
               .thenComparingLong(it -> -it.number));
 
-  // Of the last request that was served quickly.
+  // The submission time and the priority of the last request that was served within QUICK_NANOS.
   private long quickSubmittedNanos;
   private long quickPriority;
 
@@ -68,7 +69,9 @@ final class WaitQueue<R> {
     delay.onProgress();
   }
 
-  /** Lowers the rate, because a block has had no space for the requests that remain. */
+  /**
+   * Lowers the estimated service rate, because a block has had no space for the requests that remain.
+   */
   synchronized void onCrowdedOut() {
     if (!waiting.isEmpty()) {
       delay.onServed(0);
@@ -78,7 +81,8 @@ final class WaitQueue<R> {
   /** Notes that a block has run so many calls of a request. */
   synchronized void onServed(PendingRequest<R> pending, Position<R> at, int calls) {
     if (waiting.remove(at, pending)) {
-      // The rest of a batch comes back, so it still counts as waiting.
+      // The calls that did not run are submitted again, so they still count as waiting when the
+      // rate is updated.
       delay.remove(at.ticket, calls);
       delay.onServed(calls);
       delay.remove(at.ticket, pending.calls().size() - calls);
@@ -104,11 +108,13 @@ final class WaitQueue<R> {
   /** Notes that a request whose check began at this time has been refused. */
   synchronized void onRefused(long priority, long startNanos) {
     refusedPriority = priority;
-    // The check may have waited through an outage of the backend.
+    // Limit the debt, because the check may have waited through an outage of the backend.
     refusals.takeWithLimitedDebt(scheduler.nanoTime() - startNanos);
   }
 
-  /** Without time for its check, a request is taken to be like the last one that was refused. */
+  /**
+   * Returns whether to refuse a request without checking it. That happens if the time budget for checking refused requests is used up, and a request with the last refused priority would be refused again.
+   */
   synchronized boolean refusesUnchecked(long dueNanos) {
     return refusals.nanosUntilOpen() > 0 && refuses(refusedPriority, dueNanos);
   }

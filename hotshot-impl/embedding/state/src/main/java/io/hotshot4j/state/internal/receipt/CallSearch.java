@@ -39,7 +39,9 @@ public final class CallSearch {
 
   private static final Pattern CURSOR = Pattern.compile("(\\d{1,18})-(\\d{1,9})");
 
-  /** Sorted, by the first height of a complete group. */
+  /**
+   * The sorted hash codes of the clients and request ids in each completely read group of blocks, keyed by the group's first height.
+   */
   private final ConcurrentNavigableMap<Long, int[]> fingerprints = new ConcurrentSkipListMap<>();
 
   private final Lock turn = new ReentrantLock(true);
@@ -94,7 +96,9 @@ public final class CallSearch {
     private final int limit;
     private final Position before;
 
-    /** The newest first. */
+    /**
+     * The matches for the page, newest first.
+     */
     private final Deque<Match> found = new ArrayDeque<>();
 
     private long foundBytes;
@@ -132,7 +136,8 @@ public final class CallSearch {
 
     /** Reads a group in ascending order, and keeps its newest matches that fit into the page. */
     private void read(long first) throws IOException {
-      // A state is readable a moment before the log counts its receipt.
+      // Read up to the requested height even if log.newest() is lower: a block's state becomes
+      // readable just before the log counts its receipt.
       long newest = Math.max(log.newest(), before.height() - (before.index() == 0 ? 1 : 0));
       long last = Math.min(first + GROUP - 1, newest);
       boolean isWhole = last == first + GROUP - 1;

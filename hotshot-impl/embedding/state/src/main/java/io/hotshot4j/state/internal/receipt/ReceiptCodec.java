@@ -34,7 +34,9 @@ import java.util.Optional;
  * before the calls.
  */
 final class ReceiptCodec {
-  /** A decided block must be applied however much it has emitted. */
+  /**
+   * The maximum size of a stored receipt. A larger one is dropped, because a decided block must be applied however many events it has emitted.
+   */
   static final int MAX_BYTES = 64 << 20;
 
   private static final int MAX_REASON_CHARS = 1024;
@@ -165,7 +167,9 @@ final class ReceiptCodec {
     return new OfBlock(height, time, begin, List.copyOf(messages), List.copyOf(calls), end);
   }
 
-  /** The only event that is stored with a failed message is its refund. */
+  /**
+   * Returns the receipt of an L1 message. The only event that is stored with a failed message is its refund.
+   */
   private static MessageReceipt receipt(L1Message message, Ending how) throws DecodeException {
     if (how.status() == Status.DONE) {
       return new OfMessage(message, Optional.empty(), Optional.empty(), how.events());

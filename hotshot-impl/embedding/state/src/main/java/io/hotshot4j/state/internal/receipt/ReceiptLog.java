@@ -35,7 +35,9 @@ public final class ReceiptLog {
   private volatile Runnable onChange = () -> {};
   private volatile Entry latest;
 
-  /** Rises before a write deletes, so that a reader can tell pruning from damage. */
+  /**
+   * The height of the oldest retained receipt. It is raised before a write deletes receipts, so that a reader can distinguish pruning from damage.
+   */
   private volatile long oldest;
 
   private volatile boolean isClosed;
@@ -89,12 +91,15 @@ public final class ReceiptLog {
     onChange.run();
   }
 
-  /** Prunes each receipt whose successors fill the limit, and returns the new one's entry. */
+  /**
+   * Adds to {@code removed} the oldest receipts that are not needed to fill the size limit, and returns the entry for the new receipt.
+   */
   private Entry pruneFor(Bytes receipt, List<Range> removed) {
     long total = latest.totalBytes() + Entry.cost(receipt);
     long height = latest.oldest();
     long part = latest.firstPart();
-    // This frees more than is added, but spreads the work after the limit has been lowered.
+    // Limit the receipts pruned per block. The limit frees more than is added, but spreads the work
+    // after the size limit has been lowered.
     long last = Math.min(latest.height(), height + BATCH + Entry.cost(receipt) / Entry.OVERHEAD);
     for (; total > limit && height <= last; height++) {
       // A damaged entry is pruned at once, and its parts with those of the next one.
@@ -134,7 +139,9 @@ public final class ReceiptLog {
     return read(LongStream.rangeClosed(first, last).map(Entry::id).boxed().toList());
   }
 
-  /** Treats a corrupt record as missing, so that it costs its own receipt and nothing else. */
+  /**
+   * Reads records from the backend. Treats a corrupt record as missing, so that only its own receipt is lost.
+   */
   Map<Long, Bytes> read(List<Long> ids) throws IOException {
     try {
       return backend.read(ids);

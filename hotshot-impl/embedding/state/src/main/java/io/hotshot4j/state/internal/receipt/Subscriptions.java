@@ -29,7 +29,9 @@ public final class Subscriptions {
   private static final NodeLog LOG = new NodeLog(Subscriptions.class);
   private static final long CLOSE_NANOS = 5_000_000_000L;
 
-  /** How soon a subscriber notices a new run, a confirmed state or a repaired backend. */
+  /**
+   * The interval at which an idle subscriber polls, to notice a restart of the node, a confirmed state or a repaired backend.
+   */
   private static final long RETRY_MILLIS = 250;
 
   private final Set<Follower> open = ConcurrentHashMap.newKeySet();
@@ -57,7 +59,9 @@ public final class Subscriptions {
     return follower;
   }
 
-  /** Returns whether the calling thread reads receipts. It repeats a failed read by itself. */
+  /**
+   * Returns whether the calling thread is reading receipts from the backend for a subscription. Such a thread retries a failed read itself.
+   */
   public boolean isReading() {
     return turn.isHeldByCurrentThread();
   }

@@ -16,7 +16,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Writes one head after the other to a backend. Only flushes are written by several threads. */
+/**
+ * Writes updates to a backend one at a time, each with a new head. Only flushes may be written from several threads.
+ */
 final class BackendWriter {
   private static final NodeLog LOG = new NodeLog(BackendWriter.class);
 
@@ -34,7 +36,9 @@ final class BackendWriter {
 
   private volatile BooleanSupplier isOnlyCopy = () -> false;
 
-  /** The stored head does not count, because an earlier run may not have synced it. */
+  /**
+   * The height of the last write that this run knows to be durable. The head found at startup does not count, because an earlier run may not have synced it.
+   */
   private volatile BlockHeight durable = BlockHeight.GENESIS;
 
   private boolean hasWarned;
@@ -58,7 +62,9 @@ final class BackendWriter {
     isOnlyCopy = condition;
   }
 
-  /** Returns the height from which a start after a power failure may need blocks. Any thread. */
+  /**
+   * Returns the height of the state that is relied on to survive a power failure. A restart may need to replay the blocks above it. Thread-safe.
+   */
   BlockHeight recoverableHeight() {
     return isOnlyCopy.getAsBoolean() ? durable : head.version().height();
   }

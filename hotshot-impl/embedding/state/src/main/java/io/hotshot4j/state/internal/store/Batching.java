@@ -3,26 +3,33 @@ package io.hotshot4j.state.internal.store;
 import java.time.Duration;
 
 /**
- * How much work is collected for one call to a backend.
+ * Settings for how much work is batched into one call to a backend.
  *
- * @param flushBytes the heap that unwritten changes take when a flush begins
- * @param flushesPerSweep the flushes that a {@link Sweep} of a small state takes; with 1, that of
- *     any state
- * @param idsPerRead the most records in one read
+ * @param flushBytes the heap size of the unwritten changes at which a flush begins
+ * @param flushesPerSweep the number of flushes over which a {@link Sweep} of a small state is spread; with 1, each flush sweeps everything, whatever the state's size
+ * @param idsPerRead the maximum number of records in one read
  */
 public record Batching(long flushBytes, int flushesPerSweep, int idsPerRead) {
-  /** A flush sweeps about so much of a large state. */
+  /**
+   * The approximate share of a large state, in bytes, from which one flush deletes stale records.
+   */
   private static final long SWEPT_BYTES = 4 << 20;
 
   private static final long MAX_DATABASE_BYTES = 96 << 20;
 
-  /** Each block is a flush. */
+  /**
+   * Settings without batching: each block is flushed separately.
+   */
   static final Batching NONE = of(0);
 
-  /** For any backend, including one that keeps its records on the heap. */
+  /**
+   * Settings with 2 MiB flushes, which suit any backend, including one that keeps its records on the heap.
+   */
   public static final Batching SMALL = of(2 << 20);
 
-  /** A database rewrites a page for each scattered deletion, unless many come together. */
+  /**
+   * Settings with large batches for a database, which rewrites a page for each scattered deletion unless many come together.
+   */
   public static final Batching DATABASE =
       new Batching(Math.min(MAX_DATABASE_BYTES, Runtime.getRuntime().maxMemory() / 16), 4, 512);
 

@@ -69,7 +69,8 @@ public final class Flusher implements AutoCloseable {
         signal = new CompletableFuture<>();
         sinceNanos = time.nanoTime();
       } else if (seen.equals(versions.current().height()) && versions.hasFewChanges()) {
-        // Under load, a quiet second is only a slow block.
+        // Flush after a quiet second only if there are few changes. Under load, a quiet second only
+        // means a slow block.
         versions.flush();
       } else if (time.nanoTime() - sinceNanos >= maxAge.toNanos()) {
         versions.beginFlush();
@@ -86,7 +87,9 @@ public final class Flusher implements AutoCloseable {
     }
   }
 
-  /** Writes a last flush, but waits only briefly for it, because the log has its blocks. */
+  /**
+   * Stops the thread after a last flush. Waits at most 5 s for that flush, because its blocks can be replayed from the consensus log.
+   */
   @Override
   public void close() {
     isClosing = true;
@@ -95,7 +98,8 @@ public final class Flusher implements AutoCloseable {
       if (await(ended, CLOSE)) {
         task.stop();
       } else {
-        // Another thread interrupts it and waits, because the backend may never return.
+        // Interrupt and join the flushing thread from another thread, because the backend may never
+        // return.
         time.daemons().start("hotshot-closing-backend", task::stop);
       }
     } catch (InterruptedException e) {

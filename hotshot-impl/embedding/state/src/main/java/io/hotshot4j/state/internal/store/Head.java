@@ -10,12 +10,12 @@ import io.hotshot4j.state.internal.trie.Nodes;
 import io.hotshot4j.transport.PeerId;
 
 /**
- * The head of a backend.
+ * The backend's root record, which every write replaces. It identifies the stored version of the state, its chain and its owner.
  *
- * @param owner the node that writes to it
+ * @param owner the node that writes to the backend
  * @param revision a number that differs for each write
  * @param nextId the first id above the records of the state
- * @param firstStale the oldest list of {@link Stale} records
+ * @param firstStale the number of the oldest list of {@link Stale} records
  * @param nextStale the number of the next such list
  */
 record Head(

@@ -32,10 +32,14 @@ final class History {
   /** The record of height h has this id minus h, far below the lists of stale records. */
   private static final long FIRST_ID = -(1L << 60);
 
-  /** The same for the writes of the block at height h. */
+  /**
+   * The record with the writes of the block at height h has this id minus h.
+   */
   private static final long FIRST_WRITES_ID = -(3L << 59);
 
-  /** The record of a version between flushes has -1 here, where that of a flush has its height. */
+  /**
+   * The offset that distinguishes the two forms of a version's record: a version between flushes has -1 there, and a flushed version has its height.
+   */
   private static final int MARK_OFFSET = 48;
 
   /** The bytes of a version in addition to its decision: its entry, its record and its list. */
@@ -46,7 +50,9 @@ final class History {
   private Retention limits = Retention.NONE;
   private long bytes;
 
-  /** The latest entries' own tries, which most reads of the past ask for. */
+  /**
+   * The in-memory tries of the most recent retained versions, by height. Most historical reads ask for these.
+   */
   private final TreeMap<Long, Recent> recent = new TreeMap<>();
 
   private long recentBytes;
@@ -56,11 +62,11 @@ final class History {
   /**
    * A retained version.
    *
-   * @param version with the trie of its flush
-   * @param flush the height of the last flush that is not above it
-   * @param firstList the first list of stale records that it needs
-   * @param bytes the most space that it takes in addition to its successor
-   * @param leaf that of its decision, since one proof may need the leaves of all versions
+   * @param version the version, but with the trie of the flush at height {@code flush}
+   * @param flush the height of the last flush at or below the version
+   * @param firstList the first list of stale records that the version needs
+   * @param bytes the most space that the version takes in addition to its successor
+   * @param leaf the leaf of the version's block, kept in memory because one proof may need the leaves of all versions
    */
   record Entry(
       Version version,
@@ -143,10 +149,10 @@ final class History {
   }
 
   /**
-   * Retains a version as the limits allow.
+   * Adds the version that a new block supersedes to the history, and drops the oldest versions beyond the limits.
    *
-   * @param head that of the last flush
-   * @param writes those that led to the version, which a flush does not need
+   * @param head the head of the last flush
+   * @param writes the encoded writes that produced the version; not needed if the version was flushed
    * @param replacedBytes the space of the records that the next block replaces
    */
   void supersede(

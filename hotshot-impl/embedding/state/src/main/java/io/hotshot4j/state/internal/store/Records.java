@@ -7,6 +7,8 @@ import java.util.Map;
 
 /** Reads records, whether or not they have reached the backend. Any thread. */
 public interface Records {
-  /** Returns those of up to 32 records that exist. */
+  /**
+   * Returns the existing records with these ids, of which there may be at most 32.
+   */
   Map<Long, Bytes> read(List<Long> ids) throws IOException;
 }

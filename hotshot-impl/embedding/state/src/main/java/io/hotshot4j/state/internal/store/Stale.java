@@ -22,7 +22,8 @@ final class Stale {
 
   /** Returns the same ids in ascending ranges that do not touch each other. */
   static List<Range> merge(List<Range> ranges) {
-    // A union does not depend on which end belongs to which start.
+    // Sort the starts and the ends separately: a union does not depend on which end belongs to
+    // which start.
     long[] firsts = ranges.stream().mapToLong(Range::first).sorted().toArray();
     long[] lasts = ranges.stream().mapToLong(Range::last).sorted().toArray();
     List<Range> merged = new ArrayList<>();
@@ -46,7 +47,9 @@ final class Stale {
     return lists;
   }
 
-  /** Returns the ranges that a step of the sweep deletes, and the lists that it completes. */
+  /**
+   * Returns the ids that a step of the sweep deletes: the stale records that are due, and the lists whose records have then all been deleted.
+   */
   static List<Range> read(StoredNodes records, Sweep before, Sweep after) {
     long until = after.newest();
     List<Range> ranges = new ArrayList<>();

@@ -19,7 +19,9 @@ final class StoredNodes implements Nodes {
   /** The most records that any backend reads in one call. */
   static final int BATCH = 32;
 
-  /** A leaf may have 1 MiB, so a batch also ends once it may have this length. */
+  /**
+   * The estimated size at which a batch of reads ends, even with few ids, since a leaf may have 1 MiB.
+   */
   private static final long BATCH_BYTES = 16 << 20;
 
   private final IntSupplier idsPerRead;
@@ -42,7 +44,9 @@ final class StoredNodes implements Nodes {
     return node;
   }
 
-  /** A scan adds nothing to the cache, since it would evict everything else. */
+  /**
+   * Loads nodes in batches and passes each to {@code loaded}. Does not cache them, because a scan would evict everything else.
+   */
   @Override
   public void loadAll(List<Ref> refs, BiConsumer<Ref, Node> loaded) {
     List<Ref> missing = new ArrayList<>();
@@ -77,7 +81,7 @@ final class StoredNodes implements Nodes {
     if (unsaved != null) {
       return unsaved;
     }
-    // No hash covers the ids, so a damaged one may name another cached node.
+    // Compare the hash: no hash covers the ids, so a damaged id may refer to another cached node.
     Node cached = cache.get(ref.id());
     return cached != null && cached.hash().equals(ref.hash()) ? cached : null;
   }

@@ -3,7 +3,7 @@ package io.hotshot4j.state.internal.store;
 import java.util.Arrays;
 
 /**
- * How far the lists of {@link Stale} records have been deleted. Immutable.
+ * Tracks the progress of deleting the records in the {@link Stale} lists. Immutable.
  *
  * <p>A database rewrites a page for each scattered deletion. So the ids are divided into stripes
  * that take turns, and each turn finds several stale records on a page. Only the oldest position is
@@ -12,7 +12,9 @@ import java.util.Arrays;
 final class Sweep {
   static final int STRIPES = 32;
 
-  /** So many consecutive ids, which fill dozens of pages, are in the same stripe. */
+  /**
+   * The number of consecutive ids that belong to the same stripe. Their records fill dozens of pages.
+   */
   private static final int WIDTH = 1024;
 
   /** The first list that has not been deleted from each stripe. */
@@ -30,7 +32,9 @@ final class Sweep {
     this.nextStripe = nextStripe;
   }
 
-  /** Returns the result of deleting the lists below a number from the next stripes. */
+  /**
+   * Returns the progress after the next {@code stripes} stripes have had their records deleted for all lists below {@code untilList}.
+   */
   Sweep advance(int stripes, long untilList) {
     long[] next = positions.clone();
     for (int i = 0; i < stripes; i++) {
@@ -50,8 +54,7 @@ final class Sweep {
   }
 
   /**
-   * Returns whether the range that begins at an id has been deleted. The history's records have
-   * negative ids and wait for no turn, so that a restart finds no version whose nodes are missing.
+   * Returns whether the range that begins at an id, in this stale list, has been deleted. The history's records have negative ids and are deleted with the first stripe that reaches their list, so that a restart finds no version whose nodes are missing.
    */
   boolean hasDeleted(long list, long id) {
     return list < (id < 0 ? newest() : positions[(int) (id / WIDTH % STRIPES)]);

@@ -31,8 +31,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decided state. Records are never changed, and those of a pinned or retained version are not
- * deleted, so readers and the writer do not wait for each other.
+ * Stores the decided state, in its latest version and the retained past ones. Records are never changed, and those of a pinned or retained version are not deleted, so readers and the writer do not wait for each other.
  *
  * <p>The backend holds a flush, and the consensus log the blocks above it. A flush <i>begins</i> by
  * numbering the new nodes of the latest version, and is then written while further blocks are
@@ -55,12 +54,16 @@ public final class Versions {
   /** The record of the latest block's writes, if the history needs one and they fit. */
   private Optional<Bytes> latestWrites = Optional.empty();
 
-  /** That of the last flush that has begun. */
+  /**
+   * The head of the last flush that has begun.
+   */
   private Head head;
 
   private Sweep sweep;
 
-  /** How many more lists the sweep may reach. This works off a backlog without a long pause. */
+  /**
+   * The number of further stale lists that the sweep may process. The limit works off a backlog without a long pause.
+   */
   private long sweepLists;
 
   private volatile Version current;
@@ -135,7 +138,8 @@ public final class Versions {
     }
     current = head.version();
     if (current().height().equals(BlockHeight.GENESIS) && !head.genesis().equals(genesis.hash())) {
-      // A failed start may have left it, and it holds nothing but the result of genesis().
+      // Accept a state at height 0 with another genesis: a failed start may have left it, and it
+      // holds nothing but the result of genesis().
       head = head.ofChain(genesis.hash());
     }
     requireOwn("chain", "genesis", head.genesis(), genesis.hash());
@@ -172,13 +176,15 @@ public final class Versions {
     return writer.head().version().height();
   }
 
-  /** Returns the height from which a start after a power failure may need blocks. Any thread. */
+  /**
+   * Returns the height of the state that is relied on to survive a power failure. A restart may need to replay the blocks above it. Thread-safe.
+   */
   public BlockHeight recoverableHeight() {
     return writer.recoverableHeight();
   }
 
   /**
-   * Makes flushes durable, and relies only on those that are.
+   * Makes flushes durable while a condition holds. Only durable flushes then advance the recoverable height.
    *
    * @param isOnlyCopy whether no snapshot could replace a flush that is lost
    */
@@ -192,9 +198,9 @@ public final class Versions {
   }
 
   /**
-   * Stops writing each block within its commit. Call it before the first commit.
+   * Switches from writing each block during its commit to batched flushes in the background. Call it before the first commit.
    *
-   * @param listener is told when a flush has begun, and of the first block after it
+   * @param listener called when a flush has begun, and for the first block after it
    */
   public void writeBehind(Batching limits, Runnable listener) {
     batching = limits;
@@ -254,8 +260,7 @@ public final class Versions {
   }
 
   /**
-   * Continues with a trie that these writes have derived from the current one, and changes other
-   * records along with it. Waits if a flush is due before the last one is written.
+   * Makes a decided block's trie, which {@code writes} derived from the current one, the latest version, and applies the changes to other records along with it. Blocks if a flush is due before the previous one is written.
    *
    * @throws BackendException if a flush has failed. The state must then be opened again
    */
@@ -332,11 +337,14 @@ public final class Versions {
     writeFlush();
   }
 
-  /** Returns whether the flush of the current version has begun. */
+  /**
+   * Begins a flush if there are changes and the previous flush is written. Returns whether the current version is now part of a flush that has begun.
+   */
   private boolean tryBegin() {
     synchronized (lock) {
       if (writer.isIdle() && hasChanges()) {
-        // Their ids are negative, so they come first in the lists.
+        // Mark the history's records as stale. Their ids are negative, so they come first in the
+        // stale lists.
         history
             .recordsBetween(head.version().height().value(), current.height().value())
             .forEach(unwritten::markStale);
@@ -416,12 +424,14 @@ public final class Versions {
     } finally {
       writer.endRestore();
       if (writer.hasFailed()) {
-        onWork.run(); // The thread for flushes stops the node.
+        onWork.run(); // Wake the flushing thread, which sees the failure and stops the node.
       }
     }
   }
 
-  /** Writes a version that no block leads to, and only then shows it to readers. */
+  /**
+   * Writes a version that does not result from executing a block (the initial state or a snapshot), and only then makes it visible to readers.
+   */
   private void switchTo(Version version, long firstId, Unwritten changes) {
     Flush next;
     synchronized (lock) {
@@ -443,7 +453,9 @@ public final class Versions {
     }
   }
 
-  /** The last flush counts as retained, because the current version builds on it. */
+  /**
+   * Returns the number of the first stale list that a retained version still needs. The last flush counts as retained, because the current version builds on it.
+   */
   private long firstRetained() {
     return history.oldest().map(History.Entry::firstList).orElse(head.nextStale());
   }

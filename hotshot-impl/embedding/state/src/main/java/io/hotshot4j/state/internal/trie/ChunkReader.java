@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts exactly the chunks of {@link ChunkWriter}. Each node's hash is known before it arrives.
+ * Verifies a snapshot chunk by chunk, and accepts only the exact chunks that {@link ChunkWriter} produces. Each node's hash is known from its parent before the node arrives.
  */
 public final class ChunkReader implements SnapshotVerifier {
   private final Hash commitment;
@@ -33,7 +33,9 @@ public final class ChunkReader implements SnapshotVerifier {
     return accept(chunk, (ref, node) -> {});
   }
 
-  /** The same, and passes on each node once it is verified. */
+  /**
+   * Verifies the next chunk, passes each of its nodes to {@code verified}, and returns whether the snapshot is complete.
+   */
   public boolean accept(Bytes chunk, BiConsumer<Ref, Node> verified) throws DecodeException {
     if (!hasHeader) {
       return acceptHeader(chunk);

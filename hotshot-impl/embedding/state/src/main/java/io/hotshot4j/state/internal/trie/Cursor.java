@@ -20,10 +20,14 @@ public final class Cursor {
   /** A whole subtree of up to this size is loaded level by level. */
   private static final long SUBTREE_BYTES = 32 << 10;
 
-  /** A short scan reads less ahead: so much for each node that it has visited. */
+  /**
+   * The subtree size that may be read ahead for each node visited so far, so that a short scan reads less ahead.
+   */
   private static final long SUBTREE_BYTES_PER_NODE = 256;
 
-  /** The first nodes go through the cache, because most scans want only an entry or two. */
+  /**
+   * The number of nodes at the start of a scan that are loaded through the cache, because most scans want only an entry or two.
+   */
   private static final int CACHED_NODES = 8;
 
   private final Nodes nodes;

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  * for each next nibble. A leaf has none, and its depth includes the end of its key.
  */
 public final class Node {
-  /** One more than the limit for applications, for the byte that names the key space. */
+  /**
+   * The maximum key length: the limit for applications, plus 1 byte that identifies the key space.
+   */
   static final int MAX_KEY_BYTES = 257;
 
   static final int MAX_VALUE_BYTES = 1 << 20;
@@ -67,7 +69,7 @@ public final class Node {
 
   /** Returns the first depth, between two limits, at which two keys take different slots. */
   static int shared(Bytes one, Bytes other, int from, int limit) {
-    // Each written leaf compares its whole key.
+    // Fast path for equal keys, which is common: each written leaf compares its whole key.
     int depth = one.equals(other) ? Math.max(from, limit) : from;
     while (depth < limit && slot(one, depth) == slot(other, depth)) {
       depth++;
@@ -105,7 +107,9 @@ public final class Node {
     return size;
   }
 
-  /** Returns what it takes to replace this node, which leaves out a long value. */
+  /**
+   * Returns this node, or for a leaf with a long value a copy without the value. That is enough to replace the node, and takes less memory.
+   */
   Node outline() {
     return value.length() <= SHORT_VALUE_BYTES
         ? this

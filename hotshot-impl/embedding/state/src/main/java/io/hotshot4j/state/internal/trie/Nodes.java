@@ -4,12 +4,16 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Where a trie gets its nodes. Failures are unchecked exceptions. */
+/**
+ * Loads the nodes of a trie. Failures are unchecked exceptions.
+ */
 public interface Nodes {
   /** Returns a node that is likely to be needed again. */
   Node load(Ref ref);
 
-  /** Returns a node if that takes no read. */
+  /**
+   * Returns a node if it is available without reading from storage, or else null.
+   */
   default @Nullable Node inMemory(Ref ref) {
     return load(ref);
   }

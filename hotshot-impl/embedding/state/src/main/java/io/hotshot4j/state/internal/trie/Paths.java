@@ -12,11 +12,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored nodes on the paths to the keys that a block writes. They are loaded level by level, in
- * batches, and held until the writes are applied, however small the cache is. Used by one thread.
+ * Prefetches the stored trie nodes on the paths to the keys that a block writes. They are loaded level by level, in batches, and held until the writes are applied, however small the cache is. Used by one thread.
  */
 public final class Paths {
-  /** Loading while a call writes makes that time count in the budgets of leaders and voters. */
+  /**
+   * The number of waiting keys at which their paths are loaded. Loading during a call's writes, and not only at the end of the block, makes that time count in the budgets of leaders and voters.
+   */
   private static final int KEYS_PER_ROUND = 512;
 
   private final Trie trie;
@@ -29,7 +30,9 @@ public final class Paths {
     this.trie = trie;
   }
 
-  /** Announces a write. */
+  /**
+   * Registers a key that will be written, so that the nodes on its path are loaded.
+   */
   public void add(Bytes key) {
     descend(key, trie.root());
     if (waiting.size() >= KEYS_PER_ROUND) {
@@ -37,7 +40,9 @@ public final class Paths {
     }
   }
 
-  /** Like {@link Trie#with}. */
+  /**
+   * Loads the remaining paths, and returns the trie after these writes, like {@link Trie#with}.
+   */
   public Trie with(SortedMap<Bytes, Optional<Bytes>> writes, Consumer<Ref> replaced) {
     loadWaiting();
     return new Trie(trie.nodes(), new Trie(this::load, trie.root()).with(writes, replaced).root());

@@ -35,7 +35,9 @@ public final class Ref {
     return new Ref(reader.hash(), reader.i64(), 0);
   }
 
-  /** Writes the part that is the same on every node. */
+  /**
+   * Writes the hash and the size, which are the same on every replica, but not the local record id.
+   */
   public CanonicalWriter write(CanonicalWriter writer) {
     return writer.hash(hash).i64(size);
   }
@@ -59,7 +61,9 @@ public final class Ref {
     return unsaved;
   }
 
-  /** Returns the node if it is new in the decided state, which it is only once. */
+  /**
+   * Marks a new node as part of the decided state, and returns it. Returns null if it was marked before or already has a record id.
+   */
   public @Nullable Node markDecided() {
     if (isDecided || id != 0) {
       return null;

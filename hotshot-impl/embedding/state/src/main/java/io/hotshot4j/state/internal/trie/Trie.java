@@ -19,7 +19,9 @@ public record Trie(Nodes nodes, @Nullable Ref root) {
     return Sha256.hash(header(root));
   }
 
-  /** Returns what the commitment is the hash of, and what a snapshot starts with. */
+  /**
+   * Returns the trie's header, which encodes the root's hash and size. The commitment is the hash of the header, and a snapshot starts with it.
+   */
   static Bytes header(@Nullable Ref root) {
     Ref top = root == null ? new Ref(Hash.ZERO, 0, 0) : root;
     return top.write(CanonicalWriter.tagged("hotshot4j/state", 40)).toBytes();

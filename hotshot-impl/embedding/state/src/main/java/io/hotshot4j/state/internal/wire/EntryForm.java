@@ -9,7 +9,9 @@ import io.hotshot4j.l1.L1Entry;
 import java.util.List;
 import java.util.Optional;
 
-/** An entry from L1 as a transaction. Its first byte is a version that no request has. */
+/**
+ * Encodes and decodes an L1 entry as a block's first transaction. Its first byte is a version that no request has.
+ */
 public final class EntryForm {
   private static final int VERSION = 2;
 
@@ -24,7 +26,8 @@ public final class EntryForm {
 
   /** Returns the length of a payload with only the largest entry of so many members. */
   public static int maxPayloadBytes(int members) {
-    return 2 * Integer.BYTES + 1 + L1Entry.maxBytes(members) - Long.BYTES; // No namespace.
+    // Subtracts the namespace, which this transaction lacks.
+    return 2 * Integer.BYTES + 1 + L1Entry.maxBytes(members) - Long.BYTES;
   }
 
   /** Returns the entry with which a block's transactions begin, if any. */
@@ -38,7 +41,9 @@ public final class EntryForm {
         L1Entry.decode(Bytes.wrap(bytes.slice(1, bytes.length() - 1).toByteArray())));
   }
 
-  /** Returns what follows an entry or a switch. Another of these is a malformed request. */
+  /**
+   * Returns a block's requests: its transactions without a leading L1 entry or rules switch. A second entry or switch stays in the result, where it is a malformed request.
+   */
   public static List<Transaction> requests(List<Transaction> block) {
     return hasEntry(block) || SwitchForm.rules(block).isPresent()
         ? block.subList(1, block.size())

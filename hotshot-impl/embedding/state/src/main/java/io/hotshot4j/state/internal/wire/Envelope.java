@@ -37,7 +37,9 @@ public record Envelope(
     Hash id,
     Signature signature,
     Transaction encoded) {
-  /** Bounds how long the state has to remember a request. */
+  /**
+   * The maximum time by which a request's expiry may lie ahead of its block. It bounds how long the state has to remember a request.
+   */
   public static final long MAX_LIFETIME_MILLIS = 3_600_000;
 
   /** The maximum number of calls. */
@@ -133,7 +135,7 @@ public record Envelope(
     Hash id = ids.apply(bytes.slice(0, bytes.length() - reader.remaining()));
     Signature signature = new Signature(reader.bytes(Signature.MAX_LENGTH, "signature length"));
     reader.end();
-    // Verifiers cache keys, so a slice would keep its whole block in memory.
+    // Copy the key: verifiers cache keys, so a slice would keep its whole block in memory.
     PublicKey client = new PublicKey(Bytes.wrap(key.toByteArray()));
     return new Envelope(client, sequence, expiry, calls, id, signature, encoded);
   }

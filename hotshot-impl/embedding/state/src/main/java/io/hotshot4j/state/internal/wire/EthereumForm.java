@@ -20,7 +20,9 @@ import java.util.concurrent.CompletableFuture;
 public final class EthereumForm {
   static final int VERSION = 4;
 
-  /** About so many Ed25519 signatures take as long to verify as one of these. */
+  /**
+   * The approximate cost of verifying one Ethereum signature, in Ed25519 verifications.
+   */
   private static final int WEIGHT = 4;
 
   private static final Hash TYPE =
@@ -53,7 +55,9 @@ public final class EthereumForm {
         .join();
   }
 
-  /** Refuses what the typed data cannot express, and every other encoding of a signature. */
+  /**
+   * Throws unless EIP-712 typed data can express the request (a 20-byte address and one UTF-8 call) and its signature has the canonical encoding.
+   */
   static void requireWellFormed(Envelope request) throws DecodeException {
     int length = request.client().encoded().length();
     if (length != EthereumAddress.LENGTH) {
