@@ -1,5 +1,6 @@
 /** Runs a node: its builder, threads, wire format and transaction pool. */
-@SuppressWarnings("module") // The simulator is compiled later.
+// The simulator module, a target of the qualified exports, is compiled after this one.
+@SuppressWarnings("module")
 module io.hotshot4j.runtime {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
@@ -9,7 +10,8 @@ module io.hotshot4j.runtime {
   requires org.slf4j;
   requires static jdk.jfr;
 
-  // The published jar has a copy of its own, which needs these two.
+  // The published jar bundles its own copy of protobuf, which needs java.logging and
+  // jdk.unsupported.
   requires static com.google.protobuf;
   requires java.logging;
   requires jdk.unsupported;

@@ -1,5 +1,6 @@
 /** Consensus storage in files, which survives power loss, and in memory. */
-@SuppressWarnings("module") // The simulator is compiled later.
+// The simulator module, the target of the qualified export, is compiled after this one.
+@SuppressWarnings("module")
 module io.hotshot4j.storage {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;

@@ -1,5 +1,5 @@
 /** Code that the other modules share. It has no public API. */
-@SuppressWarnings("module") // Its users are compiled later.
+@SuppressWarnings("module") // The targets of the qualified exports are compiled after this module.
 module io.hotshot4j.support {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;
@@ -7,7 +7,7 @@ module io.hotshot4j.support {
   requires static com.fasterxml.jackson.core;
   // Only for the modules that use a database, which require it themselves.
   requires static java.sql;
-  // Likewise, for the modules that log.
+  // Only for the modules that log, which require it themselves.
   requires static org.slf4j;
 
   exports io.hotshot4j.support.internal.chain to

@@ -214,7 +214,8 @@ public final class GenesisFile {
     Set<String> known = new HashSet<>(extension.memberFields());
     known.addAll(List.of("key", "stake"));
     if (member.has("ethereum") && !known.contains("ethereum")) {
-      // The usual advice for an unknown field would lead to another genesis.
+      // Use a specific message: the usual advice for an unknown field would lead the user to a
+      // different genesis.
       throw new IllegalArgumentException(
           name
               + " has an 'ethereum' field, which is part of the genesis but only a node can read;"

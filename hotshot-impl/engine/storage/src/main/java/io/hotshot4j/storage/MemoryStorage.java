@@ -36,7 +36,9 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryStorage implements ConsensusStorage {
   private static final long DEFAULT_DECIDED_BYTES = 256L << 20;
 
-  /** A block: undecided, in its parts; decided, in the history with its proof behind it. */
+  /**
+   * A stored block. An undecided block is kept in {@code parts}; a decided block is kept in the history queue at {@code position}, followed by its proof.
+   */
   private record Held(
       Hash leaf,
       View view,
@@ -57,7 +59,9 @@ public final class MemoryStorage implements ConsensusStorage {
       return new Held(leaf, view, List.of(), at, length, why.length(), 0);
     }
 
-    /** The history is in the order of heights, so an older block stays in its parts. */
+    /**
+     * Returns this block as a decided block below the lowest retained height. Its bytes stay in {@code parts}, because the history queue is ordered by height.
+     */
     Held prepended() {
       return new Held(leaf, view, List.of(join(parts)), 0, 0, 0, length);
     }
@@ -86,7 +90,9 @@ public final class MemoryStorage implements ConsensusStorage {
   private final long maxDecidedBytes;
   private final Map<Hash, Held> blocks = new HashMap<>();
 
-  /** Those of the blocks that are not decided: few, so that pruning does not look at them all. */
+  /**
+   * The undecided subset of {@code blocks}, kept separately so that pruning need not scan all blocks.
+   */
   private final Map<Hash, Held> undecided = new HashMap<>();
 
   private final TreeMap<BlockHeight, Hash> decided = new TreeMap<>();

@@ -21,7 +21,9 @@ import java.util.function.LongConsumer;
  * <p>Any thread may read.
  */
 public final class StorageView implements AutoCloseable {
-  /** A write in progress can look torn for a moment, so reading is retried. */
+  /**
+   * The number of attempts to open a directory that is in use. A write in progress can briefly look torn.
+   */
   private static final int ATTEMPTS = 20;
 
   private final Path directory;
@@ -129,7 +131,8 @@ public final class StorageView implements AutoCloseable {
    */
   public void checkLog(LongConsumer done) throws IOException {
     new ClosedLog(disk).check(storage, done);
-    // This view has its own copies of the indexes that it has rebuilt.
+    // Check the index files through a fresh view of the disk, because this view has its own copies
+    // of the indexes that it has rebuilt.
     try (ViewDisk unchanged = new ViewDisk(directory)) {
       new ClosedLog(unchanged).checkIndexes();
     }

@@ -9,8 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A Merkle tree, of the form and with the inner nodes of RFC 6962, over the shares of members, with
- * its paths.
+ * A Merkle tree over the members' shares, which provides inclusion proofs. Its shape and inner nodes follow RFC 6962.
  */
 final class ShareTree {
   private final List<List<Hash>> levels = new ArrayList<>();
@@ -48,7 +47,9 @@ final class ShareTree {
     return path;
   }
 
-  /** Whether a path leads from a leaf of a tree with so many leaves to a root. */
+  /**
+   * Returns whether {@code path} proves that {@code leaf} is at {@code index} in a tree with this root and number of leaves.
+   */
   static boolean leadsTo(Hash root, Hash leaf, int index, int leaves, List<Hash> path) {
     Hash node = leaf;
     int used = 0;
@@ -66,7 +67,9 @@ final class ShareTree {
     return used == path.size() && node.equals(root);
   }
 
-  /** With the member's number, so that equal shares of two members are still told apart. */
+  /**
+   * Returns the leaf hash of a member's shares. It covers the member's number, so that equal shares of two members have different hashes.
+   */
   static Hash leaf(int member, Bytes shares) {
     MessageDigest digest = Sha256.digest();
     new CanonicalWriter(5).u8(0).i32(member).toBytes().updateDigest(digest);

@@ -43,7 +43,7 @@ public final class VidScheme {
    * @throws IllegalArgumentException if the length is out of range or a namespace extends past it
    */
   public Dispersal disperse(Bytes payload, NamespaceRanges namespaces) {
-    // Lengths are checked before the work.
+    // Construct the common data first, to validate the lengths before the costly encoding.
     VidCommon unproven = new VidCommon(payload.length(), namespaces, Hash.ZERO);
     Codeword codeword = code.encode(payload);
     List<Hash> leaves = new ArrayList<>(shape.members());

@@ -14,7 +14,9 @@ public final class BatchRules {
 
   private BatchRules() {}
 
-  /** Whether a batch has the decided blocks directly below the lowest one that is kept. */
+  /**
+   * Returns whether a batch prepends blocks: it decides the consecutive heights directly below {@code lowestKept} and has a superseding block record for each.
+   */
   public static boolean prepends(WriteBatch batch, long lowestKept) {
     long height = lowestKept - batch.decided().size();
     for (WriteBatch.DecidedRecord record : batch.decided()) {
@@ -29,7 +31,9 @@ public final class BatchRules {
     return batch.blocks().stream().anyMatch(it -> it.supersedes() && it.leaf().equals(leaf));
   }
 
-  /** Why the chain cannot begin anew with a batch, or null. */
+  /**
+   * Validates a batch for {@code beginAnew}, which must decide exactly one block, above {@code lastDecided}. Returns the error, or null if the batch is valid.
+   */
   public static @Nullable IllegalArgumentException problemWithBeginning(
       WriteBatch batch, long lastDecided, Predicate<Hash> isStored) {
     if (batch.decided().size() != 1) {
@@ -44,8 +48,7 @@ public final class BatchRules {
   }
 
   /**
-   * Why a batch cannot be appended, or null. Heights up to the last decided one are repeats after a
-   * restart and ignored.
+   * Validates a batch for appending. Returns the error, or null if the batch is valid. Heights up to the last decided one are ignored: they are repeated after a restart.
    */
   public static @Nullable IllegalArgumentException problemWith(
       WriteBatch batch, long lastDecided, Predicate<Hash> isStored) {

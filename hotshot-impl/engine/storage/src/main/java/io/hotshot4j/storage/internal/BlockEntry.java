@@ -3,14 +3,13 @@ package io.hotshot4j.storage.internal;
 import io.hotshot4j.api.types.Hash;
 
 /**
- * A block and where its records are.
+ * An index entry: a block and the locations of its records in the log.
  *
- * @param leaf its identity
- * @param view its view; of no meaning any more once it is decided
- * @param block its record; none if only the decision is left, because the segment of the block is
- *     gone
+ * @param leaf the hash of its leaf
+ * @param view its view; meaningless once the block is decided
+ * @param block the location of its block record; none if only the decision is left, because the block's segment was deleted
  * @param height its height once decided, else -1
- * @param proof its commit proof once decided, else none
+ * @param proof the location of its commit proof once decided, else none
  */
 record BlockEntry(Hash leaf, long view, Location block, long height, Location proof) {
   static BlockEntry undecided(Hash leaf, long view, Location block) {
@@ -25,7 +24,9 @@ record BlockEntry(Hash leaf, long view, Location block, long height, Location pr
     return new BlockEntry(leaf, view, block, at, why);
   }
 
-  /** The same with another record of the block. */
+  /**
+   * Returns a copy that points to a later record of the block.
+   */
   BlockEntry stored(Location later) {
     return new BlockEntry(leaf, view, later, height, proof);
   }

@@ -13,9 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where every retained block is. The heap holds the undecided ones and those that the segment being
- * written has records of, about 400 bytes for each; all others are in the indexes of closed
- * segments. Changed by the storage thread only, read by any.
+ * Maps every retained block to its location in the log. Undecided blocks and those with records in the active segment are indexed on the heap, at about 400 bytes each; all others are in the index files of closed segments. Only the storage thread modifies the index; any thread may read it.
  */
 final class BlockIndex {
   private final ClosedSegments closed;
@@ -24,8 +22,7 @@ final class BlockIndex {
   private final Map<Hash, BlockEntry> undecided = new ConcurrentHashMap<>();
 
   /**
-   * Decisions on blocks that a recovery has not read: pruned, superseded by a later record, or
-   * lost.
+   * Decisions whose block record recovery has not read, because it was pruned, superseded by a later record, or lost.
    */
   private final Map<Hash, BlockEntry> withoutBlock = new HashMap<>();
 
@@ -33,10 +30,14 @@ final class BlockIndex {
   private long prunedHeight;
   private long lastDecided = BatchRules.NONE;
 
-  /** Decided blocks below are forgotten, whatever an index says. */
+  /**
+   * The lowest retained decided height. Blocks below it count as pruned, even if an index file still lists them.
+   */
   private volatile long lowestDecided = Long.MAX_VALUE;
 
-  /** The lowest height in the heap may be this one. */
+  /**
+   * A lower bound on the decided heights in the in-memory maps.
+   */
   private long lowestInHeap = Long.MAX_VALUE;
 
   private long lastView = BatchRules.NONE;
@@ -56,7 +57,9 @@ final class BlockIndex {
     return here != null || height < lowestDecided ? here : retained(closed.decided(height));
   }
 
-  /** Whether a block is there; a new one, whose view is higher than all before, is not searched. */
+  /**
+   * Returns whether a block is stored. The index files are not searched if the view is higher than all views in them.
+   */
   boolean contains(Hash leaf, long view) throws IOException {
     BlockEntry entry = find(leaf, view);
     return entry != null && !entry.block().isNone();
@@ -75,7 +78,9 @@ final class BlockIndex {
     return used.segment() != segment || used.frame() != frame;
   }
 
-  /** Returns the end of a message about a damaged record, if it belongs to a decided block. */
+  /**
+   * Returns a suffix for the error message about a damaged record, or an empty string unless the record belongs to a decided block.
+   */
   String describe(Item.Head head) throws IOException {
     BlockEntry entry = block(head.leaf());
     return entry == null || !entry.isDecided()
@@ -92,12 +97,16 @@ final class BlockIndex {
     return lowestDecided;
   }
 
-  /** The mark of a pruning of lower views and segments, with the height not to be forgotten. */
+  /**
+   * Returns a prune mark for undecided blocks below {@code view} and segments below {@code keepFrom}. It repeats the current pruned and last decided heights, so that they survive the deletion of segments.
+   */
   PruneMark mark(long view, long keepFrom) {
     return new PruneMark(view, prunedHeight, lastDecided, keepFrom);
   }
 
-  /** Segments of lower numbers may be gone: the highest number that any mark has said. */
+  /**
+   * Returns the segment number below which segments may have been deleted: the highest that any prune mark has recorded.
+   */
   long keptFrom() {
     return keptFrom;
   }
@@ -110,7 +119,9 @@ final class BlockIndex {
     return undecided.values().stream().sorted(Comparator.comparingLong(BlockEntry::view)).toList();
   }
 
-  /** Whether a segment has its index. */
+  /**
+   * Returns whether a segment is closed and indexed.
+   */
   boolean isFinished(long segment) {
     return segment <= closed.last();
   }
@@ -121,17 +132,23 @@ final class BlockIndex {
     return use == null || use.isDead(lowestDecided);
   }
 
-  /** Whether a decision that must not be forgotten has no block. */
+  /**
+   * Returns whether the block record is missing for any decided height that has not been pruned.
+   */
   boolean lacksBlocks() {
     return withoutBlock.values().stream().anyMatch(this::isKept);
   }
 
-  /** Everything was read: what has no block now was pruned with it. */
+  /**
+   * Discards the decisions that have no block record. Called once recovery has read the whole log, when their blocks are known to be pruned.
+   */
   void forgetWithoutBlock() {
     withoutBlock.clear();
   }
 
-  /** A record; of one leaf the last counts. */
+  /**
+   * Indexes a block record. A later record of the same leaf replaces the earlier one.
+   */
   void put(Hash leaf, long view, Location block) throws IOException {
     lastView = Math.max(lastView, view);
     BlockEntry decision = withoutBlock.remove(leaf);
@@ -154,7 +171,9 @@ final class BlockIndex {
     }
   }
 
-  /** Whether the block was there; if not, only the height is noted. */
+  /**
+   * Marks a block as decided at a height and returns whether the block is stored. If it is not, the decision is remembered in case its record follows.
+   */
   boolean decide(long height, Hash leaf, Location proof) throws IOException {
     lastDecided = Math.max(lastDecided, height);
     BlockEntry entry = block(leaf);
@@ -168,7 +187,8 @@ final class BlockIndex {
       use(entry.block()).addDecided(height);
       use(proof).addDecided(height);
       keepDecided(entry.decided(height, proof));
-      // Only now, because an index may still have a pruned record of a prepended block.
+      // Lower this bound only after adding the entry, because an index file may still list a pruned
+      // record of a prepended block.
       lowestDecided = Math.min(lowestDecided, height);
       if (height < lastDecided) {
         prunedHeight = Math.min(prunedHeight, height);
@@ -203,7 +223,7 @@ final class BlockIndex {
     if (lowestDecided < lowest) {
       long first = Math.max(lowestDecided, lowestInHeap);
       lowestDecided = lowest;
-      // A chain that begins anew may do so far above the last one.
+      // Stop at the highest known height, because beginAnew may restart the chain far above it.
       for (long height = first; height < lowest && height <= highest; height++) {
         BlockEntry entry = byHeight.remove(height);
         if (entry != null) {
@@ -216,10 +236,10 @@ final class BlockIndex {
   }
 
   /**
-   * Writes the index of the segment that was being written and frees the heap.
+   * Writes the index file of the active segment and removes its decided blocks from the in-memory maps.
    *
-   * @param end how far it has come
-   * @param size bytes of it
+   * @param end the end of the log in that segment
+   * @param size the size of the segment in bytes
    */
   void finish(LogEnd end, long size) throws IOException {
     long lowest = Long.MAX_VALUE;
@@ -249,7 +269,8 @@ final class BlockIndex {
         entries.toArray(BlockEntry[]::new),
         end.segment(),
         size,
-        // Recovery must see for itself that the blocks come later.
+        // Omit the checkpoint while decided blocks are missing, so that recovery reads the log and
+        // checks that they follow later.
         lacksBlocks() ? null : checkpoint);
     byHeight.clear();
     byLeaf.keySet().retainAll(undecided.keySet());
@@ -257,10 +278,10 @@ final class BlockIndex {
   }
 
   /**
-   * Goes on behind a closed segment as if it and all before had been read.
+   * Restores this index from the checkpoint of a closed segment, as if that segment and all earlier ones had been read.
    *
-   * @return what is known of the log up to there, or null if the index of the segment does not say
-   * @throws IOException if the index cannot be used
+   * @return the checkpoint, or null if the segment's index file has none that reaches back to the oldest segment
+   * @throws IOException if the index file cannot be used
    */
   @Nullable Checkpoint restore(long oldest, long segment) throws IOException {
     IndexFile file = closed.openLast(segment);
@@ -296,7 +317,9 @@ final class BlockIndex {
     return checkpoint;
   }
 
-  /** Segments of lower numbers are gone. */
+  /**
+   * Drops the usage counts and index files of the segments numbered below {@code segment}.
+   */
   void dropBefore(long segment) throws IOException {
     uses.headMap(segment).clear();
     closed.dropBefore(segment);
@@ -312,8 +335,7 @@ final class BlockIndex {
   }
 
   /**
-   * Finds decisions without a block, too: an index that was made again after the segment of the
-   * block had gone knows no more, and a later record of the block belongs to that height.
+   * Returns the retained entry of a leaf, or null. Unlike {@code block}, it also finds decisions without a block record: an index rebuilt after the block's segment was deleted has only the decision, and a later record of the block belongs to that height.
    */
   private @Nullable BlockEntry find(Hash leaf, long view) throws IOException {
     BlockEntry here = byLeaf.get(leaf);
@@ -324,7 +346,9 @@ final class BlockIndex {
     return entry == null || entry.block().isNone() ? null : kept(entry);
   }
 
-  /** Undecided blocks are in the heap as long as there are any: in an index, they are pruned. */
+  /**
+   * Returns an entry from an index file if it is decided and not pruned, else null. Retained undecided blocks are always on the heap, so one found only in an index file has been pruned.
+   */
   private @Nullable BlockEntry kept(@Nullable BlockEntry entry) {
     return entry == null || entry.height() < lowestDecided ? null : entry;
   }

@@ -6,9 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Bytes in the order they came, forgotten from the front, in chunks that are used again and again.
- * Keeping a history in arrays of its own would have the collector move every one of them from
- * generation to generation; a copy is far cheaper. Not thread-safe.
+ * A FIFO queue of bytes, stored in reusable chunks and discarded from the front. Copying the block history into it is far cheaper than retaining separate arrays, each of which the garbage collector would move between generations. Not thread-safe.
  */
 public final class ByteQueue {
   private static final int CHUNK = 256 << 10;
@@ -18,7 +16,9 @@ public final class ByteQueue {
   private long begin;
   private long end;
 
-  /** Appends parts as one run; returns the position to read it at. */
+  /**
+   * Appends the parts contiguously and returns the position of their first byte.
+   */
   public long append(List<Bytes> parts) {
     long position = end;
     for (Bytes part : parts) {
@@ -37,7 +37,9 @@ public final class ByteQueue {
     return position;
   }
 
-  /** A copy of the bytes from a position on, which must not have been forgotten. */
+  /**
+   * Returns a copy of {@code length} bytes at a position. They must not have been discarded.
+   */
   public Bytes read(long position, int length) {
     if (position < begin || position + length > end) {
       throw new IllegalArgumentException(
@@ -55,12 +57,15 @@ public final class ByteQueue {
     return Bytes.wrap(copy);
   }
 
-  /** Forgets what lies before a position, in whole chunks. */
+  /**
+   * Discards the chunks that lie entirely before a position.
+   */
   public void forgetBefore(long position) {
     while (begin + CHUNK <= position) {
       byte[] freed = chunks.remove(0);
       begin += CHUNK;
-      // One in four is kept for what comes next; a peak does not hold on to its memory for ever.
+      // Keep about one spare chunk per four in use, so that the memory of a peak is eventually
+      // released.
       if (spare.size() <= chunks.size() / 4) {
         spare.push(freed);
       }

@@ -5,13 +5,13 @@ import java.util.List;
 /**
  * The log's state when a segment was closed, so that recovery can skip it and all earlier ones.
  *
- * @param sequence of the last frame
- * @param safetySequence the safety record that was durable then
- * @param prunedHeight decided blocks below may be pruned
+ * @param sequence the sequence number of the last frame
+ * @param safetySequence the sequence number of the safety record that was durable then
+ * @param prunedHeight decided blocks below this height may be pruned
  * @param lastDecided the highest decided height, or -1
- * @param lowestKept decided blocks below are pruned
- * @param keptFrom segments of lower numbers may be gone
- * @param segments every closed segment that was there, in order
+ * @param lowestKept decided blocks below this height are pruned
+ * @param keptFrom segments with lower numbers may have been deleted
+ * @param segments every closed segment that existed then, in order
  */
 record Checkpoint(
     long sequence,
@@ -23,7 +23,7 @@ record Checkpoint(
     List<Row> segments) {
 
   /**
-   * A closed segment.
+   * The summary and usage counts of one closed segment.
    *
    * @param summary what its index knows
    * @param undecided as in {@link SegmentUse}

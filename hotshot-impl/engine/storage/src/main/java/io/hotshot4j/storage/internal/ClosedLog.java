@@ -5,19 +5,25 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads every byte of the closed segments of a log, which a recovery leaves to who needs them. */
+/**
+ * Verifies the checksums of a log's closed segments by reading every byte. Recovery skips these segments, which are otherwise read only on demand.
+ */
 public final class ClosedLog {
   private final Disk disk;
   private final List<String> names;
 
-  /** Of a log as it is now; the segment being written is not part of it. */
+  /**
+   * Lists the segments that are closed at this moment; the active segment is excluded.
+   */
   public ClosedLog(Disk disk) throws IOException {
     List<String> all = disk.list().stream().filter(Segment::isName).toList();
     this.disk = disk;
     this.names = all.subList(0, Math.max(0, all.size() - 1));
   }
 
-  /** Bytes in all of them. */
+  /**
+   * Returns the total size of the closed segments in bytes.
+   */
   public long size() throws IOException {
     long size = 0;
     for (String name : names) {
@@ -29,17 +35,18 @@ public final class ClosedLog {
   }
 
   /**
-   * Compares all checksums, except those of records that the storage no longer uses.
+   * Verifies all checksums, except those of records that the storage no longer uses.
    *
-   * @param done told how many bytes were read, again and again
-   * @throws IOException naming file and offset of the first damage
+   * @param done called repeatedly with the number of bytes read since the previous call
+   * @throws IOException naming the file and offset of the first damage
    */
   public void check(DiskStorage storage, LongConsumer done) throws IOException {
     for (String name : names) {
       try {
         check(name, storage.index(), done);
       } catch (IOException e) {
-        // A node that is running may have pruned it, and writes over the file.
+        // Ignore the error if the segment no longer exists: a running node may have pruned it and
+        // be overwriting the file.
         if (disk.list().contains(name)) {
           throw LogRecovery.withRemedy(e, "");
         }
@@ -48,7 +55,7 @@ public final class ClosedLog {
   }
 
   /**
-   * Reads every page of their indexes. One that is missing is no damage: earlier releases had none.
+   * Verifies every page of the closed segments' index files. A missing index is not an error, because earlier releases wrote none.
    */
   public void checkIndexes() throws IOException {
     for (String name : names) {

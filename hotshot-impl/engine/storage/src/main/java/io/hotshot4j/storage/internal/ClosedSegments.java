@@ -17,13 +17,19 @@ import org.jspecify.annotations.Nullable;
 final class ClosedSegments {
   private static final NodeLog LOG = new NodeLog(ClosedSegments.class);
 
-  /** Keys of older leaves in one file: takes 8 bytes of heap for each while it is written. */
+  /**
+   * The maximum number of leaf keys in an index file that also covers older segments. Each key takes 8 bytes of heap while the file is written.
+   */
   private static final int MAX_OLDER = 3 << 19;
 
-  /** Reads before an index is made again, and then as many. */
+  /**
+   * The number of read attempts before an index file is rebuilt, and again after it.
+   */
   private static final int ATTEMPTS = 3;
 
-  /** A closed segment, with its index file once that was needed. */
+  /**
+   * A closed segment and its index file, which is opened lazily.
+   */
   private static final class Closed {
     final SegmentSummary summary;
     volatile @Nullable IndexFile file;
@@ -40,7 +46,9 @@ final class ClosedSegments {
   private final Disk disk;
   private final IndexPages pages;
 
-  /** In order and without gap. */
+  /**
+   * The closed segments, in ascending order of their consecutive numbers.
+   */
   private volatile Closed[] segments = new Closed[0];
 
   ClosedSegments(Disk disk) {
@@ -48,13 +56,17 @@ final class ClosedSegments {
     this.pages = new IndexPages(disk);
   }
 
-  /** The highest number, or 0. */
+  /**
+   * Returns the number of the last closed segment, or 0 if there is none.
+   */
   long last() {
     Closed[] all = segments;
     return all.length == 0 ? 0 : all[all.length - 1].summary.number();
   }
 
-  /** The highest view of a block in any of them, or -1. */
+  /**
+   * Returns the highest view of a block in any closed segment, or -1.
+   */
   long lastView() {
     return lastView(Long.MAX_VALUE);
   }
@@ -64,10 +76,9 @@ final class ClosedSegments {
   }
 
   /**
-   * The index of a segment that a recovery would go on behind.
+   * Opens the index file of the segment after which recovery would resume reading the log.
    *
-   * @throws IOException also if the segment was written on since, by a release without indexes: the
-   *     one it was writing is the last that can have one
+   * @throws IOException also if the segment has grown since it was indexed. A release without indexes can cause that, but only in the last indexed segment
    */
   IndexFile openLast(long segment) throws IOException {
     IndexFile index = IndexFile.open(disk, pages, segment);
@@ -80,12 +91,16 @@ final class ClosedSegments {
     return index;
   }
 
-  /** Takes over what a recovery need not read. */
+  /**
+   * Sets the list of closed segments from a checkpoint's summaries, so that recovery need not read them.
+   */
   void restore(List<SegmentSummary> summaries) {
     segments = summaries.stream().map(Closed::new).toArray(Closed[]::new);
   }
 
-  /** Writes the index of the segment that follows, and looks up there from now on. */
+  /**
+   * Writes the index file of the next closed segment and includes it in later lookups.
+   */
   void add(
       SegmentSummary summary,
       BlockEntry[] entries,
@@ -141,12 +156,16 @@ final class ClosedSegments {
     return null;
   }
 
-  /** The last entry of a leaf, whatever has become of the block. */
+  /**
+   * Returns the latest entry of a leaf, even if its block has been pruned, or null.
+   */
   @Nullable BlockEntry block(Hash leaf) throws IOException {
     return block(leaf, Long.MAX_VALUE);
   }
 
-  /** The same for segments of lower numbers only. */
+  /**
+   * Returns the latest entry of a leaf in the segments numbered below {@code below}, or null.
+   */
   private @Nullable BlockEntry block(Hash leaf, long below) throws IOException {
     Closed[] all = segments;
     for (int i = below(all, below) - 1; i >= 0; ) {
@@ -189,11 +208,9 @@ final class ClosedSegments {
   }
 
   /**
-   * Adds the keys of segments before to those of the next one, so that the indexes together form a
-   * tree: every second file knows two segments, every fourth knows four, and so on.
+   * Adds the leaf keys of preceding segments to {@code leaves}, for the next index file. The indexes thus form a tree: every second file covers two segments, every fourth covers four, and so on.
    *
-   * @return how many segments there are keys of now; fewer if one cannot be read, which costs no
-   *     more than time
+   * @return the number of segments covered, including the new one; fewer than wanted if an index is unreadable or too large, which only slows lookups
    */
   private int addOlder(Closed[] before, long wanted, List<long[]> leaves) {
     int covers = 1;
@@ -232,7 +249,9 @@ final class ClosedSegments {
     return all;
   }
 
-  /** Null also if the segment has been dropped meanwhile. */
+  /**
+   * Runs a query on a segment's index file, retrying on failure. Returns null if the query does, or if the segment has been dropped meanwhile.
+   */
   private <T> @Nullable T ask(Closed closed, Question<T> question) throws IOException {
     try {
       return question.ask(file(closed));
@@ -251,8 +270,7 @@ final class ClosedSegments {
   }
 
   /**
-   * One thread at a time: the first makes the index again, the others find it made. Not at once,
-   * for a read may fail that works the next time, and what was read before is not read again.
+   * Retries a failed query, and rebuilds the index file if the query keeps failing. It retries first because a read error may be transient, and pages already read are cached. Synchronized so that only one thread rebuilds the file.
    */
   private synchronized <T> @Nullable T askAgain(Closed closed, Question<T> question)
       throws IOException {

@@ -2,7 +2,9 @@ package io.hotshot4j.storage.internal;
 
 import java.io.IOException;
 
-/** A file could be read, and its content is wrong. */
+/**
+ * Signals that a file was readable but its content is corrupt.
+ */
 final class DamageException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -5,8 +5,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The directory of a storage, at which tests inject faults. Names are plain file names. Unsynced
- * changes may be lost in part, in any combination.
+ * The directory of a storage, as an interface so that tests can inject faults. Names are plain file names. In a crash, any subset of the unsynced changes may be lost.
  */
 public interface Disk extends Closeable {
   /** The names of all files, sorted. */
@@ -18,7 +17,9 @@ public interface Disk extends Closeable {
   /** Opens a file that exists. */
   StorageFile open(String name) throws IOException;
 
-  /** Reads a run of bytes of a file; by any thread, whatever else is open. */
+  /**
+   * Reads a range of bytes from a file. Thread-safe, and independent of any open handles to the file.
+   */
   byte[] read(String name, long position, int length) throws IOException;
 
   /** Renames a file over another. */
@@ -35,10 +36,14 @@ public interface Disk extends Closeable {
     return Long.MAX_VALUE;
   }
 
-  /** The place of a file, for messages. */
+  /**
+   * Returns the location of a file, for use in messages.
+   */
   String describe(String name);
 
-  /** Frees the directory for others. */
+  /**
+   * Releases the directory, so that another storage can open it.
+   */
   @Override
   void close() throws IOException;
 }

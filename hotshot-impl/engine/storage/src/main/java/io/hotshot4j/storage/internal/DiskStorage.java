@@ -23,7 +23,9 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The durable storage on a disk, real or not: see {@code FileStorage}. */
+/**
+ * Implements {@code FileStorage} on a real or simulated {@code Disk}.
+ */
 public final class DiskStorage implements ConsensusStorage {
   private static final long SEGMENT_BYTES = 64L << 20;
 
@@ -47,29 +49,35 @@ public final class DiskStorage implements ConsensusStorage {
     this.writing = writing;
   }
 
-  /** On a disk that is nobody else's; it is closed with the storage. */
+  /**
+   * Opens a storage on a disk that it owns exclusively and closes when it is closed.
+   */
   public static DiskStorage open(Disk disk) {
     return open(disk, SEGMENT_BYTES, new SecureRandom()::nextInt, WriterThread::new);
   }
 
-  /** The same for a tool that reports damage: recovery refuses any that it finds. */
+  /**
+   * Opens a storage whose recovery fails on any damage that it finds, for tools that report damage.
+   */
   public static DiskStorage openStrictly(Disk disk) {
     DiskStorage storage = open(disk);
     storage.strict = true;
     return storage;
   }
 
-  /** The same with segments of another size. */
+  /**
+   * Opens a storage with the given segment size and source of checksum salts.
+   */
   public static DiskStorage open(Disk disk, long segmentBytes, IntSupplier salts) {
     return open(disk, segmentBytes, salts, WriterThread::new);
   }
 
   /**
-   * With everything that could differ from run to run.
+   * Opens a storage with all sources of nondeterminism supplied by the caller.
    *
-   * @param segmentBytes a segment of the log is closed once it has as many
-   * @param salts for the checksums in each new segment
-   * @param writing where the writing runs
+   * @param segmentBytes the size at which a segment of the log is closed
+   * @param salts supplies the checksum salt of each new segment
+   * @param writing supplies the thread or scheduler that runs the writes
    */
   public static DiskStorage open(
       Disk disk, long segmentBytes, IntSupplier salts, Supplier<Writing> writing) {
@@ -86,7 +94,8 @@ public final class DiskStorage implements ConsensusStorage {
     if (closed || writer != null) {
       throw new IOException(disk.describe("") + " is already recovered or closed; open it again");
     }
-    // One attempt: what failed once is in no state to be tried again, and the place is freed.
+    // Count as closed until recovery succeeds: a failed recovery cannot be retried, and releases
+    // the directory.
     closed = true;
     List<String> notes = new ArrayList<>();
     try {
@@ -121,7 +130,9 @@ public final class DiskStorage implements ConsensusStorage {
     }
   }
 
-  /** Also ignores the safety file's information about the log, which the next record replaces. */
+  /**
+   * Recovers the log and discards the safety record. The safety file's information about the log is ignored too; the next record replaces it.
+   */
   private RecoveredState recoverWithoutRecord(List<String> notes) throws IOException {
     try {
       List<Bytes> undecided = new ArrayList<>();
@@ -322,11 +333,12 @@ public final class DiskStorage implements ConsensusStorage {
     } catch (IOException e) {
       BlockEntry now = index.block(entry.leaf());
       if (now == null) {
-        // Pruned since it was looked up, and its file with it.
+        // The block was pruned after the lookup, and its segment deleted.
         return Optional.empty();
       }
       if (location.equals(entry.block()) && !location.equals(now.block())) {
-        return read(now, now.block()); // Superseded since, and the file gone with other blocks.
+        // The record was superseded after the lookup, and its segment deleted.
+        return read(now, now.block());
       }
       throw LogRecovery.withRemedy(e, ", unless the node fetches that block again");
     }

@@ -28,7 +28,9 @@ final class EndsFile {
 
   private final Disk disk;
 
-  /** The bytes that count; 0 if there is no file. */
+  /**
+   * The committed length of the file in bytes; 0 if there is no file, {@code UNKNOWN} before the first read.
+   */
   private long length = UNKNOWN;
 
   private @Nullable IOException failure;
@@ -76,7 +78,8 @@ final class EndsFile {
         position += HEAD_BYTES + end.length();
       }
       if (length == UNKNOWN) {
-        // A killed process may have left the name or the mark in the page cache only.
+        // Sync now: a killed process may have left the directory entry or the length mark in the
+        // page cache only.
         disk.syncDirectory();
         file.truncate(marked);
         mark(file, marked);
@@ -94,7 +97,8 @@ final class EndsFile {
     long marked = header.getLong(MARK_AT);
     long size = file.size();
     if (!header.position(MARK_AT).equals(markOf(marked))) {
-      // The mark is written only while everything else is synced, so the whole file counts.
+      // The length mark is torn. It is written only after everything else is synced, so the whole
+      // file is valid.
       return size;
     }
     if (marked < HEADER_BYTES || marked > size) {

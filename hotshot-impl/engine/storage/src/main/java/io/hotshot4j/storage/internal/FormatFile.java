@@ -5,7 +5,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Says which version of the layout a directory has; the first file that is created in it. */
+/**
+ * The file that records the layout version of a storage directory. It is the first file created there.
+ */
 final class FormatFile {
   static final String NAME = "FORMAT";
   static final String CONTENT = "hotshot4j-storage 2\n";

@@ -8,17 +8,17 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of one batch in the log; the data of its records follows in the same order. Its checksum
- * covers the segment's salt and everything but the data, which have checksums of their own in it.
+ * The head of one batch in the log; the data of its records follows in the same order. Its checksum covers the segment's salt and the head, which contains a separate checksum for each record's data.
  *
- * @param sequence one more than the frame before
- * @param durableSequence all frames up to this one were durable when this one was written: if one
- *     of them is damaged, that was no torn write
- * @param safetySequence the safety record of this number was durable then
- * @param heads the records
+ * @param sequence the frame's sequence number, one more than that of the previous frame
+ * @param durableSequence all frames up to this number were durable when this frame was written, so damage to one of them is not a torn write
+ * @param safetySequence the sequence number of the safety record that was durable then
+ * @param heads the heads of the records
  */
 record Frame(long sequence, long durableSequence, long safetySequence, List<Item.Head> heads) {
-  /** "HS4F" */
+  /**
+   * The ASCII bytes "HS4F", which start every frame after an XOR with the segment's salt.
+   */
   private static final int MAGIC = 0x48533446;
 
   static final int FIXED_BYTES = 4 + 4 + 8 + 8 + 8 + 4;
@@ -41,7 +41,9 @@ record Frame(long sequence, long durableSequence, long safetySequence, List<Item
     return FIXED_BYTES + records * Item.Head.BYTES;
   }
 
-  /** Whether these bytes are the whole head of a frame; makes no objects of its records. */
+  /**
+   * Returns whether the buffer holds exactly one intact frame head, without allocating objects for its records.
+   */
   static boolean isHead(ByteBuffer bytes, int salt) {
     int count = bytes.getInt(FIXED_BYTES - 4);
     boolean intact =
@@ -54,12 +56,16 @@ record Frame(long sequence, long durableSequence, long safetySequence, List<Item
     return intact;
   }
 
-  /** Bytes of the data of a record in such a head. */
+  /**
+   * Returns the data length of the record with the given index in an encoded frame head.
+   */
   static int dataLength(ByteBuffer head, int record) {
     return head.getInt(headBytes(record + 1) - 8);
   }
 
-  /** CRC-32C of the data of a record in such a head. */
+  /**
+   * Returns the CRC-32C of the data of the record with the given index in an encoded frame head.
+   */
   static int dataCrc(ByteBuffer head, int record) {
     return head.getInt(headBytes(record + 1) - 4);
   }
@@ -104,7 +110,7 @@ record Frame(long sequence, long durableSequence, long safetySequence, List<Item
     for (int i = 0; i < count; i++) {
       Item.Head head = Item.Head.read(whole);
       if (head.length() < 0) {
-        return null; // Its data would lie before it.
+        return null; // A negative data length would point backwards in the segment.
       }
       heads.add(head);
     }

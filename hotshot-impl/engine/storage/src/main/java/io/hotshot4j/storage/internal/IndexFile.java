@@ -9,11 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The index of a closed segment, in a file beside it: the blocks that the segment has records of,
- * by height and by leaf. Everything in it follows from the log, so it may be lost.
+ * The index file of a closed segment: finds the blocks that the segment has records of, by height and by leaf. It can be rebuilt from the log, so losing it is harmless.
  *
- * <p>Some also say in which of the segments before a leaf is, so that a search need not look into
- * the index of each.
+ * <p>Some index files also map leaves to earlier segments, so that a lookup need not search the index of each.
  */
 final class IndexFile {
   static final long MAGIC =
@@ -23,7 +21,9 @@ final class IndexFile {
   static final int LEAF_BYTES = 8;
   static final int SEGMENT_BYTES = 5 * 8 + 2 * 4;
 
-  /** The part of a leaf's key that is the same wherever it is. */
+  /**
+   * The shift of the hash part of a leaf key. The bits below it hold an entry number or a segment distance.
+   */
   private static final int KEY_SHIFT = 32;
 
   private static final String SUFFIX = ".index";
@@ -31,14 +31,14 @@ final class IndexFile {
   /**
    * The header in the first page.
    *
-   * @param segment number of the segment
-   * @param end bytes of the segment
-   * @param identity checksum in the segment's header
-   * @param entries blocks
-   * @param undecided how many of them were undecided; they come first
-   * @param older leaves in segments before
-   * @param covers how many segments the table of those is about, with this one
-   * @param segments closed segments in the checkpoint; 0 if there is none
+   * @param segment the number of the segment
+   * @param end the size of the segment in bytes
+   * @param identity the checksum in the segment's header
+   * @param entries the number of block entries
+   * @param undecided the number of entries that were undecided; they come first
+   * @param older the number of keys in the table that maps leaves to this and earlier segments
+   * @param covers the number of segments that this table covers, including this one
+   * @param segments the number of closed segments in the checkpoint; 0 if there is no checkpoint
    */
   record Head(
       long segment,
@@ -88,7 +88,9 @@ final class IndexFile {
     return name.endsWith(SUFFIX) && Segment.isName(segmentName(name));
   }
 
-  /** The segment whose index a file is. */
+  /**
+   * Returns the name of the segment that an index file belongs to.
+   */
   static String segmentName(String name) {
     return name.substring(0, name.length() - SUFFIX.length());
   }
@@ -128,7 +130,9 @@ final class IndexFile {
     return new IndexFile(pages, head, page.getInt(IndexPages.ROOM));
   }
 
-  /** Reads every page. */
+  /**
+   * Verifies the checksums of all pages after the header.
+   */
   void check() throws IOException {
     for (int page = 1; page < segments().end(); page++) {
       pages.uncached(head.segment(), page, stamp);
@@ -145,7 +149,8 @@ final class IndexFile {
       return null;
     }
     IndexTable entries = entries();
-    // Heights have no gaps, but older ones may come before them.
+    // Guess the row by counting back from the last one: heights are consecutive, except that
+    // entries of older heights may precede them.
     long last = entries.row(head.entries() - 1).key();
     int at = entries.ceiling(height, head.entries() - 1 - (last - height));
     return at < head.entries() && entries.row(at).key() == height ? entry(at) : null;
@@ -162,12 +167,16 @@ final class IndexFile {
     return null;
   }
 
-  /** How many segments before this one may have a record of a leaf, the nearest first. */
+  /**
+   * Returns the distances back from this segment to the segments that may have a record of a leaf, nearest first.
+   */
   List<Integer> distances(Hash leaf) throws IOException {
     return found(older(), leaf);
   }
 
-  /** The keys of all leaves that this file leads to, with the distance of their segments. */
+  /**
+   * Returns the keys of the leaves in all segments that this file covers. The low bits of each key hold the distance to its segment.
+   */
   long[] allLeaves() throws IOException {
     if (head.covers() > 1) {
       return older().keys();
@@ -179,12 +188,16 @@ final class IndexFile {
     return keys;
   }
 
-  /** How many keys those are. */
+  /**
+   * Returns the number of keys that {@code allLeaves} returns.
+   */
   int leafCount() {
     return head.covers() > 1 ? head.older() : head.entries();
   }
 
-  /** The key of a leaf in the same segment. */
+  /**
+   * Returns a leaf key with its low bits cleared, which denotes a leaf in the index's own segment.
+   */
   static long atDistanceZero(long key) {
     return key >>> KEY_SHIFT << KEY_SHIFT;
   }

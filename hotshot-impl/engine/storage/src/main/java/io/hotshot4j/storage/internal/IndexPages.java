@@ -7,8 +7,7 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 
 /**
- * The pages index files consist of, each with a checksum at its end, which covers what file and
- * which page of it this is. Those read last stay in memory: neighbours are often asked for in turn.
+ * Reads the pages of index files and caches the most recently used ones, because neighbouring entries are often read in succession. Each page ends with a checksum that also covers the file's stamp and the page number.
  */
 final class IndexPages {
   static final int BYTES = 4096;
@@ -28,9 +27,9 @@ final class IndexPages {
   }
 
   /**
-   * A page, to be read with absolute positions only.
+   * Returns a page, from the cache if possible. The buffer is shared, so read it with absolute positions only.
    *
-   * @param stamp of the file, or 0 for its first page
+   * @param stamp the checksum of the file's first page, or 0 to read that page
    */
   ByteBuffer read(long segment, int page, int stamp) throws IOException {
     Key key = new Key(segment, page, stamp);
@@ -61,14 +60,18 @@ final class IndexPages {
     return read;
   }
 
-  /** Forgets what was read of a file, because another takes its place. */
+  /**
+   * Evicts the cached pages of a segment's index file, after the file has been replaced.
+   */
   void forget(long segment) {
     synchronized (cache) {
       cache.keySet().removeIf(key -> key.segment() == segment);
     }
   }
 
-  /** Fills the rest of a page and seals it. */
+  /**
+   * Pads the current page with zeros and appends its checksum.
+   */
   static void finish(ByteBuffer pages, int start, int page, int stamp) {
     while (pages.position() < start + ROOM) {
       pages.put((byte) 0);

@@ -4,19 +4,21 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Records of one size in the pages of an index file, sorted by the number each of them begins with.
+ * A table of fixed-size records in an index file, sorted by the 64-bit key that starts each record.
  *
- * @param pages where they are read
- * @param segment whose index file it is
- * @param stamp of the file
- * @param firstPage where the table begins
- * @param size number of records
- * @param recordBytes bytes of each
+ * @param pages the reader of the file's pages
+ * @param segment the number of the segment that the file indexes
+ * @param stamp the checksum of the file's first page
+ * @param firstPage the number of the table's first page
+ * @param size the number of records
+ * @param recordBytes the size of each record in bytes
  */
 record IndexTable(
     IndexPages pages, long segment, int stamp, int firstPage, int size, int recordBytes) {
 
-  /** A record: a page and where in it. */
+  /**
+   * A record of the table, given by its page and its offset in that page.
+   */
   record Row(ByteBuffer page, int at) {
     long key() {
       return page.getLong(at);
@@ -28,7 +30,9 @@ record IndexTable(
     return (size + perPage - 1) / perPage;
   }
 
-  /** The page behind the table. */
+  /**
+   * Returns the number of the first page after the table.
+   */
   int end() {
     return firstPage + pagesOf(size, recordBytes);
   }
@@ -53,8 +57,7 @@ record IndexTable(
   }
 
   /**
-   * The first record whose number is not below one, or the size if there is none. Looks around a
-   * guess in steps that double, so that a good one costs a page or two whatever the size.
+   * Returns the index of the first record whose key is at least {@code key}, or the size if there is none. Searches outward from {@code guess} in doubling steps, so a good guess reads a page or two whatever the size.
    */
   int ceiling(long key, long guess) throws IOException {
     int low = -1;

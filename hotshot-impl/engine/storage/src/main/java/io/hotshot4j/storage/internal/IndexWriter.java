@@ -7,17 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the index file of a segment: whole and synced under another name, then renamed. The name
- * itself need not be durable, for the file may be lost.
+ * Writes the index file of a segment under a temporary name, syncs it and renames it. The rename need not be durable, because a lost index can be rebuilt.
  */
 final class IndexWriter {
-  /** Where the numbers of the checkpoint are in the first page. */
+  /**
+   * The offset of the checkpoint's numeric fields in the first page.
+   */
   static final int NUMBERS_AT = 48;
 
   private static final String NEW_SUFFIX = ".new";
   private static final int BUFFERED_PAGES = 64;
 
-  /** The destination and content of the index. */
   private final Disk disk;
 
   private final Segment segment;
@@ -37,14 +37,13 @@ final class IndexWriter {
   }
 
   /**
-   * For one file.
+   * Creates a writer for one index file.
    *
    * @param entries the blocks that the segment has records of, sorted
-   * @param leaves their keys
-   * @param older keys of leaves in the segments before, sorted, with this one's; empty if it covers
-   *     no more than itself
-   * @param covers how many segments those are about
-   * @param checkpoint what a recovery can go on from, if that is known
+   * @param leaves the leaf keys of the entries
+   * @param older the sorted leaf keys of this and the earlier covered segments; empty if the file covers only its own segment
+   * @param covers the number of segments covered, including this one
+   * @param checkpoint the state from which recovery can resume, or null if it is unknown
    */
   IndexWriter(
       Disk disk,
@@ -78,7 +77,9 @@ final class IndexWriter {
     Arrays.sort(entries, (a, b) -> Long.compare(key(a), key(b)));
   }
 
-  /** The keys of sorted entries. */
+  /**
+   * Returns the sorted leaf keys of entries that are in file order. Each key includes the index of its entry.
+   */
   static long[] leaves(BlockEntry[] entries) {
     long[] keys = new long[entries.length];
     for (int i = 0; i < keys.length; i++) {
@@ -88,7 +89,9 @@ final class IndexWriter {
     return keys;
   }
 
-  /** Heights are not negative, views neither. */
+  /**
+   * Returns an entry's sort key: its height if decided, else {@code -1 - view}. The two cannot collide, because heights and views are never negative.
+   */
   private static long key(BlockEntry entry) {
     return entry.isDecided() ? entry.height() : -1 - entry.view();
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * A record on its way into the log.
+ * A record that is about to be appended to the log: a block, a decision or a prune mark.
  *
  * @param type one of the constants
  * @param leaf the leaf it is about, or zero
@@ -32,7 +32,9 @@ record Item(byte type, Hash leaf, long number, List<Bytes> parts) {
     return new Item(PRUNED, Hash.ZERO, mark.view(), List.of(mark.data()));
   }
 
-  /** Returns the description of the data that the frame stores. */
+  /**
+   * Returns the head that describes this record in its frame, with the length and checksum of its data.
+   */
   Head head() {
     CRC32C crc = new CRC32C();
     long length = 0;

@@ -34,8 +34,7 @@ public final class LocalDisk implements Disk {
   private static final String LOCK = "LOCK";
 
   /**
-   * The JDK copies what is on the heap into direct memory of the same size, which then stays with
-   * the thread: a snapshot would take its whole length for good.
+   * The maximum number of bytes per channel read or write. The JDK copies a heap buffer through direct memory of the same size and caches that per thread, so one large snapshot would occupy its whole length permanently.
    */
   private static final int MAX_AT_ONCE = 256 << 10;
 
@@ -43,7 +42,9 @@ public final class LocalDisk implements Disk {
   private final DirectoryLock lock;
   private final boolean windows;
 
-  /** On Windows: what was opened last under each name, and whether names may change now. */
+  /**
+   * The file most recently opened under each name, which must be closed before it is replaced or deleted. Used only on Windows, like the lock below, which excludes reads during renames and deletions.
+   */
   private final Map<String, StorageFile> opened = new ConcurrentHashMap<>();
 
   private final ReadWriteLock names = new ReentrantReadWriteLock();
@@ -69,10 +70,13 @@ public final class LocalDisk implements Disk {
     return open(directory, windows);
   }
 
-  /** With the rules of Windows or without; they do no harm elsewhere. */
+  /**
+   * Opens and locks a directory, applying the Windows restrictions if {@code windows} is set. They are harmless on other systems.
+   */
   static LocalDisk open(Path directory, boolean windows) throws IOException {
     try {
-      // A node that found no directory after a power loss would start afresh, and could sign twice.
+      // Create the directory durably: a node that found none after a power loss would start afresh,
+      // and could sign twice.
       DurableFiles.createDirectories(directory);
       Optional<DirectoryLock> lock = DirectoryLock.tryLock(directory, LOCK);
       if (lock.isEmpty()) {
@@ -141,7 +145,9 @@ public final class LocalDisk implements Disk {
     }
   }
 
-  /** Not through a channel: interrupting the reader would close it. */
+  /**
+   * Reads a range of bytes from a file. Avoids a {@code FileChannel}, which would be closed if the reading thread were interrupted.
+   */
   static byte[] read(Path path, long position, int length) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
       if (file.length() < position + length) {
@@ -177,7 +183,9 @@ public final class LocalDisk implements Disk {
     void run() throws IOException;
   }
 
-  /** Where Windows asks for it, nobody reads meanwhile, and the file that goes is closed before. */
+  /**
+   * Runs a rename or deletion that removes the file named {@code goes}. On Windows, it blocks reads meanwhile and closes that file first.
+   */
   private void change(String goes, Change change) throws IOException {
     if (!windows) {
       change.run();
@@ -216,7 +224,9 @@ public final class LocalDisk implements Disk {
     return directory.resolve(name).toString();
   }
 
-  /** Releases the lock. Its file stays, or two processes could each lock a file of that name. */
+  /**
+   * Releases the lock. The lock file is not deleted, because two processes could then each lock a different file of that name.
+   */
   @Override
   public void close() throws IOException {
     lock.close();
@@ -238,7 +248,9 @@ public final class LocalDisk implements Disk {
       }
     }
 
-    /** Without the times of the inode, which nobody needs; a changed size is metadata that is. */
+    /**
+     * Syncs the file's data, including a changed size, but not its timestamps, which are not needed.
+     */
     @Override
     public void force() throws IOException {
       channel.force(false);

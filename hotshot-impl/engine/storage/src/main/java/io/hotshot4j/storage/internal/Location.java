@@ -1,19 +1,19 @@
 package io.hotshot4j.storage.internal;
 
 /**
- * Which record of the log.
+ * The location of a record in the log.
  *
- * @param segment number of the segment; 0 stands for no record at all
- * @param frame offset of the batch in it
- * @param records how many records the batch has
- * @param record which of them, from 0
- * @param data where its data are, if that is known without reading the head of the batch
+ * @param segment the number of the segment; 0 means no record
+ * @param frame the offset of the record's frame in the segment
+ * @param records the number of records in the frame
+ * @param record the index of the record in the frame, from 0
+ * @param data the location of the record's data, if known without reading the frame's head
  */
 record Location(long segment, long frame, int records, int record, Data data) {
   static final Location NONE = new Location(0, 0, 0, 0, Data.UNKNOWN);
 
   /**
-   * The data of a record.
+   * The offset, length and checksum of a record's data.
    *
    * @param position offset in the segment
    * @param length bytes

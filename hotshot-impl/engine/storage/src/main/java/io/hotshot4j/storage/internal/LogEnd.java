@@ -1,11 +1,11 @@
 package io.hotshot4j.storage.internal;
 
 /**
- * How far a segment has come.
+ * The state of the log at the current end of a segment.
  *
- * @param segment which one
- * @param records how many it has
- * @param sequence of its last frame
- * @param safetySequence the safety record that was durable when that was written
+ * @param segment the segment
+ * @param records the number of records in it
+ * @param sequence the sequence number of its last frame
+ * @param safetySequence the sequence number of the safety record that was durable when that frame was written
  */
 record LogEnd(Segment segment, int records, long sequence, long safetySequence) {}

@@ -28,7 +28,9 @@ final class LogRecovery {
 
   private @Nullable StorageFile last;
 
-  /** Put off until nothing can be refused any more: what is refused is left as it was found. */
+  /**
+   * The pending repair of the log's tail. It runs only after all checks have passed, so that a rejected directory is left unchanged.
+   */
   private Repair repair = () -> {};
 
   private Segment segment = new Segment(0, 1, 0);
@@ -44,7 +46,9 @@ final class LogRecovery {
   private long sequence;
   private long durableSequence;
 
-  /** Where what is known to be durable ends in the segment read last. */
+  /**
+   * The offset in the last segment read up to which the data is known to be durable.
+   */
   private long durableEnd;
 
   private long safetySequence;
@@ -56,7 +60,9 @@ final class LogRecovery {
     void run() throws IOException;
   }
 
-  /** Looks at what was read, given the number of the safety record it asks for. */
+  /**
+   * An additional check of the recovered state, given the sequence number of the safety record that the log requires.
+   */
   interface Check {
     void check(long safetySequence) throws IOException;
   }
@@ -70,17 +76,18 @@ final class LogRecovery {
   }
 
   /**
-   * Reads everything, repairs the end if all fits together, and hands the log over to its writer.
+   * Reads the log, repairs its tail if all checks pass, and resumes {@code log} at its end.
    *
-   * @param durable the frame that was durable when the safety record was
-   * @param beforeRepair what else may find that the storage cannot be used
-   * @return the number of the safety record that was durable when the last frame was written
+   * @param durable the sequence number of the last frame that was durable when the safety record was written
+   * @param beforeRepair an additional check that may reject the storage before the repair
+   * @return the sequence number of the safety record that was durable when the last frame was written
    */
   long recoverInto(SegmentedLog log, long durable, Check beforeRepair) throws IOException {
     durableSequence = durable;
     List<String> files = disk.list();
     List<String> names = files.stream().filter(Segment::isName).toList();
-    // One that is only being created is removed, and the one before is written on.
+    // If the last segment's creation was interrupted, it is removed and the previous segment
+    // becomes the active one.
     int active = names.size() - (isUnfinished(names) ? 2 : 1);
     try {
       int known = goBehindIndexed(files, names, active);
@@ -104,7 +111,9 @@ final class LogRecovery {
       repair.run();
       removeOldIndexes(Set.copyOf(names.subList(0, Math.max(0, active))));
       if (files.contains(Segment.SPARE)) {
-        disk.delete(Segment.SPARE); // Whether it has another name on the disk is not known.
+        // Do not reuse the spare file: after a crash, it may also have a segment's name on the
+        // disk.
+        disk.delete(Segment.SPARE);
         disk.syncDirectory();
       }
       if (last != null) {
@@ -136,12 +145,16 @@ final class LogRecovery {
     }
   }
 
-  /** A header is durable before the first frame is written behind it. */
+  /**
+   * Returns whether a segment's creation was interrupted: it has no valid header and no bytes after it. A header is always durable before the first frame is written.
+   */
   private static boolean isUnfinished(@Nullable Segment header, SegmentReader reader) {
     return header == null && reader.size() <= Segment.HEADER_BYTES;
   }
 
-  /** Takes over the newest usable index; gives back how many segments need not be read. */
+  /**
+   * Restores the index from the newest usable checkpoint, and returns the number of segments that therefore need not be read.
+   */
   private int goBehindIndexed(List<String> files, List<String> names, int active)
       throws IOException {
     for (int i = active - 1; i >= 0; i--) {
@@ -184,7 +197,9 @@ final class LogRecovery {
     }
   }
 
-  /** Those of segments that are gone or written on, and unfinished ones. */
+  /**
+   * Deletes unfinished index files, and those of segments that are deleted or active.
+   */
   private void removeOldIndexes(Set<String> closed) throws IOException {
     for (String file : disk.list()) {
       boolean old = IndexFile.isName(file) && !closed.contains(IndexFile.segmentName(file));
@@ -296,7 +311,9 @@ final class LogRecovery {
     }
   }
 
-  /** Whether a frame's data are intact, or damaged only as a later read would report. */
+  /**
+   * Returns whether a frame can be applied: its data is intact, or the frame was durable and only blocks or proofs are damaged. Such damage is recorded, and reading those records later fails.
+   */
   private boolean isUsable(String name, SegmentReader reader, Frame frame, long position)
       throws IOException {
     long data = position + frame.headBytes();
@@ -342,7 +359,9 @@ final class LogRecovery {
     }
   }
 
-  /** A crash leaves a torn batch only where nothing was durable yet, and only at the end. */
+  /**
+   * Schedules the truncation of the segment at an invalid frame, or throws if the frame is damage and not a torn write. A crash can tear only frames at the end of the log that were not yet durable.
+   */
   private void cut(
       String name, StorageFile file, SegmentReader reader, long position, boolean isLast)
       throws IOException {
@@ -368,7 +387,9 @@ final class LogRecovery {
         };
   }
 
-  /** Whether a later frame says that the next one was durable when that later one was written. */
+  /**
+   * Returns whether a frame at or after offset {@code from} shows that the frame following the last applied one had been durable.
+   */
   private boolean holdsFrameAfterDurable(SegmentReader reader, long from) throws IOException {
     int magic = Frame.magic(segment.salt());
     for (long at = reader.next(magic, from); at >= 0; at = reader.next(magic, at + 1)) {
@@ -422,7 +443,9 @@ final class LogRecovery {
     return RecordReader.damaged(disk, name, position, problem + WAY_OUT);
   }
 
-  /** Adds the remedy to a failed read. Only damage is a reason to give up the directory. */
+  /**
+   * Returns an exception that adds advice for the operator to a read failure. Restoring or abandoning the directory is advised outright only for corrupt content.
+   */
   static IOException withRemedy(IOException failure, String unless) {
     String remedy =
         failure instanceof DamageException

@@ -5,13 +5,12 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import java.nio.ByteBuffer;
 
 /**
- * Records how far the log is pruned. It is durable before any segment is deleted, so that recovery
- * can tell pruned data from lost data.
+ * Records how far the log is pruned. It is durable before any segment is deleted, so that recovery can tell pruned data from lost data.
  *
  * @param view undecided blocks of lower views are pruned
  * @param height decided blocks of lower heights are pruned
  * @param lastDecided the highest decided height when the mark was made, or -1
- * @param keptFrom segments of lower numbers go after this mark; 0 if none does
+ * @param keptFrom segments with lower numbers are deleted after this mark is written; 0 if none are
  */
 record PruneMark(long view, long height, long lastDecided, long keptFrom) {
   private static final int DATA_BYTES = 24;
@@ -21,7 +20,9 @@ record PruneMark(long view, long height, long lastDecided, long keptFrom) {
     return (keptFrom == 0 ? writer : writer.i64(keptFrom)).toBytes();
   }
 
-  /** Whether a mark can be so long: the last field may be left out. */
+  /**
+   * Returns whether an encoded mark can have this length. The last field is optional.
+   */
   static boolean isOfLength(int length) {
     return length == DATA_BYTES || length == DATA_BYTES - Long.BYTES;
   }

@@ -6,8 +6,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the data of a record and checks them. In closed segments, at which recovery does not look,
- * the head of the batch is checked as well: damage there is found here. Any thread.
+ * Reads the data of a record and verifies its checksum. For closed segments, which recovery skips, it also verifies the frame's head, so damage there is detected on reading. Thread-safe.
  */
 final class RecordReader {
   static final String DAMAGED_BATCH = "a batch that was already durable is corrupt";

@@ -4,17 +4,16 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Writes once more what is read, before it is relied upon. It may be in the page cache only: left
- * there by a process that was killed, or, worse, by a sync that failed, after which the kernel
- * takes the pages for written and a further sync would do nothing. The bytes stay the same, so a
- * crash meanwhile changes nothing that was durable.
+ * Rewrites recovered bytes in place, so that the next sync makes them durable. They may be in the page cache only, left by a killed process or by a failed sync, after which the kernel treats the pages as clean and another sync would do nothing. The bytes do not change, so a crash meanwhile cannot damage durable data.
  */
 final class Rewriting {
   private static final int CHUNK_BYTES = 1 << 20;
 
   private Rewriting() {}
 
-  /** Everything in a file from a position on, and its length; to be synced by the caller. */
+  /**
+   * Rewrites a file's length, and its content from a position on. The caller must sync the file.
+   */
   static void again(StorageFile file, long from) throws IOException {
     long size = file.size();
     file.write(size, ByteBuffer.allocate(1));

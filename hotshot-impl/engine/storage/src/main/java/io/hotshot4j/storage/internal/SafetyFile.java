@@ -14,9 +14,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The safety record, in two slots that are written in turn: a torn write spoils the slot in turn
- * and never the record before. All bytes are allocated when the file is created, so that a sync has
- * no metadata to write.
+ * Stores the safety record in two slots that are written alternately, so a torn write can damage only the slot being written and never the previous record. The file is fully allocated when it is created, so that a sync has no metadata to write.
  *
  * <p>Once a record is durable, a seal behind the previous one says so. A sealed record is never
  * used, so damage to the newest record is not mistaken for a torn write. The seal is synced with
@@ -46,7 +44,9 @@ final class SafetyFile implements Closeable {
   record Slot(long sequence, long logSequence, Optional<Bytes> record) {
     static final Slot EMPTY = new Slot(0, 0, Optional.empty());
 
-    /** The same under the number before, for the other slot of a new file. */
+    /**
+     * Returns a copy with the previous sequence number, which fills the other slot of a new file.
+     */
     Slot before() {
       return new Slot(sequence - 1, logSequence, record);
     }
@@ -64,7 +64,9 @@ final class SafetyFile implements Closeable {
 
   private final Disk disk;
 
-  /** None while the one that is there is only waiting to be replaced. */
+  /**
+   * The open file, or null if the next write must create or replace the file on disk.
+   */
   private @Nullable StorageFile file;
 
   private ByteBuffer buffer;
@@ -97,9 +99,7 @@ final class SafetyFile implements Closeable {
   }
 
   /**
-   * Before anything relies on the record: writes it to a new file, which replaces the one it was
-   * read from. That may have been in the page cache only, see {@link Rewriting}. It is not written
-   * again in place, where the loss of power could take both slots.
+   * Writes the current record to a new file that replaces the one it was read from. Must be called before anything relies on the record, because the old file may have been in the page cache only; see {@link Rewriting}. Rewriting it in place could lose both slots in a power loss.
    */
   void renew() throws IOException {
     replace(current);
@@ -132,7 +132,9 @@ final class SafetyFile implements Closeable {
     }
   }
 
-  /** The last record that was completed, or a later one. */
+  /**
+   * Returns the current record: the last one whose write completed, or a later one that recovery found intact.
+   */
   Slot current() {
     return current;
   }
@@ -151,7 +153,9 @@ final class SafetyFile implements Closeable {
     }
   }
 
-  /** Replaces the record, durably; all of the log up to a frame is durable already. */
+  /**
+   * Durably replaces the record. The log must already be durable up to the frame {@code logSequence}.
+   */
   void write(Bytes record, long logSequence) throws IOException {
     Slot next = new Slot(current.sequence() + 1, logSequence, Optional.of(record));
     StorageFile present = file;
@@ -214,7 +218,9 @@ final class SafetyFile implements Closeable {
     return file;
   }
 
-  /** A record that is being discarded may be that of a running node, which seals it meanwhile. */
+  /**
+   * Reads the newest intact record from the existing file. With {@code isDiscarded}, a seal on it is tolerated if both slots are intact, because the file may belong to a running node that seals it meanwhile.
+   */
   private static SafetyFile readExisting(Disk disk, List<String> notes, boolean isDiscarded)
       throws IOException {
     try (StorageFile file = disk.open(NAME)) {
@@ -237,7 +243,7 @@ final class SafetyFile implements Closeable {
                 + newest.sequence()
                 + " is intact and current");
       } else if (!isDiscarded) {
-        // After a lost write, the other slot still has an older record.
+        // Detect a lost write: it leaves two intact records, of which the newer is sealed.
         requireUnsealed(disk, file, newest, slotBytes);
       }
       return new SafetyFile(disk, null, slotBytes, newest);
@@ -258,7 +264,9 @@ final class SafetyFile implements Closeable {
     return slotBytes;
   }
 
-  /** A crash spoils a slot and cannot do more; a write that went astray or never happened can. */
+  /**
+   * Throws unless the intact records are consecutive and in their proper slots. A crash can only corrupt a slot; a wrong order means a misdirected or lost write.
+   */
   private static void requireInOrder(Disk disk, @Nullable Slot first, @Nullable Slot second)
       throws IOException {
     boolean inPlace =
@@ -276,8 +284,7 @@ final class SafetyFile implements Closeable {
   }
 
   /**
-   * A torn write leaves old bytes or new ones, and both slots have some from the beginning: a slot
-   * without any was lost, and it may have held the newest record.
+   * Throws if the head of the slot for {@code sequence} is all zeros. Both slots are written at creation and a torn write leaves old or new bytes, so a zeroed slot was lost, and may have held the newest record.
    */
   private static void requireWritten(Disk disk, StorageFile file, long sequence, int slotBytes)
       throws IOException {
@@ -332,7 +339,9 @@ final class SafetyFile implements Closeable {
     return new Slot(bytes.getLong(8), bytes.getLong(16), record);
   }
 
-  /** Leaves the buffer ready to be written from its first byte. */
+  /**
+   * Encodes a slot with its checksum into the buffer, and flips the buffer for writing to the file.
+   */
   private static void encode(Slot slot, ByteBuffer target) {
     target.clear().position(4);
     target.putInt(slot.record().map(Bytes::length).orElse(ABSENT));

@@ -17,10 +17,14 @@ import org.jspecify.annotations.Nullable;
 record Segment(long number, long firstSequence, int salt) {
   static final int HEADER_BYTES = 32;
 
-  /** The file of a segment that is gone, to become the next one; what it holds means nothing. */
+  /**
+   * The name under which a pruned segment's file is kept for reuse as the next segment. Its content is meaningless.
+   */
   static final String SPARE = "log.spare";
 
-  /** Marks space that is allocated for later frames. Zeros could also be lost ones. */
+  /**
+   * The byte that fills space preallocated for later frames. It is not zero, because zeros could also be lost frames.
+   */
   static final byte FILLER = (byte) 0xa5;
 
   private static final String PREFIX = "log-";
@@ -56,14 +60,18 @@ record Segment(long number, long firstSequence, int salt) {
     return target.flip();
   }
 
-  /** The segment a file is by its header, or null if that is none. */
+  /**
+   * Parses a segment header, or returns null if it is invalid.
+   */
   static @Nullable Segment read(ByteBuffer header) {
     boolean valid =
         header.getLong(0) == MAGIC && header.getInt(HEADER_BYTES - 4) == checksum(header.array());
     return valid ? new Segment(header.getLong(8), header.getLong(16), header.getInt(24)) : null;
   }
 
-  /** The same from the start of a file, which may be too short to have a header. */
+  /**
+   * Reads the header at the start of a file, or returns null if the file is too short or the header is invalid.
+   */
   static @Nullable Segment read(SegmentReader file) throws IOException {
     return file.size() < HEADER_BYTES ? null : read(file.read(0, HEADER_BYTES));
   }

@@ -4,11 +4,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** Reads a segment from front to back through one buffer, skipping what nobody asks for. */
+/**
+ * Reads a segment sequentially through one buffer, skipping the ranges that are not requested.
+ */
 final class SegmentReader {
   private static final int BUFFER_BYTES = 128 * 1024;
 
-  /** Read around a head, whose data are often skipped. */
+  /**
+   * The minimum size of a read. It is small because the data after a frame's head is often skipped.
+   */
   private static final int MIN_BYTES = 8 * 1024;
 
   private final StorageFile file;
@@ -26,7 +30,9 @@ final class SegmentReader {
     return size;
   }
 
-  /** A copy of a run of bytes, all of them inside the file. */
+  /**
+   * Returns a copy of a range of bytes, which must lie within the file.
+   */
   ByteBuffer read(long position, int length) throws IOException {
     byte[] bytes = new byte[length];
     for (int done = 0; done < length; ) {
@@ -38,7 +44,9 @@ final class SegmentReader {
     return ByteBuffer.wrap(bytes);
   }
 
-  /** CRC-32C of a run of bytes, all of them inside the file. */
+  /**
+   * Returns the CRC-32C of a range of bytes, which must lie within the file.
+   */
   int checksum(long position, int length) throws IOException {
     CRC32C crc = new CRC32C();
     for (int done = 0; done < length; ) {
@@ -62,7 +70,9 @@ final class SegmentReader {
     return true;
   }
 
-  /** The first position from one on that holds a number of four bytes, or -1. */
+  /**
+   * Returns the first offset at or after {@code from} that holds {@code number} as four big-endian bytes, or -1.
+   */
   long next(int number, long from) throws IOException {
     int window = 0;
     for (long position = from; position < size; ) {

@@ -6,11 +6,15 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the heads of a closed segment once more for the blocks it has records of. */
+/**
+ * Scans the frame heads of a closed segment to rebuild the index entries of its blocks.
+ */
 final class SegmentScan {
   /** Looks up blocks in earlier segments. */
   interface Earlier {
-    /** Gives null for a block that is not there, or whose view is too high to be there. */
+    /**
+     * Returns a block's entry in the earlier segments, or null if they have none or the view is higher than all of theirs.
+     */
     @Nullable BlockEntry find(Hash leaf, long view) throws IOException;
   }
 

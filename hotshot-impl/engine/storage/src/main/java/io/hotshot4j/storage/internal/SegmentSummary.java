@@ -1,7 +1,7 @@
 package io.hotshot4j.storage.internal;
 
 /**
- * All that the heap holds of a closed segment.
+ * The in-memory summary of a closed segment.
  *
  * @param number its number
  * @param lowest the lowest decided height its index knows, {@link Long#MAX_VALUE} if none

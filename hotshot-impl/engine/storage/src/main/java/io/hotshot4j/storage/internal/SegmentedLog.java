@@ -24,12 +24,13 @@ final class SegmentedLog implements Closeable {
   /** Used until a frame needs more, since zeroing the full buffer dominates a short run. */
   private static final int FIRST_STAGING_BYTES = 1 << 14;
 
-  /** A segment is closed once it has as many: until then the heap knows where each of them is. */
+  /**
+   * The number of records at which a segment is closed. It limits the heap that the active segment's index takes.
+   */
   private static final int MAX_RECORDS = 1 << 16;
 
   /**
-   * The file is extended ahead of its frames once it has this many records, of at most this average
-   * length.
+   * The number of records from which the active file is preallocated ahead of its frames, provided that they average at most {@code SMALL_RECORD_BYTES}.
    */
   private static final int MIN_RECORDS_TO_EXTEND = 128;
 
@@ -43,13 +44,17 @@ final class SegmentedLog implements Closeable {
   private @Nullable StorageFile active;
   private @Nullable ByteBuffer staging;
 
-  /** Whether a file that no segment needs any more was kept in this life, to be the next one. */
+  /**
+   * Whether this instance has kept a pruned segment's file for reuse as the next segment.
+   */
   private boolean spare;
 
   private Segment segment = new Segment(0, 1, 0);
   private long position;
 
-  /** The length of the active file, if that is beyond the position. */
+  /**
+   * The preallocated length of the active file; meaningful only while it exceeds {@code position}.
+   */
   private long allocated;
 
   /** Records in the active segment. */
@@ -68,7 +73,9 @@ final class SegmentedLog implements Closeable {
     this.segmentBytes = segmentBytes;
   }
 
-  /** Goes on where a recovery has ended; everything up to there is durable. */
+  /**
+   * Resumes writing where recovery ended. Everything up to there must be durable.
+   */
   void resume(List<Long> numbers, @Nullable StorageFile last, LogEnd end) throws IOException {
     segment = end.segment();
     records = end.records();
@@ -80,7 +87,9 @@ final class SegmentedLog implements Closeable {
     durableSequence = end.sequence();
   }
 
-  /** Everything up to this frame is durable. */
+  /**
+   * Returns the sequence number up to which all frames are durable.
+   */
   long durableSequence() {
     return durableSequence;
   }
@@ -97,7 +106,9 @@ final class SegmentedLog implements Closeable {
     index.finish(new LogEnd(segment, records, lastSequence, safetySequence), position);
   }
 
-  /** Writes one frame and says where each of its items is. */
+  /**
+   * Writes the items as one frame and returns the location of each.
+   */
   List<Location> append(List<Item> items, long durableSafety) throws IOException {
     StorageFile file = roomy();
     List<Item.Head> heads = items.stream().map(Item::head).toList();
@@ -131,8 +142,7 @@ final class SegmentedLog implements Closeable {
   }
 
   /**
-   * A sync is faster if the file has not grown. Large records would lose more by being written
-   * twice.
+   * Preallocates space after the last frame if the records are small, because a sync is faster if the file has not grown. For large records, writing the space twice would cost more than it saves.
    */
   private void extend(StorageFile file) throws IOException {
     if (position > allocated
@@ -146,7 +156,9 @@ final class SegmentedLog implements Closeable {
     }
   }
 
-  /** Makes everything durable that is not yet. */
+  /**
+   * Syncs all frames that are not yet durable.
+   */
   void force() throws IOException {
     if (active != null && durableSequence < lastSequence) {
       active.force();
@@ -164,7 +176,9 @@ final class SegmentedLog implements Closeable {
     return segments.isEmpty() ? 0 : segments.getLast();
   }
 
-  /** Number of the oldest segment that is active or holds something alive, 0 if there is none. */
+  /**
+   * Returns the number of the oldest segment that is active or has a record that is still needed, or 0 if there is none.
+   */
   long oldestNeeded(BlockIndex index) {
     for (long segment : segments) {
       if (segment == segments.getLast() || !index.isDead(segment)) {
@@ -175,10 +189,7 @@ final class SegmentedLog implements Closeable {
   }
 
   /**
-   * Removes the oldest segment; durable at once, so that the segments never have a gap, and so that
-   * no name comes back whose file has become another segment. One file is kept for that: to write
-   * over it and sync that changes no metadata, and so takes half the time, and does not wait for
-   * what others write on the same file system.
+   * Durably removes the oldest segment. The directory is synced at once, so that a crash can neither leave a gap in the segments nor restore the old name of a reused file. One file is kept for reuse: overwriting and syncing it changes no metadata, so it takes half the time and does not wait for other writers on the file system.
    */
   void dropOldest() throws IOException {
     String name = Segment.name(segments.removeFirst());
@@ -191,7 +202,9 @@ final class SegmentedLog implements Closeable {
     disk.syncDirectory();
   }
 
-  /** Cuts off the filler, or what is left of an earlier use of the active file; durable at once. */
+  /**
+   * Durably truncates the active file after its last frame, removing filler or leftovers from the file's earlier use.
+   */
   void trim() throws IOException {
     if (active != null && active.size() > position) {
       active.truncate(position);
@@ -218,7 +231,8 @@ final class SegmentedLog implements Closeable {
     if (active != null && !isFull()) {
       return active;
     }
-    // Only the last segment may have a torn tail, so the one before is durable before the next is.
+    // Sync this segment before creating the next, because only the last segment may have a torn
+    // tail.
     force();
     trim();
     close();

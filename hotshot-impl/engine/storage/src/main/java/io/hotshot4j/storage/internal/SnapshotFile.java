@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/** The latest application snapshot: a file that is there whole or not at all. */
+/**
+ * The file that holds the latest application snapshot. It is replaced atomically.
+ */
 final class SnapshotFile {
   static final String NAME = "snapshot";
   static final String NEW_NAME = "snapshot.new";

@@ -6,7 +6,9 @@ import java.nio.ByteBuffer;
 
 /** An open file; used by one thread. */
 public interface StorageFile extends Closeable {
-  /** Bytes in it. */
+  /**
+   * Returns the size of the file in bytes.
+   */
   long size() throws IOException;
 
   /** Writes all remaining bytes at a position; nothing is durable before {@link #force}. */
@@ -18,7 +20,9 @@ public interface StorageFile extends Closeable {
   /** Reads until the buffer is full or the file ends. */
   void read(long position, ByteBuffer into) throws IOException;
 
-  /** Cuts the file. */
+  /**
+   * Truncates the file to the given size.
+   */
   void truncate(long size) throws IOException;
 
   @Override

@@ -23,7 +23,9 @@ final class StorageWriter {
   private static final NodeLog LOG = new NodeLog(StorageWriter.class);
   private static final int MAX_GROUP = 256;
 
-  /** A batch to append or, if it says so, to begin anew with; or a mark to prune by. */
+  /**
+   * A queued operation: either a batch, which is appended or with {@code beginsAnew} restarts the chain at a higher height, or a prune mark.
+   */
   private record Operation(
       @Nullable WriteBatch batch,
       boolean beginsAnew,
@@ -40,7 +42,9 @@ final class StorageWriter {
   private List<Operation> queue = new ArrayList<>();
   private boolean closing;
 
-  /** The two below belong to the thread. */
+  /**
+   * The safety record to write at the next sync. This field and the next are confined to the storage thread.
+   */
   private @Nullable Bytes pendingSafety;
 
   private @Nullable Throwable failure;
@@ -71,8 +75,7 @@ final class StorageWriter {
   }
 
   /**
-   * Ends the thread after all that was appended; returns at once on the thread itself, and after a
-   * while if the disk hangs.
+   * Stops the storage thread after it has written all queued operations, and waits for it. Returns at once if called on that thread, and after a timeout if the disk hangs.
    */
   void close() {
     synchronized (lock) {
@@ -94,7 +97,9 @@ final class StorageWriter {
     return operation.done();
   }
 
-  /** Writes everything that waits; false if that was the end. */
+  /**
+   * Commits all queued operations. If the writer is closing, also closes the files and returns false.
+   */
   private boolean round() {
     List<Operation> taken;
     boolean last;
@@ -128,7 +133,8 @@ final class StorageWriter {
       }
     }
     attempt(this::dropDeadSegments);
-    // Now, while nobody waits, rather than before the next append.
+    // Index a full segment now, while no caller is waiting, so that it does not delay the next
+    // append.
     attempt(this::finishFullSegment);
   }
 
@@ -137,8 +143,7 @@ final class StorageWriter {
   }
 
   /**
-   * Runs a step unless one has failed before. Policy: any failure, of the disk or of our own, is
-   * final, because nobody knows any more what is on the disk.
+   * Runs a step unless one has failed before. Policy: any failure, whether an I/O error or a bug, is permanent, because the state of the disk is then unknown.
    */
   private void attempt(Step step) {
     if (failure != null) {
@@ -212,14 +217,15 @@ final class StorageWriter {
   }
 
   /**
-   * The mark that lets a block follow at any height. It says that the one below was the last
-   * decided one, and goes in one frame with that block.
+   * Prunes all blocks below the batch's decided block, and returns the prune mark that lets the chain restart at its height. The mark declares the previous height as the last decided one, and is written in the same frame as the block.
    */
   private Item forgetBelow(WriteBatch batch) throws IOException {
     WriteBatch.DecidedRecord first = batch.decided().get(0);
     long below = first.height().value() - 1;
     long view = viewOf(batch, first.leaf());
-    finishFullSegment(); // Its index tells where the chain has ended before.
+    // Index a full segment before pruning, so that its checkpoint records where the old chain
+    // ended.
+    finishFullSegment();
     index.prune(new PruneMark(view, below + 1, below, 0));
     return Item.of(index.mark(view, 0));
   }
@@ -253,7 +259,7 @@ final class StorageWriter {
     }
     long lowest = index.lowestDecided();
     if (lowest <= index.lastDecided() && BatchRules.prepends(batch, lowest)) {
-      // Downwards, so that readers never see a gap.
+      // Prepend the decisions in descending order of height, so that readers never see a gap.
       for (int i = batch.decided().size() - 1; i >= 0; i--) {
         items.add(Item.of(batch.decided().get(i)));
       }
@@ -267,7 +273,9 @@ final class StorageWriter {
     return items;
   }
 
-  /** Whether a repeated decision comes with its block again, and the stored proof is unreadable. */
+  /**
+   * Returns whether a repeated decision repairs its proof: the batch also supersedes the block's record, and the stored proof is unreadable.
+   */
   private boolean repairsProof(WriteBatch batch, WriteBatch.DecidedRecord decided)
       throws IOException {
     if (!BatchRules.supersedes(batch, decided.leaf())) {
@@ -293,7 +301,9 @@ final class StorageWriter {
     }
   }
 
-  /** The log first: a safety record must never speak of a block that a crash can take away. */
+  /**
+   * Syncs the log and then writes the pending safety record. In this order, a safety record never refers to a block that a crash can lose.
+   */
   private void sync() throws IOException {
     log.force();
     Bytes record = pendingSafety;
@@ -306,7 +316,7 @@ final class StorageWriter {
   private void dropDeadSegments() throws IOException {
     long keptFrom = log.oldestNeeded(index);
     if (log.oldest() < keptFrom) {
-      // From here on they may be missing, and no others.
+      // Durably record which segments will be deleted, so that recovery accepts only their absence.
       appendMark(0, keptFrom);
       log.force();
       index.dropBefore(keptFrom);

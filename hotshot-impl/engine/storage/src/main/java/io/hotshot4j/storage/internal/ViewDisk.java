@@ -28,7 +28,9 @@ public final class ViewDisk implements Disk {
   private @Nullable Path elsewhere;
   private @Nullable LocalDisk scratch;
 
-  /** Of a directory that exists. */
+  /**
+   * Creates a view of an existing directory.
+   */
   public ViewDisk(Path directory) throws IOException {
     this.directory = directory;
     if (!Files.isDirectory(directory)) {
@@ -122,7 +124,9 @@ public final class ViewDisk implements Disk {
     }
   }
 
-  /** Keeps its bytes; that it was cut shows here only. */
+  /**
+   * A file that is never modified: writes are dropped, and a truncation only changes the size that this object reports.
+   */
   private static final class Unchanged implements StorageFile {
     private final FileChannel channel;
     private long max = Long.MAX_VALUE;

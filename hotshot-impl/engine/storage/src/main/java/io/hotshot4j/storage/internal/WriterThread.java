@@ -6,11 +6,15 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A daemon thread that sleeps while nothing waits to be written. */
+/**
+ * Runs a storage's writes on a daemon thread, which sleeps while there is nothing to write.
+ */
 final class WriterThread implements Writing {
   private static final NodeLog LOG = new NodeLog(WriterThread.class);
 
-  /** No disk that works at all takes as long over what may wait to be written. */
+  /**
+   * The time that closing waits for pending writes. A working disk never needs this long.
+   */
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
   private final Duration timeout;
@@ -23,7 +27,9 @@ final class WriterThread implements Writing {
     this(CLOSE_TIMEOUT);
   }
 
-  /** With another time that a disk may take in the end. */
+  /**
+   * Creates a writer thread with the given timeout for pending writes on closing.
+   */
   WriterThread(Duration timeout) {
     this.timeout = timeout;
   }
@@ -56,7 +62,8 @@ final class WriterThread implements Writing {
         try {
           lock.wait();
         } catch (InterruptedException e) {
-          // Nobody may end this thread but close: what was appended has to be written.
+          // Ignore the interrupt: only close may end this thread, because all appended batches must
+          // be written.
           LOG.get()
               .warn("the storage thread was interrupted and continues; the stored state is safe");
         }

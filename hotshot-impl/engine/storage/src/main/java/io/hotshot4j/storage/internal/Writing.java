@@ -2,21 +2,24 @@ package io.hotshot4j.storage.internal;
 
 import java.util.function.BooleanSupplier;
 
-/** Where a storage does its writing: on a thread of its own, or as a simulation sees fit. */
+/**
+ * Runs a storage's writes, either on a dedicated thread or as scheduled by a simulation.
+ */
 public interface Writing {
   /**
-   * Begins. Called once.
+   * Starts running rounds of writes. Called once.
    *
-   * @param round writes what waits, one round at a time; false if it was the last one
+   * @param round writes all queued operations and returns false if it was the last round; never run concurrently
    */
   void start(BooleanSupplier round);
 
-  /** There is something for a round, or for the last one. Any thread. */
+  /**
+   * Requests a round, because operations are queued or the storage is closing. Thread-safe.
+   */
   void wake();
 
   /**
-   * Waits until the last round is over, unless called from within one, but not for ever: a disk may
-   * hang.
+   * Waits for the last round to finish, with a timeout in case the disk hangs. Returns at once if called from within a round.
    */
   void awaitEnd();
 }

@@ -3,8 +3,7 @@ package io.hotshot4j.vid.internal;
 import io.hotshot4j.api.types.Bytes;
 
 /**
- * All shares one behind the other: the payload, zeros up to a whole number of shares, the parity.
- * Whole shares of payload are not copied.
+ * All shares of a payload in sequence: the payload, zero padding up to the end of the data shares, and the parity shares. Shares that lie entirely within the payload are not copied.
  */
 public final class Codeword {
   private final Bytes payload;
@@ -21,7 +20,9 @@ public final class Codeword {
     payload.slice(whole, payload.length() - whole).copyTo(rest, 0);
   }
 
-  /** A run of shares, without copying it if it does not begin in the payload and end behind it. */
+  /**
+   * Returns {@code count} consecutive shares. They are copied only if they start within the payload's whole shares and extend beyond them.
+   */
   public Bytes shares(int first, int count) {
     int length = count * shareLength;
     if (first >= wholeShares) {

@@ -6,20 +6,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A systematic Reed-Solomon code: share i holds the values at point i of polynomials of degree
- * below the number of data shares, whose values at the first points are the payload. Over 2^8
- * elements for up to 256 shares, over 2^16 beyond.
+ * A systematic Reed-Solomon code. Share i holds the values at point i of polynomials whose degree is below the number of data shares, and whose values at the first points are the payload. The field is GF(2^8) for up to 256 shares, and GF(2^16) for more.
  *
- * <p>A share is 8 or 16 planes of equal length, one behind the other: bit j of plane b is bit b of
- * element j.
+ * <p>A share consists of 8 or 16 consecutive bit planes of equal length: bit j of plane b is bit b of element j.
  */
 public final class ErasureCode {
-  /** Most shares of a code. */
+  /**
+   * The maximum number of shares of a code.
+   */
   public static final int MAX_SHARES = 1 << 14;
 
   private static final int SMALL_FIELD_SHARES = 256;
-  // Longs of a plane: many, since loops of few cost more than a level of cache lost; the work space
-  // is 16 MiB at most as long as that leaves enough of them.
+  // These limits size the planes of the work space, in longs. Long planes are preferred, because
+  // short loops cost more than spilling out of a cache level. The work space is at most 16 MiB,
+  // unless a plane would then have fewer than MIN_LONGS.
   private static final int WORK_SPACE_LONGS = 1 << 21;
   private static final int MAX_LONGS = 128;
   private static final int MIN_LONGS = 8;
@@ -30,7 +30,7 @@ public final class ErasureCode {
   private final Transform transform;
 
   /**
-   * A code.
+   * Creates a code in which any {@code dataShares} of the {@code shares} recover the payload.
    *
    * @throws IllegalArgumentException unless {@code 1 <= dataShares <= shares <= MAX_SHARES}
    */
@@ -84,11 +84,10 @@ public final class ErasureCode {
   }
 
   /**
-   * The data shares, one behind the other, of the one codeword that has the given shares; of more
-   * than necessary the first by number are used.
+   * Recovers the data shares from the given shares, and returns them concatenated. If there are more shares than necessary, those with the lowest indexes are used.
    *
-   * @param known shares by number, at least as many as data shares, of equal length
-   * @throws IllegalArgumentException if there are too few or the lengths are not those of shares
+   * @param known shares by index, of equal length, and at least as many as there are data shares
+   * @throws IllegalArgumentException if there are too few or their lengths are invalid
    */
   public Bytes recover(SortedMap<Integer, Bytes> known) {
     TreeMap<Integer, Bytes> used = new TreeMap<>();
@@ -115,8 +114,7 @@ public final class ErasureCode {
   }
 
   /**
-   * Let L be the polynomial with exactly the points of unused shares as zeros, P the one sought.
-   * The product PL is known everywhere, and at a zero of L its derivative is PL'.
+   * Computes the missing data shares into {@code data}. Let P be the unknown polynomial, and L the polynomial whose zeros are exactly the points of the unused shares. The product PL is known everywhere, and at a zero of L its derivative is PL', which gives P there.
    */
   private void solve(TreeMap<Integer, Bytes> used, byte[] data, int length) {
     int k = logarithm(used.lastKey() + 1);

@@ -43,7 +43,9 @@ final class Field {
     return bits;
   }
 
-  /** Number of elements but zero. */
+  /**
+   * Returns the number of nonzero elements.
+   */
   int order() {
     return (1 << bits) - 1;
   }
@@ -53,12 +55,16 @@ final class Field {
     return a == 0 || b == 0 ? 0 : exponentials[(logarithms[a] + logarithms[b]) % order()];
   }
 
-  /** The element with a logarithm between 0 and {@link #order}. */
+  /**
+   * Returns the element whose discrete logarithm is the argument, which is between 0 and {@link #order}.
+   */
   int exponential(int logarithm) {
     return exponentials[logarithm % order()];
   }
 
-  /** The logarithm of an element but zero. */
+  /**
+   * Returns the discrete logarithm of a nonzero element.
+   */
   int logarithm(int element) {
     return logarithms[element];
   }
@@ -90,7 +96,9 @@ final class Field {
     throw new IllegalStateException("no root of x^2 + x = " + value);
   }
 
-  /** With F = 2^(bits/2): F * F = F + F/2, and F times a smaller nimber is the usual product. */
+  /**
+   * Returns the nimber product of two elements of {@code bits} bits, recursively. With F = 2^(bits/2), F * F = F + F/2, and F times a smaller nimber is the ordinary product.
+   */
   static int nimProduct(int a, int b, int bits) {
     if (bits == 1) {
       return a & b;

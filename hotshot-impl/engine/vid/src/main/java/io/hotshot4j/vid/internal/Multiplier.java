@@ -40,7 +40,9 @@ final class Multiplier {
     return sources;
   }
 
-  /** The planes of the factor that make plane r of the product. */
+  /**
+   * Returns the indexes of the input planes whose XOR is plane r of the product.
+   */
   byte[] sources(int r) {
     return sources[r];
   }

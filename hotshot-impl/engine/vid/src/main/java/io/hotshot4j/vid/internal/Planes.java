@@ -8,9 +8,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * Rows of field elements as bit planes: the elements of a row lie across its planes, bit b of all
- * of them in plane b. Work space of one call. A row knows whether it is zero, so that what is not
- * there costs nothing.
+ * The work space of one encoding or decoding call: rows of field elements stored as bit planes, where plane b of a row holds bit b of all its elements. Rows that are zero are flagged, so that operations can skip them.
  *
  * <p>A plane is an array of its own: only then does the JIT compiler turn the loops into vectors.
  */
@@ -23,7 +21,9 @@ final class Planes {
   private final long[][] planes;
   private final boolean[] zero;
 
-  /** So many rows of elements with so many bits, 64 elements for each long of a plane. */
+  /**
+   * Creates {@code rows} zero rows of {@code bits} planes each. A plane has {@code longs} longs, each of which holds one bit of 64 elements.
+   */
   Planes(int rows, int bits, int longs) {
     this.bits = bits;
     this.longs = longs;
@@ -32,17 +32,23 @@ final class Planes {
     Arrays.fill(zero, true);
   }
 
-  /** Longs of a plane. */
+  /**
+   * Returns the length of a plane in longs.
+   */
   int longs() {
     return longs;
   }
 
-  /** Makes rows zero; their planes keep what they hold until they are written. */
+  /**
+   * Flags the rows from {@code from} up to but excluding {@code to} as zero. Their planes keep stale content until they are written.
+   */
   void clear(int from, int to) {
     Arrays.fill(zero, from, to, true);
   }
 
-  /** Reads part of a share: its planes lie one behind the other, each of planeLength bytes. */
+  /**
+   * Loads {@code count} bytes at offset {@code from} of each plane of a share into a row. The share's planes are consecutive, each of {@code planeLength} bytes.
+   */
   void load(int row, Bytes share, int planeLength, int from, int count) {
     ByteBuffer source = share.asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN);
     zero[row] = false;
@@ -65,7 +71,9 @@ final class Planes {
     }
   }
 
-  /** Writes part of a share. */
+  /**
+   * Stores a row as {@code count} bytes at offset {@code from} of each plane of the share that starts at {@code offset} in {@code target}.
+   */
   void store(int row, byte[] target, int offset, int planeLength, int from, int count) {
     for (int b = 0; b < bits; b++) {
       int at = offset + b * planeLength + from;

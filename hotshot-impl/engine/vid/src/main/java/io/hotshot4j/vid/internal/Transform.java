@@ -13,7 +13,9 @@ final class Transform {
   private final Field field;
   private final Multiplier[] factors;
 
-  /** For points below a power of two. */
+  /**
+   * Creates a transform for the first {@code points} points of the field, which must be a power of two.
+   */
   Transform(Field field, int points) {
     this.field = field;
     this.factors = new Multiplier[points];
@@ -26,7 +28,9 @@ final class Transform {
     return field;
   }
 
-  /** Coefficients to values, of the block of 2^k points at base; only those in a range are made. */
+  /**
+   * Transforms coefficients to values in the block of 2^k points at {@code base}. Only the values from {@code from} up to but excluding {@code to} are computed.
+   */
   void forward(Planes rows, int base, int k, int from, int to) {
     if (k == 0 || from >= base + (1 << k) || to <= base) {
       return;
@@ -42,7 +46,8 @@ final class Transform {
           rows.add(x + half, x);
         }
       } else {
-        // The factor t + 1 makes the upper half's row at once, in the lower half's place.
+        // Only the upper half is needed: compute its row directly with the factor t + 1 in the
+        // lower half's row, then copy it.
         rows.addProduct(x, factors[t ^ 1], x + half);
         rows.copy(x + half, x);
       }
@@ -64,7 +69,9 @@ final class Transform {
     }
   }
 
-  /** As {@link #inverse}, when only the first rows of the block are values, the others zero. */
+  /**
+   * Like {@link #inverse}, when only the first {@code values} rows of the block hold values, and the coefficients from that index on are zero.
+   */
   void inverse(Planes rows, int base, int k, int values) {
     inverse(rows, base, k, values, true);
   }
@@ -116,11 +123,13 @@ final class Transform {
     rows.addProduct(x, factors[t], x + half);
   }
 
-  /** The formal derivative of a polynomial of 2^k coefficients: in this basis, sums only. */
+  /**
+   * Replaces the 2^k coefficients of a polynomial with those of its formal derivative. In this basis, that takes only additions.
+   */
   static void derive(Planes rows, int k) {
     for (int i = 0; i < 1 << k; i++) {
-      // Row i loses its own coefficient and gains those of the rows with one bit more. Rows above i
-      // are still untouched; a row of two sums at once would have to be kept apart.
+      // Row i becomes the sum of the rows whose index is i with one more bit set. This works in
+      // place, because those rows are above i and still unchanged.
       rows.clear(i, i + 1);
       for (int bit = 1; bit < 1 << k; bit *= 2) {
         if ((i & bit) == 0) {

@@ -4,7 +4,9 @@ package io.hotshot4j.vid.internal;
 final class Xor {
   private Xor() {}
 
-  /** {@code target ^= } all of the arrays at the given indices behind a first one. */
+  /**
+   * XORs into {@code target} each array {@code arrays[first + index]} for the given indices.
+   */
   static void all(long[] target, long[][] arrays, int first, byte[] indices, int length) {
     int i = 0;
     for (; indices.length - i >= 4; i += 4) {

@@ -13,7 +13,9 @@ public record CdnAddress(String host, int port) {
   private static final Pattern URL =
       Pattern.compile("(?i:tcp)://(?:\\[([0-9a-fA-F:.%a-z]+)]|([^\\[\\]:/@?#\\s]+)):(\\d{1,5})/?");
 
-  /** Anything other than a scheme, a host and a port may be a secret, and is not quoted. */
+  /**
+   * Matches a URL that is safe to quote in an error: one with only a scheme, a host and a port. Any other part may be a secret.
+   */
   private static final Pattern WITHOUT_SECRETS = Pattern.compile("(?:[^/@?#]*:/+)?[^/@?#]*/?\\s*");
 
   /** Validates the host and the port. */

@@ -51,9 +51,7 @@ public final class CdnClient implements AutoCloseable {
   }
 
   /**
-   * Like {@link #connect(LocalNode, String)}, for a node that also has a mesh. A node that has run
-   * starts without the server after 2 to 10 s, with its stored timing. It leaves the network while
-   * the server says that another process has its key.
+   * Like {@link #connect(LocalNode, String)}, for a node that also has a mesh. A node that has run before starts without the server after 2 to 10 s, with its stored timing. It leaves the network for as long as the server reports that another process is using its key.
    *
    * @param withMesh opens the mesh, and combines it with the server's transport
    */
@@ -61,7 +59,9 @@ public final class CdnClient implements AutoCloseable {
     return connect(node, options(node, url), new Plain(withMesh, true));
   }
 
-  /** The general form of the other two, which also serves a node that has no genesis yet. */
+  /**
+   * Connects a node with explicit options, blocks until it may start, and returns the transport that {@code startup} opens. Unlike the other overloads, it also supports a node that has no genesis yet.
+   */
   public static Transport connect(LocalNode node, CdnClientOptions options, CdnStartup startup) {
     CdnAddress server = options.address();
     CdnConnection connection = new CdnConnection(node, options, startup, System::nanoTime);

@@ -22,17 +22,19 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
 /**
- * Logs a node's connection to the CDN server, and decides when the node may start. It may not use a
- * mesh, or run without the signal, while the server says that another process has the same key.
- * Thread-safe.
+ * Logs a node's connection to the CDN server, and decides when the node may start. The node may not use a mesh, or run without the start signal, while the server reports that another process has the same key. Thread-safe.
  */
 final class CdnConnection implements CdnClientListener {
   private static final NodeLog LOG = new NodeLog(CdnConnection.class);
 
-  /** Longer than the client's timeouts for one attempt, which do not cover a name lookup. */
+  /**
+   * The longest wait for the outcome of the first connection attempt. It exceeds the client's timeouts for one attempt, which do not cover a name lookup.
+   */
   private static final Duration FIRST_ATTEMPT = Duration.ofSeconds(8);
 
-  /** Time after that attempt for the signal, or for a server that starts together with the node. */
+  /**
+   * The additional wait after the first connection attempt, for the start signal or for a server that starts together with the node.
+   */
   private static final Duration GRACE = Duration.ofSeconds(2);
 
   private final LocalNode node;
@@ -69,7 +71,8 @@ final class CdnConnection implements CdnClientListener {
   /** Waits until the node may start, and returns its transport. */
   Transport open(CompletionStage<NetworkConfig> signal, Transport relay)
       throws ExecutionException, InterruptedException {
-    // A server lets a non-member resume before it says that the key is in use.
+    // With a mesh, also wait until the key is known not to be in use: a server may let a non-member
+    // resume before it reports that.
     (startup.hasMesh() ? signal.thenCompose(network -> cleared.thenApply(any -> network)) : signal)
         .thenAccept(network -> start.complete(Optional.of(network)))
         .whenComplete(
@@ -78,7 +81,8 @@ final class CdnConnection implements CdnClientListener {
     // A new node always waits: the server starts a new network only when all members are there.
     boolean hasRun = options.hasRun() && options.genesis().isPresent();
     if (hasRun) {
-      // A server that answers within the client's timeouts has its say before the node signs.
+      // Wait for the first attempt, so that a server that answers within the client's timeouts can
+      // reject the node before it signs.
       awaitAtMost(CompletableFuture.anyOf(cleared, start), FIRST_ATTEMPT);
       awaitAtMost(start, GRACE);
       stopWaiting();
@@ -91,7 +95,8 @@ final class CdnConnection implements CdnClientListener {
               "starting without the CDN server at {}, with the {} timing",
               options.address(),
               stored.isPresent() ? "stored" : "default");
-      // For the next start. Not on the client's thread, because the node writes a file.
+      // Pass the timing of a late signal to the node for its next start. Use a new thread, not the
+      // client's, because the node writes a file.
       signal.thenAcceptAsync(
           late -> node.suggestTiming(late.timing()),
           task -> new Thread(task, "hotshot-cdn-signal").start());
@@ -106,8 +111,7 @@ final class CdnConnection implements CdnClientListener {
   }
 
   /**
-   * A node that knows no peers hears nothing without the server. A sole quorum or a forced rejoin
-   * must not take that for the network's answer, and both wait for the transport's start.
+   * Wraps a transport so that its start completes only after the server's start signal. A node that knows no peers receives nothing without the server. A member that is a quorum by itself, or a forced rejoin, must not mistake that silence for the network's answer, and both wait for the transport's start.
    */
   private Transport startingAfter(CompletionStage<?> signal, Transport transport) {
     signal.whenComplete(
@@ -122,7 +126,8 @@ final class CdnConnection implements CdnClientListener {
       @Override
       public CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler) {
         CompletionStage<Void> started = super.start(topics, handler);
-        // Either may fail while the other is still waiting.
+        // Wait for both stages, but fail as soon as either fails, even if the other is still
+        // pending.
         return CompletableFuture.anyOf(started.toCompletableFuture(), answered)
             .thenCompose(any -> answered)
             .thenCompose(any -> started);
@@ -151,7 +156,9 @@ final class CdnConnection implements CdnClientListener {
     }
   }
 
-  /** Records that the node needs no admission from now on, unless another process has its key. */
+  /**
+   * Allows the node to sign without the server's admission from now on, unless another process has its key. Returns whether it is allowed.
+   */
   synchronized boolean tryIndependence() {
     isIndependent = !keyInUse;
     return isIndependent;
@@ -213,7 +220,8 @@ final class CdnConnection implements CdnClientListener {
     if (isIndependent && cause == Notice.KEY_IN_USE) {
       node.displace("waiting for the CDN server at " + options.address() + ": " + text);
     } else if (isIndependent && cause == Notice.REPLACED) {
-      // Reconnecting would push the other process out, and both would sign in turn.
+      // Fail the node: reconnecting would displace the other process, and the two would sign
+      // alternately.
       refuse(text);
     } else if (!keyInUse) {
       cleared.complete(null);

@@ -54,7 +54,9 @@ public record CdnConnectionLimits(int total, int perAddress, int handshakes) {
             handshakes);
   }
 
-  /** Returns the limits, reduced to what the limit on open files allows beside the members. */
+  /**
+   * Returns these limits, reduced to fit the process's limit on open files, but always leaving 2 connections for each member.
+   */
   Admissions.Limits limits(int members, OpenFiles files) {
     if (total <= files.forServer()) {
       return new Admissions.Limits(total, perAddress, handshakes, handshakes / 8);

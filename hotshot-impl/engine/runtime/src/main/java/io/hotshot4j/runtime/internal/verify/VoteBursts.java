@@ -24,8 +24,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * Verifies a vote in one batch with those queued right behind it, and caches their results. Each
- * frame is still read, and rejected if invalid, as if it had arrived alone. One thread.
+ * Verifies a vote in one batch with the votes queued right behind it, and caches their results. Each frame is still read, and rejected if invalid, as if it had arrived alone. Not thread-safe.
  */
 final class VoteBursts implements Verifier {
   private static final int MAX_VOTES = 8;
@@ -63,7 +62,9 @@ final class VoteBursts implements Verifier {
     this.behind = behind;
   }
 
-  /** This message is verified next. Votes and commit votes form separate bursts. */
+  /**
+   * If the message, which is verified next, is a vote without a cached result, batch-verifies it with the votes queued behind it and caches the results. Votes and commit votes form separate batches.
+   */
   void before(Message first) {
     Claim own = claim(first).orElse(null);
     if (own == null) {
@@ -75,7 +76,8 @@ final class VoteBursts implements Verifier {
       return;
     }
     answers.clear();
-    // Votes beyond a quorum are never verified. With unequal stakes this is a guess.
+    // Batch only enough votes for a quorum, because further ones are never verified. With unequal
+    // stakes this number is an estimate.
     List<Bytes> frames = behind.apply(Math.min(MAX_VOTES - 1, committee.size() * 2 / 3 - seen));
     if (frames.isEmpty()) {
       return;
@@ -101,7 +103,8 @@ final class VoteBursts implements Verifier {
     try {
       return WireCodec.isVote(frame) ? claim(codec.decode(frame)) : Optional.empty();
     } catch (DecodeException e) {
-      return Optional.empty(); // It is rejected when it is read.
+      // The malformed frame is rejected later, when it is taken from the queue.
+      return Optional.empty();
     }
   }
 

@@ -33,7 +33,9 @@ public final class EpochFrames {
 
   private EpochFrames() {}
 
-  /** Returns whether a frame claims to hold such a message. */
+  /**
+   * Returns whether a frame's kind is that of an epoch message, without decoding the frame.
+   */
   public static boolean holdsOne(Bytes frame) {
     return frame.length() > 1 && frame.get(1) >= READY && frame.get(1) <= ENDS;
   }

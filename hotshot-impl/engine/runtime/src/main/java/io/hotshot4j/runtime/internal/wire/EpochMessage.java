@@ -18,7 +18,7 @@ import java.util.Optional;
 public sealed interface EpochMessage {
 
   /**
-   * Announcements of members that are ready, from the member itself or repeated by a leader.
+   * Carries announcements that members are ready for the next epoch. It is sent by the member itself or relayed by a leader.
    *
    * @param next the epoch that they are ready for
    */
@@ -41,7 +41,7 @@ public sealed interface EpochMessage {
   record Announcement(PublicKey signer, Hash committee, int protocolVersion, Signature signature) {}
 
   /**
-   * Requests ends.
+   * Requests the ends of epochs, that is, the proofs of how each epoch ended.
    *
    * @param from the first epoch whose end the sender lacks
    * @param below the height below which it lacks the closing leaves of that end, or the genesis
@@ -50,7 +50,7 @@ public sealed interface EpochMessage {
   record EndsRequest(Epoch from, BlockHeight below) implements EpochMessage {}
 
   /**
-   * The ends of consecutive epochs.
+   * A response with the ends of consecutive epochs.
    *
    * @param latest the latest epoch that the sender knows, or 0 if it {@linkplain #unconfirmed
    *     cannot tell}
@@ -65,8 +65,7 @@ public sealed interface EpochMessage {
     }
 
     /**
-     * Returns this answer for a sender whose own state may be old. Ends prove themselves, but it
-     * must not confirm that there are none.
+     * Returns the response to send if the sender's own state may be stale: {@code latest} becomes 0 if there are no pieces. Epoch ends can be verified on their own, but such a sender must not confirm that none exist.
      */
     public Ends unconfirmed() {
       return pieces.isEmpty() ? new Ends(new Epoch(0), pieces) : this;
@@ -74,8 +73,7 @@ public sealed interface EpochMessage {
   }
 
   /**
-   * An end, or a part of one that has many closing leaves. Parts go from the certificate downwards,
-   * so each can be verified when it arrives.
+   * An epoch end, or a part of one that has many closing leaves. Parts go from the certificate downwards, so each can be verified when it arrives.
    *
    * @param descending consecutive closing leaves, highest first
    * @param block the ending block, if it is the parent of the lowest leaf

@@ -209,7 +209,8 @@ final class FrameDecoder {
               + " blocks in a range; the limit is "
               + RangeResponse.MAX_BLOCKS);
     }
-    // Copied, since the envelope may be long, and payloads are kept and counted without it.
+    // Copy the tail, so that retained payloads do not keep the whole frame in memory: its envelope
+    // may be long and is not counted in their size.
     CanonicalReader payloads = new CanonicalReader(Bytes.wrap(tail.toByteArray()));
     List<RangeResponse.Entry> entries = new ArrayList<>(envelope.getBlocksCount());
     for (RangeResponseEnvelope.Entry entry : envelope.getBlocksList()) {

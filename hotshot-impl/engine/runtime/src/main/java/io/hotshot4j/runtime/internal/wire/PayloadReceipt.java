@@ -38,7 +38,9 @@ public record PayloadReceipt(
     long keptFrom,
     long until,
     Signature signature) {
-  /** The kinds of receipts. A member uses the later ones only if the request has one of them. */
+  /**
+   * The kinds of receipts. A member answers with {@code RETAINED} or {@code FETCHING} only if the request has one of these two kinds.
+   */
   public enum Kind {
     /** The blocks below {@code keptFrom} are pruned, or the member has never had them. */
     STORED(0),
@@ -57,7 +59,9 @@ public record PayloadReceipt(
   private static final Epoch NO_EPOCH = new Epoch(0);
   private static final Signature UNSIGNED = new Signature(Bytes.EMPTY);
 
-  /** Returns a request. */
+  /**
+   * Returns a former member's unsigned request for a receipt for the blocks from height {@code from} on.
+   */
   public static PayloadReceipt request(PublicKey formerMember, Epoch ended, long from) {
     return new PayloadReceipt(formerMember, Kind.RETAINED, ended, from, from, from, UNSIGNED);
   }
@@ -67,7 +71,9 @@ public record PayloadReceipt(
     return message.next().equals(NO_EPOCH);
   }
 
-  /** Returns the receipt or request in such a message, unless it is malformed. */
+  /**
+   * Returns the receipt or request that a readiness message for epoch 0 carries, or empty if it is malformed.
+   */
   public static Optional<PayloadReceipt> of(Ready message) {
     if (message.announcements().size() != 1) {
       return Optional.empty();
@@ -108,7 +114,9 @@ public record PayloadReceipt(
     return new PayloadReceipt(member, kind, ended, from, firstKept, firstMissing, UNSIGNED);
   }
 
-  /** Returns the answer of a member that still wants the blocks below a height. */
+  /**
+   * Returns the unsigned answer of a member that is still fetching the blocks below {@code lowest}. A request of kind {@code STORED} gets a receipt for an empty range instead.
+   */
   public PayloadReceipt stillFetching(PublicKey member, long lowest) {
     return kind == Kind.STORED
         ? answer(member, from, from)
@@ -125,7 +133,9 @@ public record PayloadReceipt(
     return Statement.ready(domain, NO_EPOCH, numbers(), kind.code);
   }
 
-  /** Returns the message that carries this. */
+  /**
+   * Returns the readiness message for epoch 0 that carries this receipt or request.
+   */
   public Ready message() {
     return new Ready(NO_EPOCH, List.of(new Announcement(signer, numbers(), kind.code, signature)));
   }

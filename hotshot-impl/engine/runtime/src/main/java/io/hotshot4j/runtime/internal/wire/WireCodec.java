@@ -30,7 +30,9 @@ public final class WireCodec {
     return limits;
   }
 
-  /** Raises the limits to those of a larger committee. They never fall. One thread at a time. */
+  /**
+   * Raises the frame limits to those of a larger committee; smaller limits are ignored. Must not be called concurrently.
+   */
   public void allow(WireLimits larger) {
     if (larger.frameBytes() > limits.frameBytes()) {
       limits = larger;
@@ -96,7 +98,9 @@ public final class WireCodec {
     }
   }
 
-  /** Walks over the envelope without keeping anything, so that counts cannot cost memory. */
+  /**
+   * Rejects an envelope with more top-level fields than its kind allows. The fields are skipped, not parsed, so that a large number of them cannot consume memory.
+   */
   private static void checkFieldCount(FrameKind kind, byte[] envelope)
       throws IOException, DecodeException {
     CodedInputStream input = open(envelope);

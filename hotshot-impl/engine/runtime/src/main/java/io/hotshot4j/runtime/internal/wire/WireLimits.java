@@ -49,13 +49,16 @@ public record WireLimits(int payloadBytes, int controlBytes) {
     return payloadBytes + controlBytes;
   }
 
-  /** Returns the bytes of a snapshot in each frame but the last. */
+  /**
+   * Returns the size in bytes of a snapshot chunk. Each frame carries one chunk, and only the last may be shorter.
+   */
   public int chunkBytes() {
     return Math.min(SnapshotResponse.MAX_CHUNK_BYTES, payloadBytes);
   }
 
   int envelopeBytes(FrameKind kind) {
-    // The headers in a range take the room that its payloads leave.
+    // The envelope of a range response holds the block headers, and may use all of the frame that
+    // the payloads leave free.
     int bytes = kind == FrameKind.RANGE_RESPONSE ? frameBytes() : controlBytes;
     return bytes - PREFIX_BYTES;
   }
@@ -65,7 +68,8 @@ public record WireLimits(int payloadBytes, int controlBytes) {
       return chunkBytes();
     }
     if (kind == FrameKind.VID_SHARE) {
-      return frameBytes(); // A member with much stake has more bytes of shares than the payload.
+      // The shares of a member with a large stake can be longer than the payload.
+      return frameBytes();
     }
     return kind.hasTail ? payloadBytes : 0;
   }

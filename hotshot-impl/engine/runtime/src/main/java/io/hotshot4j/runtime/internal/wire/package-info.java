@@ -1,6 +1,5 @@
 /**
- * Messages as frames. Protobuf carries the envelope and nothing else; what is hashed or signed is
- * in the canonical encoding inside it. Stateless, any thread.
+ * Encodes messages as frames and decodes them. Protobuf is used only for the envelope; data that is hashed or signed is embedded in it in the canonical encoding. Stateless and thread-safe.
  */
 @NullMarked
 package io.hotshot4j.runtime.internal.wire;

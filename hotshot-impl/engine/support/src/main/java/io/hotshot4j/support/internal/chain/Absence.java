@@ -7,8 +7,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.PublicKey;
 
 /**
- * When a member that has not reached the others must refuse transactions. They may have removed it,
- * and take a removed member's transactions only for 10 minutes.
+ * Decides when a member that has not reached the others must refuse transactions. The others may have removed it from the committee, and accept a removed member's transactions for only 10 minutes.
  */
 public final class Absence {
   /** The message for clients. */
@@ -16,14 +15,15 @@ public final class Absence {
       "this node has no block of the last 5 minutes and has not reached the members, who may have"
           + " replaced it; try again when it is ready, or submit to another member";
 
-  /** A removal is later than the last block, so this leaves at least as long for the handover. */
+  /**
+   * The maximum age of the last decided block. A removal happens after that block, so at least 5 of the 10 minutes remain for handing transactions over to the members.
+   */
   private static final long LONGEST_MILLIS = 300_000;
 
   private Absence() {}
 
   /**
-   * Returns whether a key may have been removed too long ago. A member that is in every quorum
-   * takes part in its own removal.
+   * Returns whether this member has been out of contact so long that it may have been removed from the committee too long ago to hand over transactions. Always false for a member that is in every quorum, because it takes part in its own removal.
    *
    * @param last the last decided block, or the genesis block
    */

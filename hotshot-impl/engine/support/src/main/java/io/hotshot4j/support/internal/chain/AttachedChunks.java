@@ -31,7 +31,9 @@ public interface AttachedChunks extends SnapshotChunks {
 
           @Override
           public Optional<Bytes> next() throws IOException {
-            if (!isTaken) { // The node would prune the blocks of a change that its snapshot lacks.
+            // Fail if nobody has read the attachment: the node would prune the blocks of a
+            // membership change that its snapshot lacks.
+            if (!isTaken) {
               throw new IOException(
                   "the members' state in the snapshot would be lost: add Members after any extension that wraps its chunks");
             }
@@ -45,7 +47,9 @@ public interface AttachedChunks extends SnapshotChunks {
         };
   }
 
-  /** Returns the attachment of any chunks. */
+  /**
+   * Returns the attachment of a snapshot's chunks, or empty bytes if they have none.
+   */
   static Bytes of(SnapshotChunks chunks) {
     return chunks instanceof AttachedChunks attached ? attached.attachment() : Bytes.EMPTY;
   }

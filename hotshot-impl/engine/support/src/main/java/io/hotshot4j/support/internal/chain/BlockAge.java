@@ -4,16 +4,19 @@ import java.time.Duration;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Finds the oldest block within an age, by walking back until that is used up. A halt of the chain
- * or a jump of its clocks counts as one minute.
+ * Finds the oldest block within a retention age, by walking back from the newest block until the age is used up. A halt of the chain or a jump of its clocks counts as one minute.
  */
 public final class BlockAge {
   private static final long GAP_MILLIS = 60_000;
 
-  /** Finding the gaps takes a few look-ups for each such part of the age. */
+  /**
+   * The number of intervals into which the age is divided to search for gaps in the timestamps. Each interval costs a few lookups.
+   */
   private static final long PARTS = 1_000;
 
-  /** An estimate covers this many blocks whatever their timestamps. */
+  /**
+   * The number of most recent blocks that {@code mayCover} accepts regardless of their timestamps.
+   */
   private static final long MIN_HISTORY = 100_000;
 
   private final LongUnaryOperator timestampMillis;
@@ -39,14 +42,15 @@ public final class BlockAge {
   }
 
   /**
-   * Estimates whether an age covers a block. A halt adds to the timestamps but not to the age, so
-   * the estimate is generous.
+   * Estimates whether a block is within a retention age, given the number of blocks and the time since it. The estimate errs towards true, because a halt advances the timestamps but does not count towards the age.
    */
   public static boolean mayCover(Duration age, long blocksAbove, Duration timeAbove) {
     return blocksAbove <= MIN_HISTORY || timeAbove.dividedBy(2).compareTo(age) <= 0;
   }
 
-  /** Returns the lowest height that is reached on the way from high to low. */
+  /**
+   * Walks back from {@code high} towards {@code low}, using up the remaining age, and returns the lowest height reached.
+   */
   private long back(long low, long high) {
     long span = Math.max(0, timestampMillis.applyAsLong(high) - timestampMillis.applyAsLong(low));
     boolean isStep = high - low == 1;
@@ -58,7 +62,8 @@ public final class BlockAge {
     if (isStep) {
       return high;
     }
-    // The roundest height in between, so that the next walk looks up almost the same ones.
+    // Split at the height with the most trailing zero bits, so that successive searches look up
+    // almost the same heights.
     long middle = (high - 1) & -Long.highestOneBit(low ^ (high - 1));
     long reached = back(middle, high);
     return reached > middle ? reached : back(low, middle);

@@ -21,7 +21,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Forwards every call, so that a wrapper cannot hide a method behind its default. */
+/**
+ * A base for wrappers of an application. It forwards every call, so that a default method of the interface cannot hide the wrapped application's override.
+ */
 public abstract class ForwardingApplication implements Application {
   private final Application inner;
 

@@ -92,13 +92,17 @@ public final class DirectoryLock implements Closeable {
     return Files.exists(file) ? FileChannel.open(file, StandardOpenOption.READ) : null;
   }
 
-  /** Durably changes a file in the directory. On NTFS, that also syncs earlier changes of names. */
+  /**
+   * Writes and syncs the guard file. On NTFS, this also makes earlier creations, renames and deletions durable.
+   */
   public void touch() throws IOException {
     guard.write(ByteBuffer.allocate(1), 0);
     guard.force(true);
   }
 
-  /** Only for a lock that is never needed again: afterwards, a second holder can take it. */
+  /**
+   * Deletes the lock's files. Use it only for a lock that is never needed again, because a second holder can then acquire it.
+   */
   void deleteFiles() throws IOException {
     Files.deleteIfExists(file);
     Files.deleteIfExists(guardOf(file));

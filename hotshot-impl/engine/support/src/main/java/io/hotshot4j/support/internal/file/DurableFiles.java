@@ -17,8 +17,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Changes to files that survive a loss of power once the call has returned. A crash before that
- * leaves the old content or the new, never a part.
+ * File operations that survive a power loss once the call has returned. A crash before that leaves the old content or the new, never a part.
  */
 public final class DurableFiles {
   private DurableFiles() {}
@@ -84,7 +83,9 @@ public final class DurableFiles {
     syncDirectory(parentOf(file));
   }
 
-  /** A lock keeps other writers out between the test of the name and the move. */
+  /**
+   * Moves a draft to its final name, or fails if that name is taken. A lock excludes other writers between the check and the move.
+   */
   static void moveUnlessTaken(Path draft, Path file) throws IOException {
     DirectoryLock lock =
         DirectoryLock.tryLock(parentOf(file), "." + file.getFileName() + ".lock")

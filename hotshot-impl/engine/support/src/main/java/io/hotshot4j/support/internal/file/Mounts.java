@@ -20,7 +20,9 @@ public record Mounts(Path configured, Path mounted) {
   public static final Mounts SYSTEM =
       new Mounts(Path.of("/etc/fstab"), Path.of("/proc/self/mounts"));
 
-  /** Does nothing on a system without these tables. */
+  /**
+   * Throws if a directory lies under a mount point that is configured but not mounted. Does nothing on a system without these tables.
+   */
   public void requireMounted(Path directory) throws IOException {
     List<Path> present = mountPoints(mounted);
     if (present.isEmpty()) {
@@ -38,7 +40,9 @@ public record Mounts(Path configured, Path mounted) {
     }
   }
 
-  /** Returns a dangling link or a file that is in the way of a path, if there is one. */
+  /**
+   * Returns an error message if a dangling link or a regular file blocks a path, else empty.
+   */
   public static Optional<String> obstacle(Path path) {
     for (Path part = path; part != null; part = part.getParent()) {
       if (Files.isSymbolicLink(part) && !Files.exists(part)) {

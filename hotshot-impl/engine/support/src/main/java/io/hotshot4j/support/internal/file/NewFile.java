@@ -27,7 +27,7 @@ public final class NewFile {
     }
     Path parent = file.toAbsolutePath().getParent();
     if (parent != null && !Files.isDirectory(parent)) {
-      // It is not created, because it may belong on a disk that is not mounted.
+      // Do not create the parent directory, because it may belong on a disk that is not mounted.
       throw new IOException("cannot write " + file + ": there is no directory " + parent);
     }
     // The name is fixed, so that the next attempt removes the large draft of a killed process.

@@ -11,7 +11,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The packages of the lock file next to {@code owner}, installed into a directory by npm. */
+/**
+ * Installs, with npm, the packages of the {@code package-lock.json} resource next to {@code owner} into a directory.
+ */
 public record NpmPackages(Path directory, Path npm, Class<?> owner) {
   private static final String LOCK = "package-lock.json";
 
@@ -21,7 +23,7 @@ public record NpmPackages(Path directory, Path npm, Class<?> owner) {
   }
 
   /**
-   * Installs them unless that was done before, by whatever process.
+   * Installs the packages, unless this or another process has already done so.
    *
    * @param all whether to include the development dependencies
    */
@@ -44,7 +46,7 @@ public record NpmPackages(Path directory, Path npm, Class<?> owner) {
     if (!held.isValid()) {
       throw new IOException(directory + " cannot be locked");
     }
-    // Written last, so it tells of an installation that has come to its end.
+    // This marker file is written last, so it shows that an installation has completed.
     Path mark = directory.resolve("installed");
     String wanted = resource(LOCK);
     String present = Files.exists(mark) ? Files.readString(mark) : "";

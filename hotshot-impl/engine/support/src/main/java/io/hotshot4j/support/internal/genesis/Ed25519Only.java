@@ -5,7 +5,9 @@ import io.hotshot4j.api.types.Member;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The check of the features whose formats or contracts hold only Ed25519 keys. */
+/**
+ * Checks that a network uses Ed25519 keys, for features whose formats or contracts support no others.
+ */
 public final class Ed25519Only {
   private static final int KEY_BYTES = 32;
 
@@ -23,7 +25,9 @@ public final class Ed25519Only {
                     .formatted(feature, key));
   }
 
-  /** Throws the objection, if there is one. */
+  /**
+   * Throws the exception made by {@code failure} if a member's key is not an Ed25519 key.
+   */
   public static void require(
       String feature, Genesis genesis, Function<String, RuntimeException> failure) {
     Optional<String> objection = objection(feature, genesis);

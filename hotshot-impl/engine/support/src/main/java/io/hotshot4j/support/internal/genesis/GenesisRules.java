@@ -5,8 +5,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Genesis;
 
 /**
- * The rules and the version with which a state machine starts. They are appended to the genesis's
- * application data, so the genesis hash covers them. The first rules append nothing.
+ * The state rules version and the machine version with which a state machine starts. They are appended to the genesis's application data, so the genesis hash covers them. Rules version 1 appends nothing.
  *
  * @param machineVersion from state rules version 3 on, it may be {@link #UNNAMED}
  */
@@ -17,13 +16,17 @@ public record GenesisRules(int rules, int machineVersion) {
   /** The latest rules that this release implements. */
   public static final int LATEST = 3;
 
-  /** Stands for version 1, where the author of the genesis has not chosen one. */
+  /**
+   * The machine version of a genesis whose author has not chosen one. It is treated as version 1.
+   */
   public static final int UNNAMED = 0;
 
   private static final Bytes TAG = CanonicalWriter.tagged("hotshot4j/state-rules", 0).toBytes();
   private static final int LENGTH = TAG.length() + Long.BYTES;
 
-  /** Returns what a genesis names, which may be rules of a later release. */
+  /**
+   * Returns the rules and machine version that a genesis specifies. They may be those of a later release.
+   */
   public static GenesisRules of(Genesis genesis) {
     Bytes data = genesis.application();
     if (otherData(genesis).length() == data.length()) {

@@ -9,9 +9,13 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/** Where a PostgreSQL database is and who asks it; as text it says nothing secret. */
+/**
+ * The address and credentials of a PostgreSQL database. {@code toString} reveals no secrets.
+ */
 public final class DatabaseAddress {
-  /** For each host, and each step of the handshake. */
+  /**
+   * The timeout in seconds for connecting to each host, and for each step of the handshake.
+   */
   public static final int CONNECT_SECONDS = 5;
 
   private static final int MAX_SECONDS = Integer.MAX_VALUE / 1000;
@@ -22,7 +26,7 @@ public final class DatabaseAddress {
   private Optional<String> pinned = Optional.empty();
 
   /**
-   * Takes a URL whose form the caller has checked.
+   * Creates an address from a JDBC URL whose form the caller has checked.
    *
    * @param application the name under which the server lists the connections
    * @param silenceSeconds the default of the URL's socketTimeout, after the handshake
@@ -38,8 +42,9 @@ public final class DatabaseAddress {
     }
     // For the driver, a negative value also means no limit.
     this.silenceSeconds = Math.max(0, Integer.parseInt(timeout));
-    // Rewritten batches do not report which transactions of a block are new. The driver chooses
-    // among several hosts; ServerSession checks a single one, and can name what is wrong with it.
+    // Disable batch rewriting, because rewritten batches do not report which transactions of a
+    // block are new. With several hosts, the driver picks the primary; a single host is checked by
+    // ServerSession, which gives a more precise error.
     this.url =
         url
             + (url.contains("?") ? "&" : "?")
@@ -68,7 +73,9 @@ public final class DatabaseAddress {
     return 1000 * silenceSeconds;
   }
 
-  /** The role that asks. */
+  /**
+   * Returns the role to connect as: the URL's user, or else the operating system's user.
+   */
   public String user() {
     return parameter(url, "user").orElse(System.getProperty("user.name"));
   }
@@ -91,8 +98,7 @@ public final class DatabaseAddress {
   }
 
   /**
-   * Returns the first schema that the server chose for this address, so that a later change of its
-   * search_path does not move a running node to other tables.
+   * Remembers the first schema that the server chose for this address and always returns that one, so that a later change of its search_path does not move a running node to other tables.
    */
   public synchronized Optional<String> pin(Optional<String> chosen) {
     pinned = pinned.or(() -> chosen);
@@ -115,7 +121,9 @@ public final class DatabaseAddress {
     return url.substring(0, url.indexOf('?'));
   }
 
-  /** Host, database and schema. */
+  /**
+   * Returns the URL with only its host, database and schema.
+   */
   @Override
   public String toString() {
     return place() + schema().map(name -> "?currentSchema=" + name).orElse("");

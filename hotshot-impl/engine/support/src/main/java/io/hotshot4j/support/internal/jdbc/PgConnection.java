@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** The driver's own connection, below any pool. The driver is optional, hence the reflection. */
+/**
+ * Gives access to the PostgreSQL driver's physical connection beneath any pool. It uses reflection because the driver is optional.
+ */
 public final class PgConnection {
   private static final String INTERFACE = "org.postgresql.PGConnection";
 
@@ -20,10 +22,14 @@ public final class PgConnection {
   public static final class Finder {
     private final Map<Class<?>, Optional<Api>> known = new ConcurrentHashMap<>();
 
-    /** Creates one for the connections of one source. */
+    /**
+     * Creates a finder for the connections of one data source.
+     */
     public Finder() {}
 
-    /** Returns empty for another driver, or a wrapper that hides it. */
+    /**
+     * Returns the PostgreSQL connection beneath a JDBC connection, or empty if the driver is another one or a wrapper hides it.
+     */
     public Optional<PgConnection> find(Connection connection) throws SQLException {
       if (!known.containsKey(connection.getClass())) {
         known.put(connection.getClass(), lookUp(connection));
@@ -70,7 +76,9 @@ public final class PgConnection {
     return Optional.empty();
   }
 
-  /** Returns an object that stays the same while a pool lends this connection again and again. */
+  /**
+   * Returns an object that identifies the physical connection, however often a pool lends it.
+   */
   public Object identity() {
     return physical;
   }
@@ -80,12 +88,16 @@ public final class PgConnection {
     return number(api.process());
   }
 
-  /** Returns after how many runs the driver keeps a statement in the session; 0 for never. */
+  /**
+   * Returns the number of executions after which the driver prepares a statement on the server; 0 for never.
+   */
   public int prepareThreshold() throws SQLException {
     return number(api.getThreshold());
   }
 
-  /** Applies to the statements that are created afterwards, and to commits. */
+  /**
+   * Sets the number of executions after which the driver prepares a statement on the server. It applies to statements created afterwards, and to commits.
+   */
   public void setPrepareThreshold(int runs) throws SQLException {
     try {
       api.setThreshold().invoke(physical, runs);

@@ -20,8 +20,7 @@ public record ServerSession(boolean isPooled, String searchPath, Optional<String
           + " pg_backend_pid(), current_setting('search_path'), quote_ident(current_schema())";
 
   /**
-   * Examines a connection. Behind a pooler, the driver then names no statements, because another
-   * client's statement may have the same name.
+   * Checks that a connection's server accepts writes, and returns the session's properties. Behind a pooler, it also disables named prepared statements, because another client's statement may have the same name.
    *
    * @throws SQLException also if the server is read-only, since its data may then be out of date
    */
@@ -38,7 +37,8 @@ public record ServerSession(boolean isPooled, String searchPath, Optional<String
       if (row.getBoolean(1)) {
         throw readOnly("the server is a read-only standby");
       }
-      // This is not overridden: administrators use it to fence a former primary.
+      // Respect transaction_read_only instead of overriding it: administrators use it to fence a
+      // former primary.
       if (row.getBoolean(2)) {
         throw readOnly("the server is read-only");
       }
@@ -46,7 +46,9 @@ public record ServerSession(boolean isPooled, String searchPath, Optional<String
     }
   }
 
-  /** Returns whether a pooler has dropped a URL's currentSchema, which selects another schema. */
+  /**
+   * Returns whether a pooler has dropped the URL's currentSchema, so that the session uses a schema other than {@code wanted}.
+   */
   public boolean ignores(String wanted) {
     return isPooled && !wanted.equals(searchPath) && !schema.equals(Optional.of(wanted));
   }

@@ -17,13 +17,19 @@ import javax.net.SocketFactory;
  * instantiates this class by name, and layers TLS on top of its sockets.
  */
 public final class TimedSockets extends SocketFactory {
-  /** The timeout applies to each chunk, so a slow link is not mistaken for a dead one. */
+  /**
+   * The size of the chunks in which data is written. The timeout applies to each chunk, so a slow link is not mistaken for a dead one.
+   */
   private static final int CHUNK_BYTES = 64 * 1024;
 
-  /** For the driver. */
+  /**
+   * Creates the factory. The driver calls this by reflection.
+   */
   public TimedSockets() {}
 
-  /** Returns false if the driver is in another class loader, such as an application server's. */
+  /**
+   * Returns whether the driver can load this class by name. It cannot from an unrelated class loader, such as an application server's.
+   */
   static boolean areVisibleTo(Driver driver) {
     Class<?> own = TimedSockets.class;
     try {
@@ -61,7 +67,9 @@ public final class TimedSockets extends SocketFactory {
     throw connected();
   }
 
-  /** The driver connects its sockets itself, with a timeout. */
+  /**
+   * Returns the exception for a request for a connected socket. The driver makes none: it connects its sockets itself, with a timeout.
+   */
   private static SocketException connected() {
     return new SocketException("only unconnected sockets are supported");
   }

@@ -25,10 +25,14 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class Watchdog {
-  /** An attempt that was given up keeps its thread and socket until the driver returns. */
+  /**
+   * The maximum number of concurrent connection attempts. An attempt that timed out keeps its thread and socket until the driver returns.
+   */
   private static final int MAX_OPENING = 64;
 
-  /** Static, because the driver creates {@link TimedSockets} by name. Its thread ends when idle. */
+  /**
+   * The timer for all timeouts. It is static because the driver creates {@link TimedSockets} by name. Its thread ends when idle.
+   */
   private static final ScheduledThreadPoolExecutor TIMER =
       new ScheduledThreadPoolExecutor(1, DaemonThreads.named("hotshot-database-timeouts"));
 
@@ -41,12 +45,16 @@ public final class Watchdog {
   private final int millis;
   private final Semaphore opening = new Semaphore(MAX_OPENING);
 
-  /** Gives each step this long. */
+  /**
+   * Creates a watchdog with this timeout for opening a connection and for each statement.
+   */
   public Watchdog(int millis) {
     this.millis = millis;
   }
 
-  /** Returns the time for one step. */
+  /**
+   * Returns the timeout in milliseconds for opening a connection and for each statement.
+   */
   public int millis() {
     return millis;
   }
@@ -82,7 +90,7 @@ public final class Watchdog {
     try {
       result.complete(source.call());
     } catch (Exception | LinkageError e) {
-      // Failure policy: the caller gets it.
+      // Failure policy: the exception is passed to the caller of open.
       result.completeExceptionally(e);
     } finally {
       opening.release();
@@ -94,7 +102,7 @@ public final class Watchdog {
     try {
       connection.close();
     } catch (SQLException e) {
-      // No outcome depends on it.
+      // Ignored: the connection's work is done, so a failure to close it changes no result.
     }
   }
 

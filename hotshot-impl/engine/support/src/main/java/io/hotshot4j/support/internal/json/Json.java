@@ -37,7 +37,8 @@ public final class Json {
       JsonFactory.builder()
           .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
           .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
-          // Callers limit the whole document, and one transaction may nearly fill it.
+          // Strings have no length limit: callers limit the whole document, and one transaction may
+          // nearly fill it.
           .streamReadConstraints(
               StreamReadConstraints.builder()
                   .maxNestingDepth(32)
@@ -60,7 +61,9 @@ public final class Json {
     return new Json(name, plain, text -> text);
   }
 
-  /** Parses a document, which messages call by this name. */
+  /**
+   * Parses a document. Error messages refer to it by {@code name}.
+   */
   public static Json parse(String name, byte[] document) throws JsonException {
     return parse(name, document, key -> true);
   }
@@ -148,7 +151,9 @@ public final class Json {
     return new IllegalArgumentException(place + " is not JSON: " + cause);
   }
 
-  /** Builds maps, lists and scalars, up to a number that bounds their memory. */
+  /**
+   * Builds maps, lists and scalars from a parser, and limits their number to bound memory use.
+   */
   private static final class Reader {
     private final JsonParser parser;
     private int valuesLeft;
@@ -172,7 +177,9 @@ public final class Json {
       };
     }
 
-    /** Exact, so that a message or a proxy repeats what was written. */
+    /**
+     * Reads a fractional number as an exact decimal, so that an error message or a proxy repeats the value that was written.
+     */
     private Object decimal() throws IOException {
       try {
         return parser.getDecimalValue();
@@ -286,7 +293,9 @@ public final class Json {
     return new Json("'" + excerpt(key) + "'", object().get(key), hide);
   }
 
-  /** Returns a field of this object like {@link #field}, under the name of this value. */
+  /**
+   * Returns a field of this object like {@link #field}, but error messages keep using this value's name.
+   */
   public Json unwrap(String key) throws JsonException {
     return new Json(name, object().get(key), hide);
   }
@@ -370,7 +379,9 @@ public final class Json {
     throw expected("hexadecimal bytes");
   }
 
-  /** Returns these hexadecimal bytes, which must have a length. */
+  /**
+   * Returns this hexadecimal string as bytes, which must number exactly {@code length}.
+   */
   public Bytes bytes(int length) throws JsonException {
     Bytes bytes = bytes();
     if (bytes.length() == length) {
@@ -393,7 +404,9 @@ public final class Json {
     return Hash.of(bytes(Hash.LENGTH).toByteArray());
   }
 
-  /** Returns this value, whose errors and those of its parts quote text only through a filter. */
+  /**
+   * Returns a copy that passes values through a filter before quoting them in error messages, for example to hide secrets. Its fields and items inherit the filter.
+   */
   public Json hiding(UnaryOperator<String> filter) {
     return new Json(name, value, filter);
   }

@@ -7,8 +7,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of an object that people edit. An {@link IllegalArgumentException} names an invalid
- * one and what is allowed.
+ * Reads the fields of a JSON object from a hand-edited file. An invalid field causes an {@link IllegalArgumentException} that names it and the allowed values.
  */
 public final class JsonObject {
   private static final int MAX_QUOTED = 200;
@@ -25,7 +24,9 @@ public final class JsonObject {
     this.name = name;
   }
 
-  /** Throws if there is any other field. */
+  /**
+   * Throws if the object has a field that is not in {@code known}.
+   */
   public void allowOnly(Set<String> known) {
     for (Object field : fields.keySet()) {
       if (!known.contains(field)) {
@@ -92,7 +93,9 @@ public final class JsonObject {
         : value instanceof Map ? "an object" : shorten("" + value);
   }
 
-  /** Limits the input that a message repeats. */
+  /**
+   * Truncates a text to 200 characters and an ellipsis, for quoting in an error message.
+   */
   public static String shorten(String text) {
     return text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "...";
   }

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes on a failure which of the application's methods it came from, without changing its type.
+ * Tags an exception with the application method that threw it, without changing the exception's type.
  */
 public final class Callbacks {
   private Callbacks() {}
@@ -19,7 +19,9 @@ public final class Callbacks {
     }
   }
 
-  /** Notes the method, unless the failure has such a note, and returns the failure. */
+  /**
+   * Tags a failure with the application method that threw it, unless it is already tagged, and returns the failure.
+   */
   public static <T extends Throwable> T blame(String method, T failure) {
     if (origin(failure).isEmpty()) {
       failure.addSuppressed(new Origin(method));
@@ -27,7 +29,9 @@ public final class Callbacks {
     return failure;
   }
 
-  /** Calls a method that must return a value. */
+  /**
+   * Calls an application method, rejects a null result, and tags any exception with the method's name.
+   */
   public static <T> T call(String method, Supplier<? extends @Nullable T> call) {
     try {
       return Objects.requireNonNull(
@@ -45,7 +49,9 @@ public final class Callbacks {
     return new IllegalStateException(overflow.toString(), overflow);
   }
 
-  /** Returns the note for the end of a message, or an empty string. */
+  /**
+   * Returns a message suffix that names the application method that threw a failure, or an empty string if it is not tagged.
+   */
   static String origin(Throwable failure) {
     return Stream.of(failure.getSuppressed())
         .filter(Origin.class::isInstance)

@@ -26,19 +26,20 @@ public final class Problems {
   private Problems() {}
 
   /**
-   * Describes a failure for a message. An ordinary one, which is checked or this library's own, is
-   * described in words. Any other is a defect, and keeps the name of its class.
+   * Describes a failure for a message. A checked exception or one of this library's own is described in words. Any other is treated as a bug, and its class name is included.
    */
   public static String describe(@Nullable Throwable failure) {
     if (failure == null) {
       return "unknown cause";
     }
-    // The library's own failures say where they come from.
+    // A HotShotException's message already names its origin.
     return withoutOrigin(failure)
         + (failure instanceof HotShotException ? "" : Callbacks.origin(failure));
   }
 
-  /** Returns one of the library's own failures as it is, and wraps any other with what failed. */
+  /**
+   * Returns a {@code HotShotException} unchanged, and wraps any other failure in one whose message starts with {@code what}.
+   */
   public static HotShotException explained(String what, @Nullable Throwable failure) {
     if (failure == null) {
       return new HotShotException(what);
@@ -63,7 +64,9 @@ public final class Problems {
     return failure instanceof UnknownHostException ? kind(failure) + ": " + message : message;
   }
 
-  /** The message of most file errors is only a path. */
+  /**
+   * Describes a file system error in words, because the message of most of them is only a path.
+   */
   private static String ofFile(FileSystemException fault) {
     Path path = Path.of(fault.getFile()).toAbsolutePath();
     if (fault instanceof AccessDeniedException) {
@@ -79,7 +82,9 @@ public final class Problems {
     return kind(fault) + ": " + path;
   }
 
-  /** The permissions that count are those of the last part of the path that can be seen. */
+  /**
+   * Describes a denied access with the owner and mode of the deepest visible part of the path, whose permissions are the relevant ones.
+   */
   private static String denied(Path path) {
     String denied = "permission denied for user " + System.getProperty("user.name");
     Path part = path;
@@ -99,7 +104,9 @@ public final class Problems {
     }
   }
 
-  /** The JDK gives a wrapper that has no message of its own the text of its cause. */
+  /**
+   * Returns whether an exception only wraps its cause. The JDK gives such a wrapper the text of its cause as its message.
+   */
   private static boolean isWrapper(Throwable failure) {
     return failure.getCause() != null && failure.getCause().toString().equals(failure.getMessage());
   }
@@ -120,7 +127,9 @@ public final class Problems {
     return name.replaceAll("(?<=[a-z])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
   }
 
-  /** Describes a failure that the caller expects, so that no class counts as a defect. */
+  /**
+   * Describes a failure that the caller expects. Unlike {@code describe}, it also omits the class name of an unchecked exception that has a message.
+   */
   public static String message(Throwable failure) {
     String message = failure.getMessage();
     return message == null || isOrdinary(failure) || isWrapper(failure)
@@ -135,7 +144,9 @@ public final class Problems {
     return cut.replaceAll("\\p{Cntrl}", " ");
   }
 
-  /** Compares problems without their numbers: prices, balances and heights change all the time. */
+  /**
+   * Returns whether two problem descriptions are equal apart from their numbers, because prices, balances and heights change all the time.
+   */
   public static boolean isSame(String one, String other) {
     return one.replaceAll("\\d+", "").equals(other.replaceAll("\\d+", ""));
   }

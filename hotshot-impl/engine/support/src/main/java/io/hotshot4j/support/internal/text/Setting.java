@@ -1,9 +1,7 @@
 package io.hotshot4j.support.internal.text;
 
 /**
- * A setting or operation that a message of the library advises. It prints as the Java call, unless
- * a program owns the process and has given it another name. See
- * doc/design/packaging.md#advice-in-messages.
+ * A setting or operation that the library's messages recommend to the user. It prints as the Java call, unless a program that owns the process has given it another name, such as a command-line option. See doc/design/packaging.md#advice-in-messages.
  */
 public enum Setting {
   FIRST_START("StartMode.FOUNDING"),

@@ -47,7 +47,9 @@ final class UserReader extends Reader {
     return count;
   }
 
-  /** The first two bytes tell. */
+  /**
+   * Detects the charset from a byte order mark in the first two bytes; the default is UTF-8.
+   */
   private Charset begin() throws IOException {
     while (bytes.remaining() < 2 && !ended) {
       fill();
@@ -67,7 +69,9 @@ final class UserReader extends Reader {
     bytes.position(bytes.position() + Math.max(0, read)).flip();
   }
 
-  /** Makes more text; false at the end. */
+  /**
+   * Decodes more input into the text buffer. Returns false at the end of the input.
+   */
   private boolean decode(CharsetDecoder from) throws IOException {
     text.clear();
     while (true) {
@@ -88,7 +92,9 @@ final class UserReader extends Reader {
     }
   }
 
-  /** No text has a zero in it, but UTF-16 without a mark looks so. */
+  /**
+   * Counts the lines in the text buffer, and rejects a NUL character in UTF-8: real text has none, but UTF-16 without a byte order mark would decode that way.
+   */
   private void check(Charset charset) throws Undecodable {
     for (int i = text.position(); i < text.limit(); i++) {
       char next = text.get(i);

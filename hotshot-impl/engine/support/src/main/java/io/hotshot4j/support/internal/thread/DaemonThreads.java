@@ -42,7 +42,9 @@ public final class DaemonThreads {
     };
   }
 
-  /** Starts such a thread. */
+  /**
+   * Starts and returns a named daemon thread that belongs to no set.
+   */
   public static Thread start(String name, Runnable task) {
     Thread thread = named(name).newThread(task);
     thread.start();

@@ -5,7 +5,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** A reentrant lock whose holder may wait in a {@link Scheduler}, unlike that of a monitor. */
+/**
+ * A reentrant lock that, unlike a monitor, may be held while waiting in a {@link Scheduler}.
+ */
 public final class Mutex {
   private final Scheduler scheduler;
   private final AtomicReference<CompletableFuture<Boolean>> last =
@@ -23,7 +25,9 @@ public final class Mutex {
     this.scheduler = scheduler;
   }
 
-  /** Waits for all earlier callers, also if it is interrupted, and runs a section. */
+  /**
+   * Runs a section under the lock, after waiting uninterruptibly for all earlier callers.
+   */
   public <E extends Exception> void run(Section<E> section) throws E {
     if (Thread.currentThread().equals(holder)) {
       section.run();

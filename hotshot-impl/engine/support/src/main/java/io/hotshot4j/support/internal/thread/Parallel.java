@@ -7,11 +7,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 
-/** Maps a list on all processors. A parallel stream would use the pool that the host shares. */
+/**
+ * Maps a list in parallel on a private thread pool. A parallel stream would use the common pool, which the host application shares.
+ */
 public final class Parallel {
   private Parallel() {}
 
-  /** Returns the results in order, or throws what the function has thrown for the first item. */
+  /**
+   * Applies a function to all items in parallel and returns the results in order. If any call fails, throws the failure of the earliest such item.
+   */
   public static <T, R> List<R> map(String threadName, List<T> items, Function<T, R> function) {
     int count = Runtime.getRuntime().availableProcessors();
     ExecutorService pool = Executors.newFixedThreadPool(count, DaemonThreads.named(threadName));

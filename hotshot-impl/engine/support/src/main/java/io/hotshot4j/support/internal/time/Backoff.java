@@ -3,7 +3,9 @@ package io.hotshot4j.support.internal.time;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 
-/** Pauses that double up to a limit, in the caller's unit. It reads no clock. Not thread-safe. */
+/**
+ * Computes exponential backoff delays, which double up to a limit, in the caller's unit. It reads no clock. Not thread-safe.
+ */
 public final class Backoff {
   private final long first;
   private final long longest;

@@ -4,10 +4,7 @@ import io.hotshot4j.api.Timing;
 import java.time.Duration;
 
 /**
- * Carries the block spacing in a {@link Timing}, which is what the CDN server sends and a node
- * stores. The spacing takes the place of the minimum propose time, less 1 ns: options are whole
- * microseconds, so no explicit minimum looks like that. A node of an earlier release waits that
- * long in each view, which keeps its blocks within about the same rate.
+ * Encodes the block spacing in a {@link Timing}, which is what the CDN server sends and a node stores. The minimum propose time is set to the spacing minus 1 ns; options are whole microseconds, so no explicit minimum has such a value. A node of an earlier release waits that long in each view, which keeps its blocks within about the same rate.
  */
 public final class SpacedTiming {
   /** The longest spacing. */
@@ -15,7 +12,9 @@ public final class SpacedTiming {
 
   private SpacedTiming() {}
 
-  /** Returns the timing with a spacing, in whole microseconds, in place of its minimum. */
+  /**
+   * Returns a copy of the timing whose minimum propose time encodes the spacing, which must be whole microseconds. The spacing is capped at the maximum propose time.
+   */
   public static Timing of(Timing timing, Duration spacing) {
     Duration most = timing.maxProposeTime();
     long nanos = Math.min(spacing.toNanos(), most.toNanos());

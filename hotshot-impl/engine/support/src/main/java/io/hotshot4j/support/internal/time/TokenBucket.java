@@ -2,9 +2,13 @@ package io.hotshot4j.support.internal.time;
 
 import java.util.function.LongSupplier;
 
-/** An allowance that refills with time and may be overdrawn once. Any thread. */
+/**
+ * A token bucket rate limiter that refills with time and can go into debt. Thread-safe.
+ */
 public final class TokenBucket {
-  /** Longer is not counted, so that the product cannot overflow. */
+  /**
+   * The longest elapsed time that one refill counts, so that multiplying it by the rate cannot overflow.
+   */
   private static final long MAX_MICROS = 3_600_000_000L;
 
   private final long capacity;
@@ -24,7 +28,9 @@ public final class TokenBucket {
     this.lastNanos = nanoTime.getAsLong();
   }
 
-  /** Nanoseconds until something is left, 0 if there is. */
+  /**
+   * Returns the nanoseconds until a token is available, or 0 if one is available now.
+   */
   public synchronized long nanosUntilOpen() {
     refill();
     return tokens > 0 ? 0 : (1 - tokens) * 1_000_000 / perSecond * 1_000 + 1_000;

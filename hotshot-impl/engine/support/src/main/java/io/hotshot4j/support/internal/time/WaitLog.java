@@ -16,7 +16,9 @@ public final class WaitLog {
 
   private static final Duration LATER = Duration.ofSeconds(10);
 
-  /** The shortest time between two lines about causes that change. */
+  /**
+   * The minimum interval between two log lines when the cause of the wait changes.
+   */
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
   private final LongSupplier nanoClock;
@@ -59,7 +61,9 @@ public final class WaitLog {
     sinceNanos = nanoClock.getAsLong();
   }
 
-  /** Records that the node does not wait. Returns whether it did until now. */
+  /**
+   * Ends the current wait, and returns whether there was one.
+   */
   public synchronized boolean end() {
     boolean waited = logged != null;
     logged = null;

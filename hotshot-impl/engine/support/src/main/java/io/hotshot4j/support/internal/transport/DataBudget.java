@@ -5,18 +5,22 @@ import java.nio.ByteBuffer;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the data on a control connection, so that votes and timeouts do not wait behind it. Data
- * frames are the engine's forwards, shares and answers, and the application's messages, which can
- * be small and yet fill a link. Those beyond the budget belong on the bulk connection. Any thread.
+ * Limits the data on a control connection, so that votes and timeouts do not wait behind it. Data frames are forwarded transactions, VID shares, block, range and snapshot responses, and the application's messages; they can be small and yet fill a link. Those beyond the budget belong on the bulk connection. Thread-safe.
  */
 public final class DataBudget {
-  /** A link of 10 Mbit/s carries this in 52 ms. */
+  /**
+   * The maximum burst of data. A link of 10 Mbit/s carries it in 52 ms.
+   */
   public static final int BURST_BYTES = 64 << 10;
 
-  /** A tenth of such a link. */
+  /**
+   * The sustained data rate: a tenth of a link of 10 Mbit/s.
+   */
   public static final int BYTES_PER_SECOND = 128 << 10;
 
-  /** The bytes that a frame counts for the headers of the transport and of TCP. */
+  /**
+   * The bytes charged per frame for the headers of the transport and of TCP.
+   */
   static final int OVERHEAD = 128;
 
   // The first two bytes of the engine's frames are the version and the kind.
@@ -33,14 +37,18 @@ public final class DataBudget {
     bucket = new TokenBucket(BURST_BYTES, BYTES_PER_SECOND, nanoTime);
   }
 
-  /** Counts a small frame, and returns whether it may take the control connection. */
+  /**
+   * Returns whether a small frame may use the control connection, and charges it to the budget if it is a data frame.
+   */
   public boolean admits(ByteBuffer frame) {
     int length = frame.remaining();
     int at = frame.position();
     return length < 2 || admits(frame.get(at), frame.get(at + 1), length);
   }
 
-  /** The same for a frame that starts with these two bytes. */
+  /**
+   * Returns whether a frame with these first two bytes and this length may use the control connection, and charges it to the budget if it is a data frame.
+   */
   public boolean admits(byte version, byte kind, int length) {
     if (!isData(version, kind)) {
       return true;
@@ -55,7 +63,9 @@ public final class DataBudget {
     return version == (byte) SideChannels.APPLICATION || version == VERSION && isData(kind);
   }
 
-  /** A leader's payload is no data in this sense: there is one per view, and votes need it. */
+  /**
+   * Returns whether an engine frame of this kind counts against the budget. A leader's payload does not: there is one per view, and votes depend on it.
+   */
   private static boolean isData(int kind) {
     return switch (kind) {
       case BLOCK_RESPONSE, RANGE_RESPONSE, TRANSACTION_FORWARD, SNAPSHOT_RESPONSE, VID_SHARE ->

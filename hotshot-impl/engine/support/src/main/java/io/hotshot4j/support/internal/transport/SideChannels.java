@@ -15,10 +15,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
 /**
- * Routes marked frames on the engine's transport to their channels, and hides them from the engine.
+ * Multiplexes additional channels over the engine's transport. A frame whose first byte is a channel's mark goes to that channel instead of the engine.
  */
 public final class SideChannels extends ForwardingTransport {
-  /** The mark of the application's channels. */
+  /**
+   * The first byte of the frames on the application's channels.
+   */
   public static final int APPLICATION = 0xEA;
 
   private record Channel(Topic topic, BiConsumer<PeerId, ByteBuffer> receiver) {}
@@ -35,10 +37,9 @@ public final class SideChannels extends ForwardingTransport {
   }
 
   /**
-   * Adds a channel before the start, and returns the transport for the engine. That is the given
-   * one, if it is a router already.
+   * Adds a channel before the transport starts, and returns the transport for the engine to use. That is the given transport if it is already a {@code SideChannels}, and otherwise a wrapper.
    *
-   * @param topic that of the broadcasts, to which nodes without this channel do not subscribe
+   * @param topic the topic of the channel's broadcasts, to which nodes without this channel do not subscribe
    * @param mark the first byte of each frame; the engine's frames start with a version number
    * @param receiver must neither block nor throw
    */
@@ -66,7 +67,7 @@ public final class SideChannels extends ForwardingTransport {
             if (channel == null || denied.contains(from)) {
               return engine.onFrame(from, frame);
             }
-            // Any other answer could hold up the same peer's votes.
+            // Always accept the frame: any other result could delay the same peer's votes.
             channel.receiver().accept(from, frame);
             return Admission.ACCEPTED;
           }
@@ -78,7 +79,9 @@ public final class SideChannels extends ForwardingTransport {
         });
   }
 
-  /** Lets these peers connect as if the engine had named them, in place of the previous ones. */
+  /**
+   * Lets these peers connect as if the engine had named them as members. Replaces the set from the previous call.
+   */
   public synchronized void admit(Set<PeerId> peers) {
     if (!peers.equals(admitted)) {
       admitted = Set.copyOf(peers);
@@ -94,7 +97,9 @@ public final class SideChannels extends ForwardingTransport {
     super.onMembersNamed(all);
   }
 
-  /** All frames of these peers go to the engine, which refuses them. */
+  /**
+   * Denies these peers. Their side-channel frames also go to the engine, which refuses them.
+   */
   @Override
   public void deny(Set<PeerId> peers) {
     denied = Set.copyOf(peers);

@@ -5,9 +5,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Identifies the threads of throwaway nodes: that of a warm-up, and all that descend from it. */
+/**
+ * Identifies the threads of a warm-up's throwaway nodes: the thread that runs the warm-up and all its descendants.
+ */
 public final class WarmUpThreads {
-  /** The threads of the JDK and Netty that serve the whole JVM, whoever has caused their start. */
+  /**
+   * Matches the names of JDK and Netty threads that serve the whole JVM. They never count as warm-up threads, even if a warm-up started them.
+   */
   private static final Pattern SHARED =
       Pattern.compile(
           "CompletableFutureDelayScheduler|ForkJoinPool\\.commonPool.*|globalEventExecutor.*");

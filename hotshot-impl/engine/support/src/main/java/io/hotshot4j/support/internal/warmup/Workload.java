@@ -41,7 +41,9 @@ public interface Workload {
     /** Returns a genesis of those keys, with the real node's protocol and kind of availability. */
     Genesis genesis();
 
-    /** Opens a transport between the members, of the real node's kind if that is ours. */
+    /**
+     * Opens a member's transport to the other members. It is of the same kind as the real node's, if that is one of this library's transports.
+     */
     Transport connect(LocalNode member);
 
     /** Starts a CDN server for the members on {@link #HOST}, and returns its port. */
@@ -63,7 +65,7 @@ public interface Workload {
   }
 
   /**
-   * Returns the member for a transaction, out of step with the leaders, so that some are forwarded.
+   * Returns the member to which a numbered transaction is submitted. The choice rotates out of step with the leaders, so that some transactions are forwarded.
    */
   static <T> T choose(List<T> members, int number) {
     return members.get(number / 5 % members.size());

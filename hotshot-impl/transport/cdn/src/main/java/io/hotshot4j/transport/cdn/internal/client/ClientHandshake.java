@@ -8,7 +8,9 @@ import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
 import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import java.util.concurrent.CompletionStage;
 
-/** The client's side of identification. */
+/**
+ * The client's side of the challenge-response handshake that authenticates its key.
+ */
 final class ClientHandshake {
   private ClientHandshake() {}
 

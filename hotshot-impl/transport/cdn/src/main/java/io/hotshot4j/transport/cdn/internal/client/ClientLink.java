@@ -34,13 +34,19 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     /** The server accepted the key. */
     void onAccepted(ClientLink link, long session);
 
-    /** Most bytes that the server may send at a time. */
+    /**
+     * Returns the maximum length in bytes of a frame from the server.
+     */
     int longestFrame();
 
-    /** Any later frame but pings; the buffer is the link's. */
+    /**
+     * Called for each frame after the handshake, except pings and the close message. The link owns the buffer and releases it afterwards.
+     */
     void onFrame(ClientLink link, int type, ByteBuf frame) throws DecodeException;
 
-    /** Last call for this link. */
+    /**
+     * Called when the connection has closed. It is the last event of this link.
+     */
     void onClosed(ClientLink link, Refusal reason);
   }
 
@@ -81,7 +87,9 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     return lane;
   }
 
-  /** Of the server; first asked for while the connection is open, known from then on. */
+  /**
+   * Returns the server's IP address. The first call must be made while the connection is open; the address stays available afterwards.
+   */
   InetAddress address() {
     return ((InetSocketAddress) channel.remoteAddress()).getAddress();
   }
@@ -177,7 +185,9 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     channel.writeAndFlush(Wire.frame(type, body), channel.voidPromise());
   }
 
-  /** Sends ends. A server that asked without reading would make the answers pile up. */
+  /**
+   * Sends the requested epoch ends. Throws if the previous answer is still unsent, because a server that asked without reading would make the answers pile up.
+   */
   void send(EpochMessages.Ends ends) throws DecodeException {
     if (lastAnswer != null && !lastAnswer.isDone()) {
       throw new DecodeException("a request for ends before the previous one was answered");
@@ -185,7 +195,9 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     lastAnswer = channel.writeAndFlush(Wire.frame(Wire.ENDS, ends.encoded()));
   }
 
-  /** Stops reading for a moment: what is not read now the server keeps or drops. */
+  /**
+   * Stops reading for the given time. Meanwhile, the server queues or drops the frames for this client.
+   */
   void pauseReading(long millis) {
     channel.config().setAutoRead(false);
     channel
@@ -213,7 +225,8 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     } else if (cause instanceof IOException) {
       close(new Refusal(CloseReason.SHUTDOWN, "the connection was lost: " + cause.getMessage()));
     } else {
-      // A defect here or in the engine's handler: it costs this connection, and a new one is made.
+      // This is a bug here or in the engine's handler. Close only this connection; the client
+      // reconnects.
       LOG.get()
           .error(
               "closing the {} connection after an unexpected failure; the node reconnects."

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The ends of epochs that the node has given to its transport. Touched by the event loop only. */
 final class KnownEnds {
-  /** The server verifies an answer without a break, so ends are added to it up to this size. */
+  /**
+   * The size up to which further ends are added to an answer. It is small because the server verifies a whole answer without yielding.
+   */
   private static final int BATCH_BYTES = 64 << 10;
 
   private final List<Bytes> encoded = new ArrayList<>();
@@ -34,7 +36,9 @@ final class KnownEnds {
     return Optional.ofNullable(last).map(end -> end.next().committee());
   }
 
-  /** Returns what to announce to the server, or empty in the first epoch. */
+  /**
+   * Returns the announcement of the latest epoch for the server, or empty in the first epoch.
+   */
   Optional<EpochMessages.Latest> latest() {
     return Optional.ofNullable(last)
         .map(

@@ -48,12 +48,18 @@ public final class RelayClient implements AutoCloseable {
   /** The cause of a notice. */
   public enum Notice {
     UNREACHABLE,
-    /** The client has given up for good. */
+    /**
+     * The server has permanently rejected the node, and the client has stopped retrying.
+     */
     REFUSED,
-    /** The same refusal after the transport was started. The client keeps trying. */
+    /**
+     * The server has rejected the node as for {@code REFUSED}, but after the transport was started. The client keeps retrying.
+     */
     REFUSED_LATE,
     KEY_IN_USE,
-    /** A server of the first release has dropped this process in favour of a second. */
+    /**
+     * A server of the first release has dropped this process in favour of another one with the same key.
+     */
     REPLACED,
     OTHER
   }
@@ -91,8 +97,7 @@ public final class RelayClient implements AutoCloseable {
   private final Backoff bulkBackoff = new Backoff(100, 2_000);
 
   /**
-   * To a server of the first release the newest connection of a key counts: two processes that both
-   * came back at once would push each other out for ever. So the changes become rare.
+   * The long backoff after another process with the same key has replaced this one. A server of the first release keeps the newest connection of a key, so two processes that reconnected at once would displace each other constantly.
    */
   private final Backoff replacedBackoff = new Backoff(5_000, 300_000);
 
@@ -125,7 +130,8 @@ public final class RelayClient implements AutoCloseable {
       ClientSettings options, Listener listener, Dialer.Resolver resolver) {
     RelayClient client = new RelayClient(options, listener, resolver);
     client.loop.execute(client::connect);
-    // A problem that outlasts the start is reported again.
+    // Reset the last notice after the startup period, so that a problem that persists is reported
+    // again.
     client.loop.schedule(
         () -> client.lastNotice = "", WaitLog.AT_START.toNanos(), TimeUnit.NANOSECONDS);
     return client;
@@ -144,12 +150,16 @@ public final class RelayClient implements AutoCloseable {
     listener.onClosed();
   }
 
-  /** The transport has started, or has changed its topics. */
+  /**
+   * Sends the transport's subscription to the server. Called when the transport starts or changes its topics.
+   */
   void subscribe() {
     onLoop(this::sendSubscription);
   }
 
-  /** The node has learnt the end of an epoch. */
+  /**
+   * Records the end of an epoch that the node has learned, and announces the new epoch to the server.
+   */
   void onEpochEnd(EpochEnd end, Bytes encoded) {
     onLoop(
         () -> {
@@ -207,7 +217,8 @@ public final class RelayClient implements AutoCloseable {
   private void connectBulk(long forSession) {
     ClientLink first = control;
     if (!closed && first != null && registered && session == forSession && bulk == null) {
-      // Not by name: the session is at that address only, and votes would wait for the resolver.
+      // Dial the control connection's IP address, not the host name: the session exists only at
+      // that address, and a name lookup would delay votes.
       dialer.dial(
           first.address(),
           channel -> handlers(channel, Lane.BULK, forSession),
@@ -299,7 +310,8 @@ public final class RelayClient implements AutoCloseable {
     transport.carry(Wire.maxPayload(link.version(), genesis));
     int blockBytes = Wire.blockBytes(genesis);
     if (bulk != null && blockBytes > Genesis.DEFAULT_MAX_BLOCK_BYTES) {
-      // As many blocks as by default: a leader may queue a payload and all its shares at once.
+      // Make the queue hold as many blocks as it does with the default block size: a leader may
+      // queue a payload and all its shares at once.
       bulk.queue().growTo(8 * blockBytes);
     }
   }
@@ -344,7 +356,8 @@ public final class RelayClient implements AutoCloseable {
       registered = true;
       backoff.reset();
       lastNotice = "";
-      sendSubscription(); // First, or the server would drop answers to what the engine sends now.
+      // Subscribe first, or the server would drop the answers to what the engine sends next.
+      sendSubscription();
       transport.connected(Lane.CONTROL, link.queue());
       transport.problem(Optional.empty());
       connectBulk(session);
@@ -402,7 +415,8 @@ public final class RelayClient implements AutoCloseable {
     if (wasRegistered) {
       listener.onDisconnected(reason.text());
     }
-    // A node that has started without the server outlives a misconfigured one, like any that runs.
+    // A node whose transport has started without the server keeps retrying after a refusal, so that
+    // it survives a misconfigured server like any running node.
     boolean isRefused = !started && reason.reason().retryUseless();
     if (isRefused && transport.wantsFrames()) {
       retry(Notice.REFUSED_LATE, reason.text(), backoff);
@@ -412,7 +426,8 @@ public final class RelayClient implements AutoCloseable {
     } else if (reason.reason() == CloseReason.REPLACED) {
       retry(Notice.REPLACED, reason.text(), replacedBackoff);
     } else {
-      // On the wire, only this text tells a second process from a full server.
+      // The close reason is the same for a duplicate key and a full server; only this text
+      // distinguishes them.
       boolean isInUse = reason.text().startsWith("this key is in use by another process");
       retry(isInUse ? Notice.KEY_IN_USE : Notice.OTHER, reason.text(), backoff);
     }

@@ -183,7 +183,9 @@ final class RelayTransport implements ReportingTransport {
 
   // Only the event loop calls the methods below, except close.
 
-  /** Why there is no connection; empty if there is one. */
+  /**
+   * Records why there is no connection, or empty if there is one, and reports a change to the listener.
+   */
   synchronized void problem(Optional<String> now) {
     if (!now.equals(problem) && !closed) {
       problem = now;
@@ -194,8 +196,7 @@ final class RelayTransport implements ReportingTransport {
   }
 
   /**
-   * Sets the longest payload that the present server carries. The limit that the engine sees never
-   * falls, so longer frames are unreachable if an older server takes over.
+   * Sets the maximum payload length that the current server relays. The limit reported to the engine never decreases, so if an older server takes over, sending a longer frame returns {@code UNREACHABLE}.
    */
   void carry(int bytes) {
     carried = bytes;
@@ -229,7 +230,9 @@ final class RelayTransport implements ReportingTransport {
     }
   }
 
-  /** The server's answer to a subscription. */
+  /**
+   * Replaces the set of present peers with the server's answer to a subscription, and completes the transport's start.
+   */
   void notePeers(List<PeerId> peers) {
     Set<PeerId> gone = new HashSet<>(present);
     gone.removeAll(Set.copyOf(peers));
@@ -249,7 +252,9 @@ final class RelayTransport implements ReportingTransport {
     }
   }
 
-  /** Hands a relayed frame to the engine; says what it made of it. */
+  /**
+   * Delivers a relayed frame to the engine and returns the engine's admission result.
+   */
   Admission deliver(ByteBuf frame, RelayHeader header) {
     InboundHandler inbound = handler;
     PeerId sender = header.sender(frame);
@@ -275,7 +280,9 @@ final class RelayTransport implements ReportingTransport {
     }
   }
 
-  /** Nothing is sent or delivered from here on. */
+  /**
+   * Marks the transport as closed, so that nothing more is sent or delivered.
+   */
   void end() {
     synchronized (this) {
       closed = true;

@@ -45,7 +45,9 @@ public final class EpochMessages {
     }
   }
 
-  /** Asks for the ends from this epoch on, without the first {@code offset} bytes of its end. */
+  /**
+   * Requests the epoch ends from epoch {@code from} on, skipping the first {@code offset} bytes of the first one.
+   */
   public record EndsRequest(Epoch from, int offset) {
     public Bytes encoded() {
       return new CanonicalWriter(12).i64(from.value()).i32(offset).toBytes();
@@ -61,9 +63,9 @@ public final class EpochMessages {
   }
 
   /**
-   * The answer to a request: consecutive encoded ends, of which the first starts at the offset.
+   * The answer to a request: consecutive encoded epoch ends, of which the first starts at the requested offset.
    *
-   * @param cut whether the last piece stops before its end does
+   * @param cut whether the last piece is truncated, so that the rest of that epoch end must be requested
    */
   public record Ends(List<Bytes> pieces, boolean cut) {
     public Bytes encoded() {

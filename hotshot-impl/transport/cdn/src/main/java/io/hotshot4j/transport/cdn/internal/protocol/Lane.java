@@ -4,7 +4,9 @@ package io.hotshot4j.transport.cdn.internal.protocol;
 public enum Lane {
   /** Handshakes, presence and frames up to {@link Wire#MAX_CONTROL_PAYLOAD}. */
   CONTROL,
-  /** Everything larger, and small frames of data that exceed the budget of the other lane. */
+  /**
+   * Carries frames too large for the control lane, and small data frames that exceed its budget.
+   */
   BULK;
 
   public static Lane of(int payloadBytes) {

@@ -21,20 +21,28 @@ import java.util.Optional;
 
 /** The messages other than relayed frames: one record per frame type, each with one encoding. */
 public final class Messages {
-  /** Most topics of a subscription. */
+  /**
+   * The maximum number of topics in a subscription.
+   */
   public static final int MAX_TOPICS = 16;
 
-  /** Most bytes of a text for operators. */
+  /**
+   * The maximum length in bytes of the text in a close message.
+   */
   static final int MAX_TEXT = 1024;
 
   private static final int MAX_GENESIS_BYTES = 2 << 20;
 
-  /** Most peers a server may claim at once. */
+  /**
+   * The maximum number of peers that a server may report as present.
+   */
   public static final int MAX_PEERS = 16_384;
 
   private Messages() {}
 
-  /** First word of the server, with the highest version it speaks. */
+  /**
+   * The server's first message, with its highest protocol version and a nonce for the client to sign.
+   */
   public record Challenge(int version, Hash nonce) {
     public Bytes encoded() {
       return new CanonicalWriter(36).i32(version).hash(nonce).toBytes();
@@ -49,8 +57,7 @@ public final class Messages {
   }
 
   /**
-   * The client's answer: {@code version} is the one both speak from here on, the lower of the two;
-   * {@code session} is 0 on the control connection.
+   * The client's signed answer to the challenge. {@code version} is the lower of the two sides' versions, which both use from then on; {@code session} is 0 on the control connection.
    */
   public record Hello(
       int version,
@@ -115,7 +122,9 @@ public final class Messages {
     }
   }
 
-  /** The key is proved; the session ties the bulk connection to the control connection. */
+  /**
+   * The server's confirmation that the client has proved its key. The session ties the bulk connection to the control connection.
+   */
   public record Accepted(long session) {
     public Bytes encoded() {
       return new CanonicalWriter(8).i64(session).toBytes();
@@ -148,7 +157,9 @@ public final class Messages {
     }
   }
 
-  /** How many of the members are there; also acknowledges a registration. */
+  /**
+   * Reports how many of the expected members are connected, and also acknowledges a registration.
+   */
   public record Progress(int connected, int expected) {
     public Bytes encoded() {
       return new CanonicalWriter(8).i32(connected).i32(expected).toBytes();
@@ -210,7 +221,9 @@ public final class Messages {
     }
   }
 
-  /** Everybody present; answers a subscription. */
+  /**
+   * The server's answer to a subscription: all peers that are present.
+   */
   public record Peers(List<PeerId> present) {
     public Bytes encoded() {
       CanonicalWriter writer = new CanonicalWriter(256).i32(present.size());
@@ -230,7 +243,9 @@ public final class Messages {
     }
   }
 
-  /** A peer came or went. */
+  /**
+   * Reports that a peer has connected or disconnected.
+   */
   public record Peer(PeerId peer, boolean present) {
     public Bytes encoded() {
       return new CanonicalWriter(64)
@@ -247,7 +262,9 @@ public final class Messages {
     }
   }
 
-  /** Last word before a connection is closed. */
+  /**
+   * The last message on a connection, with the reason for closing it.
+   */
   public record Close(CloseReason reason, String text) {
     public Bytes encoded() {
       Bytes utf8 = Bytes.ofUtf8(text);
@@ -260,7 +277,7 @@ public final class Messages {
     public static Close decode(Bytes body) throws DecodeException {
       CanonicalReader reader = new CanonicalReader(body);
       CloseReason reason = CloseReason.ofCode(reader.u8());
-      // It goes into logs: no line breaks, no control characters.
+      // The text goes into logs, so line breaks and other control characters are replaced below.
       String text = reader.bytes(MAX_TEXT, "length of a reason").utf8();
       reader.end();
       return new Close(reason, text.replaceAll("\\p{Cntrl}", " "));
