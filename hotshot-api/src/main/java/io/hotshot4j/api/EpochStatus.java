@@ -31,7 +31,9 @@ public interface EpochStatus {
     return mayLeave() ? Optional.empty() : Optional.of("the network still needs it");
   }
 
-  /** Returns the other current and named members that this node's transport does not reach. */
+  /**
+   * Returns the other members, of the current committee or of the next one that the application has named, that this node's transport does not reach.
+   */
   default List<PublicKey> unreachable() {
     return List.of();
   }
@@ -62,10 +64,7 @@ public interface EpochStatus {
     Instant dueSince();
 
     /**
-     * Returns when this node stops waiting for the named members that are not ready, by its own
-     * clock. From then on, quorums of the current and of the named members are enough. Each member
-     * measures this patience by itself, and again after a restart. The time may have passed. It is
-     * empty if all named members are ready.
+     * Returns when this node stops waiting for the named members that are not ready, by its own clock. From then on, quorums of the current and of the named members are enough. Each member measures this waiting time by itself, and starts again after a restart. The time may have passed. The result is empty if all named members are ready.
      */
     default Optional<Instant> patienceEnds() {
       return Optional.empty();
@@ -82,7 +81,9 @@ public interface EpochStatus {
     /** Returns the current and named members that are ready for this committee and version. */
     List<PublicKey> ready();
 
-    /** Returns the current and named members that are not. */
+    /**
+     * Returns the current and named members that are not ready for this committee and version.
+     */
     List<PublicKey> missing();
   }
 }

@@ -24,7 +24,9 @@ public interface LocalNode {
   /** Returns whether the home shows that the node has started in this network before. */
   boolean hasRun();
 
-  /** Passes on the network's timing, which applies unless the node has changed its own. */
+  /**
+   * Gives the node the network's timing settings, which apply unless the node has changed its own.
+   */
   void suggestTiming(Timing timing);
 
   /** Returns the timing that was last {@linkplain #suggestTiming suggested} in this home. */
@@ -43,7 +45,9 @@ public interface LocalNode {
     return false;
   }
 
-  /** Returns whether the engine has completed its start with this transport. Any thread. */
+  /**
+   * Returns whether the engine has completed its start with this transport. Thread-safe.
+   */
   default boolean isRunning() {
     return false;
   }

@@ -50,7 +50,9 @@ public interface NodeReadiness {
      */
     STALLED,
 
-    /** The application {@linkplain io.hotshot4j.api.app.Application#unreadyReason says so}. */
+    /**
+     * The application {@linkplain io.hotshot4j.api.app.Application#unreadyReason reports} that it is not ready.
+     */
     APPLICATION_NOT_READY,
     /** A {@link SigningHold} keeps the node from signing, as its chain may lack settled blocks. */
     HELD,
@@ -62,7 +64,9 @@ public interface NodeReadiness {
     RETRIEVING
   }
 
-  /** Returns the reason, for programs. */
+  /**
+   * Returns why the node is or is not ready, in machine-readable form.
+   */
   Reason reason();
 
   /** Returns a description for operators. Its wording may change between releases. */
@@ -79,8 +83,7 @@ public interface NodeReadiness {
   }
 
   /**
-   * Returns the answer that a status alone supports: the node is running, has rejoined and is
-   * connected. It ignores lag, so prefer {@link HotShotNode#readiness}.
+   * Returns the readiness derived from a status alone: the node is ready if it is running, has rejoined and is connected. This ignores lag, so prefer {@link HotShotNode#readiness}.
    */
   static NodeReadiness ignoringLag(NodeStatus status) {
     return ReadinessAnswer.ignoringLag(status);

@@ -33,7 +33,7 @@ public record Ratio(int numerator, int denominator) {
         return new Ratio(Integer.parseInt(parts[0].trim()), Integer.parseInt(parts[1].trim()));
       }
     } catch (NumberFormatException e) {
-      // Said below, with the form that is expected.
+      // Falls through to the exception below, which names the expected format.
     }
     throw new IllegalArgumentException(
         "'" + text + "' is not a ratio such as 11:10 (numerator:denominator)");

@@ -5,7 +5,9 @@ import java.util.Objects;
 
 /** The implementation of {@link NodeReadiness}, and the answers that follow from a status. */
 record ReadinessAnswer(Reason reason, String detail) implements NodeReadiness {
-  /** The number of certified blocks by which the application may trail. */
+  /**
+   * The number of certified blocks by which the application may trail while the node still counts as ready.
+   */
   private static final long CLOSE_BLOCKS = 8;
 
   ReadinessAnswer {
@@ -32,7 +34,9 @@ record ReadinessAnswer(Reason reason, String detail) implements NodeReadiness {
     return new ReadinessAnswer(Reason.READY, role + " in view " + status.view());
   }
 
-  /** The general advice would mislead if the transport knows better, as after a refusal. */
+  /**
+   * Describes the lack of a quorum. Appends the transport's connection problem if there is one, such as a refused connection, because the general advice would then mislead.
+   */
   private static String withoutQuorum(NodeStatus status) {
     return "waiting for a quorum of members, peers present: "
         + status.peersPresent()
@@ -42,7 +46,9 @@ record ReadinessAnswer(Reason reason, String detail) implements NodeReadiness {
             .orElse("start the other members, or check the network between them");
   }
 
-  /** For a node that offers nothing but its status. */
+  /**
+   * Estimates readiness, including the application's lag, for a node that offers only its status.
+   */
   static NodeReadiness estimated(NodeStatus status) {
     NodeReadiness answer = ignoringLag(status);
     long applied = status.appliedHeight().value();

@@ -38,7 +38,8 @@ public record Rejoining(
   @Override
   public String toString() {
     if (floor.isPresent() && reportedStake < quorumStake) {
-      return "signs in views above " + floor.get(); // No report is awaited any more.
+      // The signing floor is known, so the member no longer waits for reports.
+      return "signs in views above " + floor.get();
     }
     boolean mayBeNew = reported.isEmpty() && !withoutRecord.isEmpty();
     String others = mayBeNew ? ", members without a record: " + withoutRecord.size() : "";

@@ -46,8 +46,7 @@ public interface StepListener {
   default void onSkipped(Hash transaction) {}
 
   /**
-   * This member has given up a turn as leader, because a step takes it far longer than a quorum
-   * needs to vote: {@link Step#SYNC}, {@link Step#SIGN} or {@link Step#VALIDATE}.
+   * Reports that this member has skipped its turn as leader, because a step takes it far longer than a quorum needs to vote: {@link Step#SYNC}, {@link Step#SIGN} or {@link Step#VALIDATE}.
    */
   default void onStoodBack(Step cause) {}
 }

@@ -84,7 +84,9 @@ public abstract class ForwardingTransport implements ReportingTransport {
     return transport.membershipProblem();
   }
 
-  /** If the wrapped transport does not report, the listener is told once that nothing is wrong. */
+  /**
+   * Passes the listener to the wrapped transport. If that is not a reporting transport, the listener is told once that there is no problem.
+   */
   @Override
   public void reportTo(Consumer<Optional<String>> listener) {
     if (transport instanceof ReportingTransport reporting) {

@@ -35,7 +35,8 @@ public final class Epochs implements EpochHistory {
   private final int highestVersion;
   private final Function<Leaf, Optional<Leaf>> parents;
 
-  // Written under this. An end is added before the membership that it declares.
+  // Written while holding this object's lock. An epoch end is added before the membership that it
+  // declares.
   private final List<EpochEnd> ends;
   private final List<Membership> memberships;
 
@@ -180,7 +181,9 @@ public final class Epochs implements EpochHistory {
                 + schemeHint(membership));
   }
 
-  /** Most verifiers default to Ed25519, with which no certificate of another scheme is valid. */
+  /**
+   * Returns a hint for the error message if the committee's keys are not Ed25519 keys, or else an empty string. Most verifiers default to Ed25519, and then reject every certificate of another scheme.
+   */
   private static String schemeHint(Membership membership) {
     return membership.committee().member(0).key().encoded().length() == 32
         ? ""
@@ -198,7 +201,9 @@ public final class Epochs implements EpochHistory {
         .isPresent();
   }
 
-  /** The same for the certificate of a proof of either form. The leaves are not checked. */
+  /**
+   * Returns whether a quorum of a known, supported epoch has signed the proof's certificate: its commit certificate if it has one, or else the child's quorum certificate. The leaves are not checked.
+   */
   public boolean isCertified(CommitProof proof) {
     return proof
         .commitCertificate()

@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  * epoch, and not for each proof. Immutable.
  */
 public final class EquivocationProof {
-  /** A member signs one of each in a view. It may sign any number of the other kinds. */
+  /**
+   * The statement types of which an honest member signs at most one per view. It may sign any number of statements of the other types.
+   */
   private static final List<StatementType> EXCLUSIVE =
       List.of(
           StatementType.PROPOSAL,

@@ -66,7 +66,8 @@ public final class SignatureList implements QuorumScheme {
 
   @Override
   public boolean verify(Committee committee, Statement statement, SignerSet signers, Bytes proof) {
-    // Nobody's certificate proves nothing, though "each of nobody signed" would be true.
+    // Rejects an empty signer set explicitly, because the check of all signatures below would be
+    // vacuously true.
     if (signers.length() == 0
         || signers.length() > committee.size()
         || proof.length() != maxProofLength(signers.size())) {

@@ -26,7 +26,8 @@ public record BlockHeight(long value) implements Comparable<BlockHeight> {
     return value > other.value;
   }
 
-  // The generated methods are slow until they are optimized, and every step calls them.
+  // equals and hashCode are written out because a record's generated methods are slow until the JIT
+  // compiler has optimized them, and every consensus step calls them.
   @Override
   public boolean equals(Object other) {
     return other instanceof BlockHeight that && value == that.value;

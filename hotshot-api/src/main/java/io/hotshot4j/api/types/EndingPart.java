@@ -1,9 +1,7 @@
 package io.hotshot4j.api.types;
 
 /**
- * The application's part of a header that ends its epoch, with the declaration that follows it.
- * {@link BlockHeader} is a released record and cannot gain a component, so it stores this in place
- * of the plain bytes. Instances never leave the header.
+ * The application data of a header that ends its epoch, together with the next epoch's committee and protocol version. {@link BlockHeader} is a released record and cannot gain a component, so it stores this in place of the plain bytes. Instances never leave the header.
  */
 final class EndingPart extends Bytes {
   final Bytes application;

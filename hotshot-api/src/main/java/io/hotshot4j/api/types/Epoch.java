@@ -21,7 +21,8 @@ public record Epoch(long value) implements Comparable<Epoch> {
     return new Epoch(value + 1);
   }
 
-  // The generated methods are slow until they are optimized, and every step calls them.
+  // equals and hashCode are written out because a record's generated methods are slow until the JIT
+  // compiler has optimized them, and every consensus step calls them.
   @Override
   public boolean equals(Object other) {
     return other instanceof Epoch that && value == that.value;

@@ -28,7 +28,9 @@ public record EpochEnd(Block block, List<Leaf> closing, QuorumCertificate certif
     }
   }
 
-  /** Returns the end that a decided block is, if it ends its epoch and the proof fits it. */
+  /**
+   * Returns the epoch end for a decided block and its proof, or empty if the block does not end its epoch or the proof does not fit the block.
+   */
   public static Optional<EpochEnd> of(Block block, CommitProof proof) {
     if (block.header().end().isEmpty() || !proof.fits(block)) {
       return Optional.empty();
@@ -99,7 +101,8 @@ public record EpochEnd(Block block, List<Leaf> closing, QuorumCertificate certif
 
   /** Decodes the result of {@link #encoded}, without verifying it. */
   public static EpochEnd decode(Bytes encoded) throws DecodeException {
-    // An end is kept forever, so it must not refer to a larger frame or file.
+    // Copies the input, because an end is kept forever and must not keep a larger frame or file in
+    // memory.
     CanonicalReader reader = new CanonicalReader(Bytes.wrap(encoded.toByteArray()));
     Block block = Block.read(reader);
     int count = reader.count(reader.remaining() / Leaf.ENCODED_LENGTH, "number of closing leaves");

@@ -25,16 +25,19 @@ public record Genesis(
     Bytes application,
     Hash initialState) {
 
-  /** How the leader of a view is chosen. */
+  /**
+   * How the leader of a view is chosen. The constants also encode the first epoch's protocol version, and differ in nothing else. Use {@link Genesis#protocolVersion} to read the version, and {@link Genesis#withProtocolVersion} to set it.
+   */
   public enum Leaders {
     /** Members take turns, each in proportion to its stake. */
     ROUND_ROBIN,
     /**
-     * The same schedule, in a network that starts with protocol version 2. Use {@link
-     * Genesis#withProtocolVersion} to select it.
+     * The schedule of {@link #ROUND_ROBIN}, in a network that starts with protocol version 2. Use {@link Genesis#withProtocolVersion} to select it.
      */
     ROUND_ROBIN_V2,
-    /** The same, in a network that starts with protocol version 3. */
+    /**
+     * The schedule of {@link #ROUND_ROBIN}, in a network that starts with protocol version 3. Use {@link Genesis#withProtocolVersion} to select it.
+     */
     ROUND_ROBIN_V3
   }
 
@@ -68,7 +71,7 @@ public record Genesis(
       throw new IllegalArgumentException(
           "max block bytes must be 1024 to " + MOST_BLOCK_BYTES + ": " + maxBlockBytes);
     }
-    DaCommittee.of(committee, availability); // Refuses one that is too large.
+    DaCommittee.of(committee, availability); // Throws if the DA committee is too large.
     if (application.length() > MAX_APPLICATION_BYTES) {
       throw new IllegalArgumentException(
           "application genesis of "
@@ -286,8 +289,7 @@ public record Genesis(
   }
 
   /**
-   * What follows the application's genesis: protocol version, then initial state. Both are left out
-   * if they are 1 and zero, so that a value has one encoding.
+   * Returns whether the protocol version is 1 and the initial state is zero. The encoding then omits these two fields, which otherwise follow the application data, so that each genesis has one encoding.
    */
   private boolean hasDefaultTail() {
     return protocolVersion() == SigningDomain.PROTOCOL_VERSION && initialState.equals(Hash.ZERO);

@@ -15,7 +15,9 @@ public final class Payload {
   private final Bytes encoded;
   private final List<Transaction> transactions;
 
-  /** Computed on demand; threads that do so at the same time get the same value. */
+  /**
+   * The cached Merkle root, computed on first use. Threads that race to compute it get the same value.
+   */
   private @Nullable Hash merkleRoot;
 
   private Payload(Bytes encoded, List<Transaction> transactions) {

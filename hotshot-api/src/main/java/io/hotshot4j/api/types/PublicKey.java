@@ -27,7 +27,7 @@ public record PublicKey(Bytes encoded) implements Comparable<PublicKey> {
     try {
       return new PublicKey(Bytes.ofHex(hex.strip()));
     } catch (IllegalArgumentException e) {
-      // The text is not repeated, in case it is a private key.
+      // The message omits the input, in case it is a private key.
       throw new IllegalArgumentException(
           "a public key must be 1 to %s pairs of hex digits (32 for Ed25519): %s"
               .formatted(PeerId.MAX_LENGTH, e.getMessage()),

@@ -15,28 +15,39 @@ import java.util.function.LongSupplier;
  * result is the same either way. See {@code doc/design/consensus.md#hashing-in-lanes}.
  */
 final class Sha256Batch {
-  /** Loops over fewer lanes spend most of their time outside of vector instructions. */
+  /**
+   * The minimum number of messages to hash in parallel lanes. Loops over fewer lanes spend most of their time outside of vector instructions.
+   */
   static final int FEWEST_LANES = 80;
 
-  /** The most groups from one trial to the next. */
+  /**
+   * The maximum number of message groups between two trials of the slower hashing method.
+   */
   private static final int TRIAL_PERIOD = 64;
 
-  /** A best time fades, because the JIT compiler may replace code with slower code. */
+  /**
+   * The factor by which a recorded best time grows with each new measurement. Old times must fade, because the JIT compiler may replace code with slower code.
+   */
   private static final float AGEING = 1.02f;
 
-  /** Weak, because a host's thread would otherwise keep the library's classes loaded. */
+  /**
+   * Each thread's reusable lane buffers. The reference is weak, because a host's thread would otherwise keep the library's classes loaded.
+   */
   private static final ThreadLocal<WeakReference<Sha256Lanes>> SCRATCH =
       ThreadLocal.withInitial(() -> new WeakReference<>(new Sha256Lanes()));
 
   private final byte prefix;
   private final LongSupplier nanoTime;
 
-  // A lost update of these only affects the choice.
+  // The number of message groups hashed so far, and each method's best recent time per block.
+  // Updates may race, but a lost one only affects which method is chosen.
   private volatile long groups;
   private volatile float bestInLanes;
   private volatile float bestOneByOne;
 
-  /** Hashes each message after a prefix byte. */
+  /**
+   * Creates a hasher that puts this prefix byte before each message.
+   */
   Sha256Batch(int prefix, LongSupplier nanoTime) {
     this.prefix = (byte) prefix;
     this.nanoTime = nanoTime;
@@ -46,7 +57,8 @@ final class Sha256Batch {
   byte[] hash(Bytes[] messages) {
     byte[] hashes = new byte[Math.multiplyExact(messages.length, Hash.LENGTH)];
     MessageDigest digest = Sha256.digest();
-    // A host that has installed a provider of its own expects it to be used.
+    // Hashes one by one if there are few messages, or if the host has installed its own SHA-256
+    // provider, which it expects to be used.
     if (messages.length < FEWEST_LANES || !digest.getProvider().getName().equals("SUN")) {
       for (int i = 0; i < messages.length; i++) {
         hashOne(digest, messages[i], hashes, i);
@@ -69,14 +81,15 @@ final class Sha256Batch {
     return hashes;
   }
 
-  /** Returns whether lanes have been faster lately. */
+  /**
+   * Returns whether hashing in parallel lanes has recently been at least as fast as hashing one by one.
+   */
   boolean prefersLanes() {
     return bestInLanes <= bestOneByOne;
   }
 
   /**
-   * Returns whether a group, counted from 1, goes to the slower method. The first trials are close
-   * together, because lanes are slower until the trials have got them compiled.
+   * Returns whether a group of messages, counted from 1, is a trial: one that is hashed with the slower method to time it again. The first trials are close together, because lanes are slower until they have run often enough to be JIT-compiled.
    */
   static boolean isTrial(long group) {
     return group % Math.max(4, Math.min(Long.highestOneBit(group) / 4, TRIAL_PERIOD)) == 0;
@@ -123,7 +136,9 @@ final class Sha256Batch {
     return lanes;
   }
 
-  /** A best time of 0 is none, and makes its method the next to be tried. */
+  /**
+   * Returns the new best time: the lower of the aged best time and the latest measurement. A best time of 0 means that the method has not been measured, and makes it the next to be tried.
+   */
   private static float better(float best, float time) {
     return best > 0 ? Math.min(best * AGEING, time) : time;
   }
@@ -134,7 +149,9 @@ final class Sha256Batch {
     Sha256.finishInto(digest, hashes, index * Hash.LENGTH);
   }
 
-  /** Returns the index of each message in the low half, and its negated blocks in the high half. */
+  /**
+   * Returns one entry per message, sorted by descending number of SHA-256 blocks. Each entry has the message's index in its low 32 bits, and the negated block count in its high 32 bits.
+   */
   private static long[] longestFirst(Bytes[] messages) {
     long[] order = new long[messages.length];
     for (int i = 0; i < order.length; i++) {

@@ -22,14 +22,18 @@ import java.util.stream.IntStream;
  * change.
  */
 final class Sha256Lanes {
-  /** More lanes spread the cost of starting a loop, but fit less well into the cache. */
+  /**
+   * The maximum number of messages hashed side by side. More lanes spread the cost of starting a loop, but fit less well into the cache.
+   */
   static final int LANES = 512;
 
   private static final int BLOCK = 64;
   private static final int PREFETCHED_BLOCKS = 18;
   private static final byte[] ZEROS = new byte[BLOCK];
 
-  /** Makes an array, with its header, a multiple of a cache line, so that all are aligned alike. */
+  /**
+   * The length of each per-lane array. The padding makes an array, with its header, a multiple of a cache line, so that all are aligned alike.
+   */
   private static final int ROW = LANES + 12;
 
   private static final int[] INITIAL = fractionsOfPrimes(8, StrictMath::sqrt);
@@ -44,12 +48,16 @@ final class Sha256Lanes {
   private final int[][] state = new int[8][ROW];
   private final int[] loaded = new int[16 * ROW];
 
-  /** Called through an interface, so that each is compiled alone. Inlined, they may stay scalar. */
+  /**
+   * The loops of the 64 rounds, in order. They are called through an interface so that the JIT compiler compiles each separately; if inlined, they may not be vectorized.
+   */
   private final IntConsumer[] rounds = rounds();
 
   private final byte[] edge = new byte[BLOCK];
 
-  /** Means nothing. Without a place for their result, the compiler drops loads made ahead. */
+  /**
+   * A sink for the bytes that {@code prefetch} reads, so that the compiler does not eliminate those loads. The value is meaningless.
+   */
   int prefetched;
 
   /** Returns the number of blocks of a message with its prefix and padding. */
@@ -86,7 +94,9 @@ final class Sha256Lanes {
     }
   }
 
-  /** Reads ahead message by message, because memory is slow to serve a block of each in turn. */
+  /**
+   * Loads the next blocks of each message into the CPU cache, one message at a time. Memory is slow if the reads alternate between messages after every block.
+   */
   private void prefetch(Bytes[] messages, int from, int lanes) {
     int any = 0;
     for (int lane = 0; lane < lanes; lane++) {
@@ -101,7 +111,9 @@ final class Sha256Lanes {
     prefetched = any;
   }
 
-  /** Makes a block of each message the first 16 words of its schedule. */
+  /**
+   * Copies the given block of each message into the first 16 words of that lane's message schedule.
+   */
   private void load(byte prefix, Bytes[] messages, int block, int lanes) {
     int from = block * BLOCK - 1;
     for (int lane = 0; lane < lanes; lane++) {
@@ -190,7 +202,9 @@ final class Sha256Lanes {
     }
   }
 
-  /** Replaces h with T1. */
+  /**
+   * Replaces h with the temporary word T1 of FIPS 180-4, in each lane.
+   */
   private static void choose(int[] e, int[] f, int[] g, int[] h, int[] w, int k, int lanes) {
     for (int i = 0; i < lanes; i++) {
       int x = e[i];
@@ -203,7 +217,9 @@ final class Sha256Lanes {
     }
   }
 
-  /** Adds T2 to h, which becomes the next a. */
+  /**
+   * Adds the temporary word T2 of FIPS 180-4 to h in each lane. The result is the next round's a.
+   */
   private static void majority(int[] a, int[] b, int[] c, int[] h, int lanes) {
     for (int i = 0; i < lanes; i++) {
       int x = a[i];

@@ -14,7 +14,9 @@ public final class Transaction {
 
   private final Bytes bytes;
 
-  /** Made when it is first asked for; threads that do so at the same time get the same value. */
+  /**
+   * The cached hash, computed on first use. Threads that race to compute it get the same value.
+   */
   private @Nullable Hash hash;
 
   private Transaction(Bytes bytes) {

@@ -44,7 +44,8 @@ public record View(long value) implements Comparable<View> {
     return left.value >= right.value ? left : right;
   }
 
-  // The generated methods are slow until they are optimized, and every step calls them.
+  // equals and hashCode are written out because a record's generated methods are slow until the JIT
+  // compiler has optimized them, and every consensus step calls them.
   @Override
   public boolean equals(Object other) {
     return other instanceof View that && value == that.value;

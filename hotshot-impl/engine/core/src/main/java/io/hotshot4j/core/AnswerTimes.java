@@ -17,13 +17,17 @@ import java.util.function.ToLongFunction;
  * lengthen a wait by answering late.
  */
 final class AnswerTimes {
-  /** A shorter answer may overtake the queue, and is cheap to get twice. */
+  /**
+   * The minimum size of an answer whose time is measured. A shorter answer may overtake queued data, and is cheap to fetch twice.
+   */
   static final int MIN_BYTES = 16 << 10;
 
   /** A measurement counts for this long, unless its supplier answers again. */
   static final long MEMORY_NANOS = 4 * Transit.MAX_NANOS;
 
-  /** Beyond this many unanswered requests, the oldest is forgotten. */
+  /**
+   * The maximum number of unanswered requests that are tracked. Beyond it, the oldest is evicted.
+   */
   static final int CAPACITY = 256;
 
   private final ToLongFunction<PeerId> stake;
@@ -58,7 +62,9 @@ final class AnswerTimes {
     }
   }
 
-  /** A peer has answered without blocks, which does not say to which request for a range. */
+  /**
+   * Stops tracking all range requests to a peer that has answered one without blocks, because an empty answer does not identify its request.
+   */
   void onEmptyRange(PeerId peer) {
     askedNanos
         .keySet()
@@ -71,8 +77,7 @@ final class AnswerTimes {
   }
 
   /**
-   * Returns the least wait for an answer: twice the time of the fastest supplier, or 0. It is at
-   * most the transit time of the measured answers, because an outage makes answers late too.
+   * Returns the minimum time to wait for an answer: twice the time of the fastest supplier, or 0 unless the measured suppliers include an honest one. The result is at most the estimated transit time of the measured answers, because an outage makes answers late too.
    */
   long waitNanos(long nowNanos) {
     if (latest.isEmpty()) {

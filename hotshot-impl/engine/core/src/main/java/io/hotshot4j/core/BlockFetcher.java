@@ -17,8 +17,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
- * Schedules the requests for missing blocks, payloads and shares. At its limit, it evicts the item
- * of the latest view, because a chain is used from the bottom up.
+ * Schedules the requests for missing blocks, payloads and shares. When the limit of outstanding requests is reached, it evicts the request with the highest view, because the oldest blocks of a chain are needed first.
  */
 final class BlockFetcher {
   private static final long FIRST_RETRY_NANOS = 500_000_000L;
@@ -41,7 +40,8 @@ final class BlockFetcher {
     long dueNanos;
     long retryNanos = FIRST_RETRY_NANOS;
 
-    // The last stalled view that waited for this, and when and how many peers were asked for it.
+    // The last stalled view in which this item was requested ahead of schedule, the time of that
+    // request, and the number of peers that were asked.
     View hurriedIn = View.GENESIS;
     long hurriedNanos;
     int fanOut;
@@ -64,7 +64,9 @@ final class BlockFetcher {
       return next;
     }
 
-    /** Asks the remaining peers in this order, because it may now be known who has voted. */
+    /**
+     * Sorts the peers that have not been asked yet into the given order. A better order can be known later, once it is known which members voted for the block.
+     */
     void reorder(List<PeerId> better) {
       Set<PeerId> rest = new LinkedHashSet<>(unasked);
       unasked.clear();
@@ -77,7 +79,9 @@ final class BlockFetcher {
       return attempts > 0 || dueNanos <= nowNanos;
     }
 
-    /** A request outside the normal schedule, which continues after it. */
+    /**
+     * Returns an extra request to a peer because a view has stalled, and records the attempt. The normal retry schedule continues after it.
+     */
     Request hurried(PeerId peer, View stalled, long nowNanos) {
       attempts++;
       hurriedIn = stalled;
@@ -174,7 +178,9 @@ final class BlockFetcher {
     return requests;
   }
 
-  /** Asks the leader of a stalled view for each ancestor and missing item, once in that view. */
+  /**
+   * Returns requests to the leader of a stalled view, for each wanted item that is from an earlier view or is no longer assumed to be in transit. Each item is requested once per stalled view.
+   */
   List<Request> askLeader(long nowNanos, View stalled, PeerId leader) {
     List<Request> requests = new ArrayList<>();
     for (Want want : wants.values()) {
@@ -187,8 +193,7 @@ final class BlockFetcher {
   }
 
   /**
-   * Asks further peers for each missing item, unless that was done since {@code periodNanos}. In a
-   * stalled view, each call asks twice as many as the one before.
+   * Returns extra requests to further peers for each missing item in a stalled view. Skips items that have had such requests since the time {@code periodNanos}. Each round for an item asks twice as many peers as the one before.
    */
   List<Request> askMore(
       long nowNanos, long periodNanos, View stalled, Predicate<PeerId> isPresent) {

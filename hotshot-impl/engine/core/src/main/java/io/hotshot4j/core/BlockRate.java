@@ -4,8 +4,7 @@ import io.hotshot4j.api.Timing;
 import java.time.Duration;
 
 /**
- * A token bucket for the blocks of all leaders, filled by this replica's own clock. It never runs
- * into debt, so blocks that did not wait delay the next one by one interval at most.
+ * Limits the rate of blocks with a token bucket that counts the blocks of all leaders and is refilled by this replica's own clock. The bucket never goes negative, so blocks that ignored the limit delay the next one by at most one interval.
  */
 final class BlockRate {
   /** The number of blocks that may follow each other without a wait. */
@@ -14,7 +13,9 @@ final class BlockRate {
   private final long intervalNanos;
   private long nextNanos = Long.MIN_VALUE;
 
-  /** The interval is shortened to leave a view its time, and to respect the longest wait. */
+  /**
+   * Creates a limiter with the given spacing between blocks. The spacing is capped at a quarter of the view timeout, so that the view can still complete, and at the maximum propose time.
+   */
   BlockRate(Duration spacing, Timing timing) {
     long most = Math.min(timing.viewTimeout().toNanos() / 4, timing.maxProposeTime().toNanos());
     intervalNanos = Math.min(spacing.toNanos(), most);
@@ -26,7 +27,9 @@ final class BlockRate {
     nextNanos = Math.min(Math.max(nextNanos, full), now) + intervalNanos;
   }
 
-  /** A large block lets two more pass: one for the rest of its batch, and one to decide that. */
+  /**
+   * Records a large certified block, which lets the next two blocks be proposed without waiting: one for the remaining transactions of its batch, and one to decide that block.
+   */
   void onLargeBlock(long now) {
     nextNanos = Math.min(nextNanos, now - intervalNanos);
   }

@@ -17,11 +17,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Fetches ranges of decided blocks until the members have nothing to add. Members take turns of one
- * second as the source, or longer ones if {@link AnswerTimes} finds the link slow, in the order of
- * a {@link Rotation}. A member can give up its own turn, but nothing that faulty members send
- * extends a turn, ends another member's turn or changes the order, so they waste only their own
- * turns. {@link RangesAhead} makes the requests.
+ * Catches up by fetching ranges of decided blocks until the members have no more. One member at a time is the source of the blocks. Members take turns in the order of a {@link Rotation}; a turn lasts one second, or longer if {@link AnswerTimes} finds the link slow. A member can end its own turn early, but nothing that faulty members send extends a turn, ends another member's turn or changes the order, so they waste only their own turns. {@link RangesAhead} makes the requests.
  *
  * <p>A round lasts until every reachable member has had a turn. If its members report that they
  * have pruned the next blocks, the node needs a snapshot.
@@ -34,9 +30,7 @@ final class CatchUp {
   private static final long FRUITLESS_NANOS = 4_000_000_000L;
 
   /**
-   * Between rounds, a node must advance by its remaining gap divided by this, or it seeks a
-   * snapshot. Otherwise a peer with all blocks could prevent that forever, by sending one at a
-   * time.
+   * The divisor for the minimum progress between two rounds: a node that advances by less than its remaining gap divided by this seeks a snapshot. Otherwise a peer with all blocks could prevent that forever, by sending one at a time.
    */
   private static final long MIN_PROGRESS = 16;
 
@@ -65,10 +59,14 @@ final class CatchUp {
   /** The members that have reported pruned blocks in this round, and their decided heights. */
   private final TreeMap<Integer, Long> pruned = new TreeMap<>();
 
-  /** The first height of the highest range that has come early. Its proof shows it is decided. */
+  /**
+   * A height that is proven to be decided: the first height of the highest range that arrived before the blocks below it.
+   */
   private long proven;
 
-  /** The end of the last round that found the next blocks decided and pruned. */
+  /**
+   * This node's decided height and the time at the end of the last round which found that the next blocks are decided but pruned.
+   */
   private Optional<Stranded> stranded = Optional.empty();
 
   private record Stranded(long height, long nanos) {}
@@ -80,7 +78,9 @@ final class CatchUp {
     this.rotation = newRotation(state.committee, state.self.orElse(0));
   }
 
-  /** Starts an observer at a member that depends on its key, so that observers spread out. */
+  /**
+   * Creates the order in which members are asked for blocks. An observer starts at a member that depends on its key, so that observers spread their load.
+   */
   private Rotation newRotation(Committee committee, int self) {
     if (committee.indexOf(state.config.self()).isPresent()) {
       return new Rotation(committee, Math.max(0, self));
@@ -91,7 +91,9 @@ final class CatchUp {
     return turns;
   }
 
-  /** Starts over, with the members of the latest epoch as further suppliers. */
+  /**
+   * Adds the members of the latest epoch as suppliers, and resets the catch-up so that it can start over.
+   */
   void alsoAsk(Committee latest, Set<PeerId> present) {
     suppliers.extend(latest, present);
     rotation =
@@ -105,7 +107,9 @@ final class CatchUp {
     return fruitlessNanos.isPresent() && state.now - fruitlessNanos.getAsLong() < FRUITLESS_NANOS;
   }
 
-  /** Whether ranges are being fetched over a link that has no room for the same blocks again. */
+  /**
+   * Returns whether a catch-up is running over a link so slow that fetching the same blocks a second time would overload it.
+   */
   boolean fillsLink() {
     return underway && ahead.answerNanos() > RangesAhead.ANSWER_NANOS;
   }
@@ -126,8 +130,7 @@ final class CatchUp {
   }
 
   /**
-   * Ends the catch-up of a member that has the current block's ancestors. In a large committee, a
-   * third of the members cannot be asked between two blocks, so it would go on for ever.
+   * Ends a running catch-up in a large committee once this member has voted, unless it is proven to be behind. The vote shows that it has the current block's ancestors. The catch-up would otherwise never end, because a third of such a committee cannot be asked between two blocks.
    */
   void onVoted() {
     if (underway && !state.votesGoToEveryone() && !isProvenBehind()) {
@@ -181,7 +184,7 @@ final class CatchUp {
     boolean hasMore = response.decided().value() >= next();
     if (!underway) {
       if (useful || hasMore && !isFruitless()) {
-        begin(); // The answer took longer than the round, or is to a joint recovery's request.
+        begin(); // The response came after the round ended, or answers a joint recovery.
       }
       return;
     }
@@ -207,7 +210,9 @@ final class CatchUp {
     fetch();
   }
 
-  /** The source's turn is over, or it is time for another round. */
+  /**
+   * Handles the catch-up timer: ends the current source's turn, or starts another round if no catch-up is running.
+   */
   void onTimer() {
     if (!underway) {
       begin();
@@ -272,7 +277,8 @@ final class CatchUp {
   }
 
   private void considerSnapshot(long known) {
-    // No range covers blocks too far below the next proven one, so allow time to fetch them singly.
+    // Waits between checks. Blocks too far below the next one with a commit proof are in no range,
+    // and need time to be fetched one by one.
     if (stranded.isPresent() && state.now - stranded.get().nanos() < FRUITLESS_NANOS) {
       return;
     }
@@ -302,7 +308,9 @@ final class CatchUp {
         return OptionalLong.of(each.getValue());
       }
     }
-    // Most members may be behind as well, in a new committee or after a restore of their backups.
+    // The members that report pruned blocks have too little stake to be trusted. Falls back on a
+    // proven height, because most members may be behind as well: in a new committee, or after their
+    // backups were restored.
     if (highestFirst.isEmpty()) {
       return OptionalLong.empty();
     }

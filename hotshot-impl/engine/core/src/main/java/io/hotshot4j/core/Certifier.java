@@ -13,7 +13,9 @@ import io.hotshot4j.transport.PeerId;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Collects votes into certificates, and lets each certificate raise the lock and end its view. */
+/**
+ * Collects votes into quorum certificates and processes all learned certificates, each of which can raise the lock and advance the view.
+ */
 final class Certifier {
   private final ReplicaState state;
   private final Synchronizer synchronizer;
@@ -63,7 +65,9 @@ final class Certifier {
     }
   }
 
-  /** Certificates with which a leader opens its own view do not show that it can propose. */
+  /**
+   * Learns a peer's highest certificates, and reports them to the view schedule as a sign that the peer can lead. The exception is a leader whose certificates move this replica into that leader's view: they do not show that it can propose.
+   */
   void onCertificates(PeerId from, Certificates pair) {
     View before = state.view();
     learn(pair.highQc(), pair.highTc());
@@ -72,7 +76,9 @@ final class Certifier {
     }
   }
 
-  /** Returns whether the others need a certificate that was formed here since the last call. */
+  /**
+   * Returns whether this replica, as the vote collector, has formed a certificate since the last call that the other members still need. Clears that flag.
+   */
   boolean takeCollected() {
     boolean taken = collected;
     collected = false;
@@ -80,8 +86,7 @@ final class Certifier {
   }
 
   /**
-   * A verified quorum certificate always advances what this replica knows, whatever its view. The
-   * highest one is the lock, which {@link io.hotshot4j.core.rules.VoteRule V4} enforces.
+   * Learns a verified quorum certificate, whatever its view, and enters the following view unless the replica is already past it. The highest certificate is the lock, which {@link io.hotshot4j.core.rules.VoteRule V4} enforces.
    */
   void learn(QuorumCertificate qc) {
     if (qc.view().equals(state.membership.root().view())) {

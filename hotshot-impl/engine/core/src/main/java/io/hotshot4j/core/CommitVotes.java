@@ -32,7 +32,8 @@ final class CommitVotes {
     this.votes =
         new Tally<>(
             state.membership, state.config.quorums(), CommitVote::signer, CommitVote::signature);
-    // A forced rejoin builds on the QC in the last commit proof, so its committee needs that form.
+    // A member casts no commit votes if it is in every quorum. Its forced rejoin would build on the
+    // QC in the last commit proof, so the proofs of its committee must contain a QC.
     this.casts =
         state.membership.domain().hasCommitVotes()
             && state.broadcastsVotes

@@ -58,7 +58,7 @@ final class Committer {
     for (CommitProof proof : proofs) {
       Entry top = state.tree.find(proof.subject().commitment()).orElseThrow();
       if (top.block().height().value() > highestPossible) {
-        continue; // It lacks the same block or payload; far behind, thousands of proofs do.
+        continue; // This block waits for the same missing block or payload as a higher one.
       }
       Path way = state.tree.pathTo(top);
       if (way instanceof Path.Missing missing) {
@@ -110,7 +110,9 @@ final class Committer {
     }
   }
 
-  /** The proofs of all undecided blocks that are final by a child or by commit votes. */
+  /**
+   * Returns the proofs of all undecided blocks that are final, either by a certified child in the next view or by a commit certificate.
+   */
   private List<CommitProof> directProofs() {
     List<Entry> children =
         state.tree.entries(
@@ -158,7 +160,9 @@ final class Committer {
     }
   }
 
-  /** Checks for conflicts with blocks that come with a proof, whose certificate may show a fork. */
+  /**
+   * Stops the replica if a chain that arrived with a commit proof, or that proof's certificate, conflicts with the known final blocks or certificates.
+   */
   private void checkNoneBeside(List<Block> chain, CommitProof proof) {
     proof.quorumCertificate().ifPresent(state.forkDetector::onCertificate);
     proof.commitCertificate().ifPresent(state.forkDetector::compare);
@@ -167,8 +171,7 @@ final class Committer {
   }
 
   /**
-   * Whether the chain has another block at this block's height, or ends at a lower height in the
-   * same view or a later one.
+   * Returns whether a block conflicts with a chain: the chain has another block at its height, or ends at a lower height in the same view or a later one.
    */
   private static boolean isBeside(List<Block> chain, Block block) {
     long index = block.height().value() - chain.get(0).height().value();
@@ -198,7 +201,9 @@ final class Committer {
     catchUp.onRange(input.message().from(), range, state.tree.decided().height().isAfter(before));
   }
 
-  /** Decides verified blocks of a range; those that are decided already must be the same. */
+  /**
+   * Decides the new blocks of a verified range. Stops the replica if the range conflicts with the last decided block.
+   */
   private void decideRange(RangeResponse response) {
     BlockHeight decided = state.tree.decided().height();
     List<Block> blocks = new ArrayList<>();

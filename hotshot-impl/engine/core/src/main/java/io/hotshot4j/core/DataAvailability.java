@@ -17,9 +17,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles data availability if payloads are dispersed. DA committee members cast a DA vote for the
- * payload that they store. Other members vote for a block only with their share and a DA
- * certificate, or with their own check under W2 in place of the certificate.
+ * Handles data availability if payloads are dispersed. DA committee members cast a DA vote for the payload that they store. Other members vote for a block only if they have their share, and either a DA certificate or the whole payload, which they have checked themselves (W2).
  */
 final class DataAvailability {
   private final ReplicaState state;
@@ -39,8 +37,7 @@ final class DataAvailability {
   }
 
   /**
-   * Applies V6 to a proposal, and requests the payload or share if it is missing. Under W2, this
-   * member's own check replaces the DA certificate.
+   * Returns whether the data availability rule (V6) allows a vote for a proposal, and requests the payload or share if it is missing. If this member has checked the whole payload itself (W2), it needs no DA certificate.
    */
   boolean allowsVote(Proposal proposal, Entry entry) {
     if (!entry.payloadHeld()) {

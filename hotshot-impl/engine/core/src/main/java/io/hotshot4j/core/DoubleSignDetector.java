@@ -25,7 +25,9 @@ final class DoubleSignDetector {
     this.state = state;
   }
 
-  /** The member stops signing because its epoch has ended. Its record still covers the epoch. */
+  /**
+   * Remembers this member's index when it stops signing at the end of its epoch. Its signatures can still be checked, because its safety record still covers that epoch.
+   */
   void onRetired() {
     retired = state.self;
   }

@@ -39,10 +39,14 @@ public sealed interface Effect {
 
     void onDecide(Decide effect);
 
-    /** The default does nothing, so no snapshot is found. */
+    /**
+     * Looks for a peer's snapshot. The default does nothing, so no snapshot is found.
+     */
     default void onSeekSnapshot(SeekSnapshot effect) {}
 
-    /** The default drops the input, which only slows catch-up. */
+    /**
+     * Passes a buffered range of blocks to the replica again. The default drops it, which only slows catch-up.
+     */
     default void onRedeliver(Redeliver effect) {}
 
     void onSetTimer(SetTimer effect);

@@ -16,9 +16,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * The end of the replica's epoch. An ending block is followed only by closing blocks, which make it
- * final and are never decided themselves. A replica that knows the end signs nothing more, and its
- * work is complete when it has decided the ending block.
+ * Tracks the end of the replica's epoch. The epoch's last block, the ending block, is followed only by closing blocks, which make it final and are never decided themselves. A replica that knows the end signs nothing more, and its work is complete when it has decided the ending block.
  */
 final class Ending {
   private static final Hash CLOSING = BlockHeader.closing().commitment();
@@ -43,7 +41,9 @@ final class Ending {
     return state.membership.isEndedBy(state.tree.decided());
   }
 
-  /** Returns whether this is the leaf of the known end. */
+  /**
+   * Returns whether the end of the epoch is known and this is the leaf of its ending block.
+   */
   boolean isAt(Hash leaf) {
     return end.isPresent() && end.get().block().commitment().equals(leaf);
   }
@@ -59,7 +59,9 @@ final class Ending {
     return parent != null && closesAfter(parent.block());
   }
 
-  /** The part of V5 that concerns the end and needs no application. */
+  /**
+   * Returns why the rules for ending an epoch forbid a vote for this header, or empty if they allow it. Covers W1 and the part of V5 that does not need the application.
+   */
   Optional<String> objectionToVote(BlockHeader header, Block parent) {
     if (header.isClosing() != closesAfter(parent)) {
       return Optional.of(
@@ -75,7 +77,9 @@ final class Ending {
     return header.end().flatMap(state.membership::objectionTo).map(why -> "V5: " + why);
   }
 
-  /** Returns whether a chain that is final through this child includes or passes an end. */
+  /**
+   * Returns whether a final chain reaches the end of the epoch: it contains an ending or closing block, or the child that makes it final is a closing block.
+   */
   boolean isReachedBy(List<Block> chain, Leaf child) {
     for (Block block : chain) {
       if (closesAfter(block)) {
@@ -127,8 +131,7 @@ final class Ending {
   }
 
   /**
-   * Returns whether the known end rules out a range. A committee can still sign such blocks after
-   * its epoch, when its members no longer have to be honest.
+   * Returns whether a range contains a block that conflicts with the known end of the epoch or lies beyond it. A committee can still sign such blocks after its epoch, when its members no longer have to be honest.
    */
   boolean excludes(RangeResponse range) {
     return end.isPresent()

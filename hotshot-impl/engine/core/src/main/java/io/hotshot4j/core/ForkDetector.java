@@ -20,9 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Detects forks, which need at least a third of the stake: two certified blocks in one view, or a
- * certified block that is later than the settled view and does not descend from the decided block.
- * The replica then stops, with evidence against the faulty members.
+ * Detects forks, which need at least a third of the stake to be faulty. A fork is two certified blocks in one view, or a certified block that does not descend from the decided block although its view is later than that of the last directly decided one. The replica then stops, with evidence against the faulty members.
  */
 final class ForkDetector {
   /** The number of views whose certificates are kept. */
@@ -55,8 +53,7 @@ final class ForkDetector {
   }
 
   /**
-   * Stops the replica if the QC of this view is for another leaf. The pair accuses nobody, because
-   * an honest member may vote for one leaf and then learn the QC of the other.
+   * Stops the replica if the known QC for a commit certificate's view is for another leaf. These two certificates alone prove no member faulty, because an honest member may vote for one leaf and then learn the QC of the other.
    */
   void compare(CommitCertificate commits) {
     QuorumCertificate known = certificates.get(commits.view());
@@ -66,8 +63,7 @@ final class ForkDetector {
   }
 
   /**
-   * Records a verified certificate. For each view, it keeps the one that allows the oldest
-   * justification, because that is the best evidence.
+   * Records a verified timeout certificate. For each view, keeps the one whose highest signed QC view is lowest, because that is the best evidence after a fork.
    */
   void onCertificate(TimeoutCertificate tc) {
     timeouts.merge(
@@ -99,7 +95,9 @@ final class ForkDetector {
     return fork(what, List.of());
   }
 
-  /** Also takes evidence from the proofs of final blocks that this replica has not decided. */
+  /**
+   * Returns the exception that stops the replica after a fork. Its evidence also draws on the given proofs of final blocks that this replica has not decided.
+   */
   ForkException fork(String what, List<CommitProof> undecided) {
     List<Accusation> accusations = new ArrayList<>();
     commit.ifPresent(proof -> accuse(proof, accusations));

@@ -21,7 +21,9 @@ public sealed interface Input {
 
     void onReceived(Received input);
 
-    /** Only a caller that fetches snapshots creates this input. */
+    /**
+     * Handles a restored snapshot. The default does nothing, because only a caller that fetches snapshots creates this input.
+     */
     default void onSnapshotRestored(SnapshotRestored input) {}
 
     void onStale(Stale input);

@@ -15,16 +15,22 @@ import java.util.TreeMap;
  * only {@linkplain Responders a few members} do so, and the others send their much shorter votes.
  */
 final class Laggards {
-  /** How old the current view must be for a trailing message to mean that its sender is behind. */
+  /**
+   * How long the current view must have lasted before a message for an earlier view shows that its sender is behind.
+   */
   private static final long PATIENCE_NANOS = 500_000_000L;
 
   /** The least time between two answers to a member that lacks the highest certificate. */
   private static final long URGENT_PAUSE_NANOS = 50_000_000L;
 
-  /** The last message of a peer that called for an answer, and how many before it had its view. */
+  /**
+   * A peer's last message that needed an answer: its time, its view, and the number of preceding such messages with the same view.
+   */
   private record Sighting(long nanos, View view, int attempt) {}
 
-  /** A vote, and the members that have been sent it apart from its collectors. */
+  /**
+   * One of this member's votes, and the members other than its collectors to which it has been sent.
+   */
   private record OwnVote(Vote vote, BitSet receivers) {}
 
   private final ReplicaState state;
@@ -32,7 +38,9 @@ final class Laggards {
   private final VoteRouting routing;
   private final TreeMap<PeerId, Sighting> sightings = new TreeMap<>();
 
-  /** This member's last two votes. A faulty leader may show its proposal only to this member. */
+  /**
+   * This member's last two votes, by view. The latest alone is not enough, because a faulty leader may have shown its proposal only to this member.
+   */
   private final TreeMap<View, OwnVote> votes = new TreeMap<>();
 
   /** The members whose retransmitted votes of this view await an answer. */
@@ -41,7 +49,9 @@ final class Laggards {
   /** The members that have connected, and have yet to learn this member's view from a vote. */
   private final BitSet ungreeted = new BitSet();
 
-  /** For each member, from when its timeouts are answered again by all that receive them. */
+  /**
+   * For each member, the earliest time at which this replica answers its next outdated timeout even without being one of the selected responders.
+   */
   private final long[] timeoutAnswerNanos;
 
   Laggards(ReplicaState state, ViewSchedule schedule, VoteRouting routing) {
@@ -66,7 +76,9 @@ final class Laggards {
     waitingForVote.clear();
   }
 
-  /** This member's vote is durable and has been sent to its collectors. */
+  /**
+   * Records this member's vote, which is durable and has been sent to its collectors. Also sends it to newly connected members, so that they learn the view.
+   */
   void onVoted(Vote own) {
     votes.put(own.view(), new OwnVote(own, new BitSet()));
     if (votes.size() > 2) {
@@ -80,7 +92,9 @@ final class Laggards {
     }
   }
 
-  /** This member has retransmitted its vote to everyone. */
+  /**
+   * Records that this member has retransmitted its latest vote to everyone.
+   */
   void onVoteRepeated() {
     votes.lastEntry().getValue().receivers().set(0, state.committee.size());
     if (!state.leads(state.view())) {
@@ -88,7 +102,9 @@ final class Laggards {
     }
   }
 
-  /** Tells a peer that has connected how far this member is. */
+  /**
+   * Tells a newly connected peer this member's progress, by sending its latest vote or certificates.
+   */
   void greet(PeerId peer) {
     View certified = state.record.highQc().view();
     if (!state.votesGoToEveryone() && hasCertificate() && votes.ceilingKey(certified) != null) {
@@ -120,9 +136,7 @@ final class Laggards {
   }
 
   /**
-   * Answers a message for an earlier view if it shows that its sender is behind. Votes trail behind
-   * their certificate all the time, so only a late message does. But a member that does not collect
-   * votes receives one only if it is retransmitted: the collector has withheld the certificate.
+   * Answers a message for an earlier view if it shows that its sender is behind. Votes routinely arrive just after their certificate, so only a message well into the current view counts. The exception is a member that does not collect that view's votes: it receives one only as a retransmission, which means that the collector has withheld the certificate.
    */
   void answerIfOld(PeerId from, View view) {
     if (!state.view().isAfter(view)) {
@@ -136,8 +150,7 @@ final class Laggards {
   }
 
   /**
-   * Answers a timeout for an earlier view, unless it only trails a collector's broadcast. Members
-   * that broadcast theirs get all answers so seldom that those cannot fill the link.
+   * Answers a timeout for an earlier view with the highest certificates. In a large committee, ignores it early in the view, when it may only have crossed the collector's broadcast. A sender that broadcasts its timeouts is answered by all members so rarely that the answers cannot saturate the link.
    */
   void onOldTimeout(PeerId from, View view) {
     if (!state.votesGoToEveryone()
@@ -157,7 +170,9 @@ final class Laggards {
     return !state.votesGoTo(view).equals(Recipients.EVERYONE) && !routing.collects(view);
   }
 
-  /** The view's leader obtains the certificate from any member that has it, and passes it on. */
+  /**
+   * Answers a peer's retransmitted vote with this member's own vote and possibly its certificates. An exchange with the view's leader does not depend on being a responder, so that the leader obtains the certificate from any member that has it, and passes it on.
+   */
   private void answerVote(PeerId peer, View view, long pauseNanos) {
     sendVote(peer, view);
     answer(peer, view, pauseNanos, involvesLeader(peer, view));
@@ -185,15 +200,16 @@ final class Laggards {
     return own != null && state.member(peer).stream().anyMatch(own.receivers()::get);
   }
 
-  /** Returns false if it is too early. Only responders answer, unless this member is addressed. */
+  /**
+   * Sends the highest certificates to a peer that is behind, if this member is a selected responder or {@code isAddressed} is set. Returns false, and sends nothing, if it is too early to answer that peer.
+   */
   private boolean answer(PeerId peer, View view, long pauseNanos, boolean isAddressed) {
     Sighting last = sightings.get(peer);
     if (state.isSelf(peer) || last != null && state.now - last.nanos() < pauseNanos) {
       return false;
     }
     if (wouldLookLikeHeartbeat(peer) && schedule.hasJustBegun()) {
-      return false; // Messages always trail the certificate. A member that is behind will
-      // retransmit.
+      return false; // Late messages are normal now, and a peer that is behind will retransmit.
     }
     if (sightings.size() >= Limits.LAGGARDS) {
       sightings.clear();
@@ -209,8 +225,7 @@ final class Laggards {
   }
 
   /**
-   * Sends the highest certificates. If they would look like a heartbeat, the leader stops idling
-   * instead, and its proposal carries them. A member that stands back leaves members to the others.
+   * Sends the highest certificates to a peer. If the peer would take them for this leader's heartbeat, the leader stops idling instead, and its proposal carries them. A member that skips its turns as leader sends them only to non-members, and leaves the members to the others.
    */
   private void sendCertificates(PeerId peer) {
     if (wouldLookLikeHeartbeat(peer)) {

@@ -42,7 +42,9 @@ final class Leader {
     stage = state.hasYetToPropose() ? Stage.WAITING : Stage.DONE;
   }
 
-  /** An observer has waited too long for the leader, and forwards to the next one instead. */
+  /**
+   * Makes the following leader the target of forwarded transactions. Called when an observer has waited too long for the current target to propose them.
+   */
   void passOver() {
     pipeline.passOver();
   }

@@ -34,7 +34,9 @@ final class MisbehaviourReporter {
     }
   }
 
-  /** A member signed two statements of a kind in one view. */
+  /**
+   * Reports that a member has signed two conflicting statements of a kind in one view, unless that view or a later one has been reported for this member and kind.
+   */
   void equivocation(Kind kind, int member, View view, Message first, Message second) {
     View[] views = told.get(kind);
     if (views != null && view.isAfter(views[member])) {
@@ -43,7 +45,9 @@ final class MisbehaviourReporter {
     }
   }
 
-  /** A proposal broke a rule. */
+  /**
+   * Reports that a proposal gets no vote because it breaks a rule, at most once per view.
+   */
   void notVoted(Proposal proposal, String why) {
     if (proposal.view().isAfter(notVoted)) {
       notVoted = proposal.view();

@@ -19,13 +19,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Fetches blocks from observers between a forced rejoin and the first vote, because all members may
- * have lost them (L7f). It fetches only by hash, from the lock down. A range only raises the lock,
- * because it may be from a branch that an earlier forced rejoin gave up. Dispersed payloads are
- * retrieved only from members, so their blocks are not fetched here.
+ * Fetches blocks from observers between a forced rejoin and the first vote, because all members may have lost them (L7f). Blocks are fetched only by hash, from the locked block down to its ancestors. An observer's range of blocks is used only to raise the lock, because it may be from a branch that an earlier forced rejoin abandoned. Dispersed payloads are retrieved only from members, so their blocks are not fetched here.
  */
 final class ObserverBlocks {
-  /** Keys cost nothing, so only the latest observers are remembered. */
+  /**
+   * The maximum number of observers that are tracked. Only the latest are kept, because anyone can create observer keys.
+   */
   private static final int MAX_OBSERVERS = 32;
 
   /** For this long after the start, the first vote waits for the observers' answers. */
@@ -61,12 +60,16 @@ final class ObserverBlocks {
         && !state.ending.isKnown();
   }
 
-  /** Whether a quorum has named its locks since the rejoin, so that this member's is as high. */
+  /**
+   * Returns whether a timeout certificate above the signing floor is known. A quorum has then reported its locks since the rejoin, so this member's lock is at least as high.
+   */
   private boolean knowsMembersLocks() {
     return state.record.highTc().filter(tc -> tc.view().isAfter(state.record.floor())).isPresent();
   }
 
-  /** Asks an observer that has connected or sent certificates, or forgets one that has left. */
+  /**
+   * Requests decided blocks from an observer that has connected or sent certificates, or stops tracking one that has disconnected.
+   */
   void onPeer(PeerId peer, boolean present) {
     if (!present) {
       forget(peer);
@@ -85,7 +88,9 @@ final class ObserverBlocks {
     unanswered.remove(peer);
   }
 
-  /** Whether the first vote should wait, because it would give up the blocks of an observer. */
+  /**
+   * Returns whether the first vote should wait for observers that have not answered yet. Voting would abandon any blocks that only they have.
+   */
   boolean delaysVote() {
     return !unanswered.isEmpty() && state.now - startNanos < VOTE_DELAY_NANOS && isActive();
   }
@@ -131,7 +136,7 @@ final class ObserverBlocks {
         state.hold(block.view(), block.header());
       }
       certifier.learn(response.justify());
-      dueNanos.replace(from, state.now); // It probably has the parent too.
+      dueNanos.replace(from, state.now); // That observer probably has the parent too.
     }
   }
 

@@ -6,7 +6,9 @@ package io.hotshot4j.core;
  * make it stand back, so distance and faulty members cannot.
  */
 final class OwnTurns {
-  /** A shorter delay costs the network too little to be worth a failed view in each round. */
+  /**
+   * The minimum delay at which this member counts as slow. Skipping a turn costs a failed view in each round, which is not worthwhile for a shorter delay.
+   */
   private static final long LEAST_DELAY_NANOS = 25_000_000L;
 
   private final ReplicaState state;
@@ -33,17 +35,22 @@ final class OwnTurns {
     delayNanos = nanos;
   }
 
-  /** Leads once although this member is slow. The first attempt may come before its heartbeat. */
+  /**
+   * Lets this member lead once even if it is slow. It gets two attempts, because its first turn may come before the others have received its heartbeat.
+   */
   void requestTurn() {
     attempts = 2;
     ledNanos = state.now;
     state.standsBack = false;
   }
 
-  /** Decides for the view that begins, and returns whether this member gives it up as leader. */
+  /**
+   * Updates whether this member is too slow to lead, at the start of a view. Returns true if it is that view's leader and skips its turn.
+   */
   boolean onViewEntered() {
     int self = state.self.orElse(-1);
-    // A lower factor keeps a member slow, so that it does not change back and forth.
+    // Hysteresis: a member that is already slow uses a lower factor, so that its status does not
+    // flap.
     int factor = isSlow ? TimeoutRule.FACTOR / 2 : TimeoutRule.FACTOR;
     long lasting = Math.min(delayNanos, lastTurnNanos);
     isSlow =

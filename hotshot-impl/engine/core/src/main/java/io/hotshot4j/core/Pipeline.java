@@ -25,7 +25,9 @@ final class Pipeline {
   private final ReplicaState state;
   private final boolean leadersWait;
 
-  /** The first view whose block may not have been built yet. */
+  /**
+   * The first view whose block may not have been built yet. Transactions are forwarded to its leader.
+   */
   private View open = View.GENESIS;
 
   private boolean passedOver;
@@ -42,7 +44,9 @@ final class Pipeline {
 
   // ---------------------------------------------------------------- the next proposer
 
-  /** Updates the next proposer. After a failed view, a payload that was sent early is useless. */
+  /**
+   * Updates the next proposer at the start of a view. After a failed view, that is the current leader again, because a block that it built early is useless.
+   */
   void onViewEntered(EntryReason reason) {
     boolean failed = reason == EntryReason.TC || reason == EntryReason.JOIN || passedOver;
     passedOver = false;
@@ -131,7 +135,9 @@ final class Pipeline {
     return making && isFor(of, on);
   }
 
-  /** The header whose payload was sent for this view, on this parent. */
+  /**
+   * Returns the header of the block built early for this view and parent, if its payload has been sent.
+   */
   Optional<BlockHeader> sent(View of, Hash on) {
     return isFor(of, on) ? sent : Optional.empty();
   }

@@ -6,15 +6,18 @@ import io.hotshot4j.core.internal.Pacing;
 import io.hotshot4j.core.pacemaker.ProposeTiming;
 import java.util.OptionalLong;
 
-/** When the leader of the current view proposes, and when the other members expect that. */
+/**
+ * Computes when the leader of the current view proposes, and when the other members expect its proposal.
+ */
 final class ProposalTime {
   /**
-   * An idle view lasts this long even if a member asks for a block, which limits empty blocks. It
-   * does not apply after a failed view, when the timeout may be shorter.
+   * The minimum duration of an idle view, even if a member asks for a block. This limits the rate of empty blocks. It does not apply after a failed view, when the timeout may be shorter.
    */
   private static final long SHORTEST_IDLE_NANOS = 250_000_000L;
 
-  /** A leader whose clock is slow may be late by one part in this many of a block period. */
+  /**
+   * The tolerance for a leader with a slow clock: its proposal may be late by the block period divided by this.
+   */
   private static final int DRIFT_DIVISOR = 20;
 
   private final ReplicaState state;
@@ -23,7 +26,9 @@ final class ProposalTime {
   private final Pacing pacing;
   private final BlockRate rate;
 
-  /** The number of pending transactions that count towards the minimum. */
+  /**
+   * The number of pending transactions that count towards the minimum that triggers a proposal.
+   */
   private int pending;
 
   private long pendingSinceNanos;
@@ -54,7 +59,9 @@ final class ProposalTime {
     pending = transactions;
   }
 
-  /** Records that a member has expected a proposal since then, and returns whether that is new. */
+  /**
+   * Records that another member has expected a proposal since the given time. Returns false, and changes nothing, if such a demand is already recorded for this view.
+   */
   boolean demand(long nanos) {
     if (demandedNanos.isPresent()) {
       return false;
@@ -88,7 +95,7 @@ final class ProposalTime {
   long proposeNanos() {
     long entered = state.pacemaker.enteredNanos();
     if (mayLookSilent || rule.hasFailed(state.leader())) {
-      return entered; // The others may not wait long.
+      return entered; // Proposes at once, because the others may time out early on this leader.
     }
     long due = hasUndecidedTransactions() ? childNanos() : timing.dueNanos(entered, pending, false);
     if (hasEnough() && !state.view().follows(state.record.highQc().view())) {
@@ -111,7 +118,9 @@ final class ProposalTime {
         state.config.genesis(), block.header().transactionCount(), block.header().payloadLength());
   }
 
-  /** The trailing block waits like an idle one, so that it is spared if more transactions come. */
+  /**
+   * Returns whether a trailing block is needed: one is configured, and the last decided block has transactions. The leader delays it like an idle block, so that no empty block is needed if more transactions arrive.
+   */
   boolean needsTrailingBlock() {
     return pacing.trailingBlock() && state.tree.decided().header().transactionCount() > 0;
   }
@@ -122,9 +131,7 @@ final class ProposalTime {
   }
 
   /**
-   * Returns when the proposal is due, if its leader has failed, transactions wait here, blocks have
-   * a period, or another member expects it. The last counts only if nothing else does, or a member
-   * that times out at once could shorten the wait that the timing settings give a leader.
+   * Returns when this replica expects the leader's proposal, or empty if the leader may stay idle. A proposal is expected if the leader has failed before, the epoch is closing, transactions are waiting here, a trailing block is needed, blocks have a fixed period, or another member has demanded one. A demand counts only if no other reason applies. Otherwise a member that times out at once could shorten the wait that the timing settings give a leader.
    */
   OptionalLong dueNanos() {
     long entered = state.pacemaker.enteredNanos();
@@ -149,8 +156,7 @@ final class ProposalTime {
   }
 
   /**
-   * Returns when a block is due that extends undecided transactions. While commit votes decide
-   * promptly, one that would only serve to decide them waits until those votes are overdue.
+   * Returns when the next block is due if its ancestors contain undecided transactions. While commit votes decide blocks promptly, a block whose only purpose is to decide those ancestors waits until the commit votes are overdue.
    */
   private long childNanos() {
     long due = timing.dueNanos(state.pacemaker.enteredNanos(), pending, true);

@@ -36,7 +36,7 @@ final class Proposals {
       return false;
     }
     if (known != null && !known.leastJustification().isAfter(proposal.leastJustification())) {
-      return false; // Only a copy with a better certificate is new: anyone can replace that part.
+      return false; // A copy is new only with a better certificate, which anyone can swap in.
     }
     byView.put(view, proposal);
     return true;

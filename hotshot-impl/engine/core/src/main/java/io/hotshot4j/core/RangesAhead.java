@@ -14,10 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Requests ranges of decided blocks, and buffers those that arrive early. The source always has a
- * request to answer, and never waits for another member. Other members are asked for the following
- * ranges, one each at a time, because latency would otherwise dominate catch-up. No peer can raise
- * the limits of the buffer.
+ * Requests ranges of decided blocks during catch-up, and buffers those that arrive early. The source, the member whose turn it is to supply blocks, always has a request to answer, and never waits for another member. Other members are asked for the following ranges, one each at a time, because latency would otherwise dominate catch-up. No peer can raise the limits of the buffer.
  *
  * <p>A range's end is unknown until it arrives, so requests assume that it is as long as the
  * previous ones. An ordinary request closes any remaining gap.
@@ -42,16 +39,22 @@ final class RangesAhead {
   private final TreeMap<Long, Input.Received> kept = new TreeMap<>();
   private long keptBytes;
 
-  /** The blocks and bytes in a recent range, and the highest decided height that was reported. */
+  /**
+   * The estimated number of blocks and bytes per range, from recent responses, and the highest decided height that a peer has reported.
+   */
   private int stride;
 
   private long strideBytes;
   private long highest;
 
-  /** The first height of the last range that a source was asked for ahead of a missing one. */
+  /**
+   * The first height of the last range that was prefetched from the source while a lower range was still missing.
+   */
   private long sourceAhead;
 
-  /** The first height of the kept range that the replica is about to get again, and since when. */
+  /**
+   * The first height of the buffered range that was last redelivered to the replica, and the time of that redelivery.
+   */
   private long redelivered;
 
   private long redeliveredNanos;
@@ -85,7 +88,9 @@ final class RangesAhead {
     redelivered = 0;
   }
 
-  /** Returns how long a response is expected. */
+  /**
+   * Returns how long to wait for the response to a range request.
+   */
   long answerNanos() {
     return Math.max(ANSWER_NANOS, suppliers.answers().waitNanos(state.now));
   }
@@ -158,7 +163,9 @@ final class RangesAhead {
     open.removeIf(request -> !request.present());
   }
 
-  /** Hands over the kept range with the next block, if any, and makes the requests that are due. */
+  /**
+   * Redelivers the buffered range that contains the next block, if any, and sends the range requests that are due.
+   */
   void fetch(int source, long next) {
     redeliver(next);
     long missing = firstMissing(next);
@@ -170,7 +177,8 @@ final class RangesAhead {
         return;
       }
     }
-    // Everything else has arrived, and one member alone is asked for the next range.
+    // If only one request is outstanding and later ranges are buffered, asks a second member for
+    // the next range too.
     if (!kept.isEmpty() && missing == next && timely().count() == 1) {
       askAnother(source, next);
     }
@@ -204,7 +212,9 @@ final class RangesAhead {
     }
   }
 
-  /** Returns the first height from this one on that is in no kept range. */
+  /**
+   * Returns the lowest height, starting at {@code from}, that no buffered range contains.
+   */
   private long firstMissing(long from) {
     long missing = from;
     for (Input.Received each : kept.values()) {
@@ -216,7 +226,7 @@ final class RangesAhead {
   }
 
   /**
-   * Returns the first height that is neither kept nor expected, if there is room to prefetch it.
+   * Returns the first height that is neither buffered nor covered by a pending request, or empty if no further range may be prefetched.
    */
   private OptionalLong unrequested(long missing) {
     if (suppliers.indexOf(state.config.self().toPeerId()) < 0 // Non-members are rate-limited.
@@ -241,7 +251,9 @@ final class RangesAhead {
     return open.stream().filter(request -> state.now - request.sinceNanos() < wait);
   }
 
-  /** Asks the next member that can be reached and has nothing to answer, if there is one. */
+  /**
+   * Requests a range from the next reachable member, other than the source, that has no pending request. Returns false if there is no such member.
+   */
   private boolean askAnother(int source, long from) {
     int size = suppliers.size();
     for (int i = 1; i <= size; i++) {

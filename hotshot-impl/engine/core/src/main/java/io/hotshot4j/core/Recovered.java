@@ -68,11 +68,10 @@ public record Recovered(
   }
 
   /**
-   * Returns the part of this stored chain that belongs to an epoch, with the record that the guard
-   * has for it. If the guard is in a later epoch, the replica follows and asks for no reports.
+   * Returns the part of this stored chain that belongs to an epoch, with the safety guard's record for that epoch. If the guard is in a later epoch, the replica only follows the chain and asks for no reports.
    *
-   * @param guard has {@linkplain SafetyGuard#enter entered} the epoch
-   * @param nonce is asked for a new nonce if the node has no record
+   * @param guard the safety guard, which has {@linkplain SafetyGuard#enter entered} the epoch
+   * @param nonce supplies a new nonce if the node has no safety record
    */
   public Recovered in(Membership membership, SafetyGuard guard, Supplier<Hash> nonce) {
     Epoch epoch = membership.epoch();

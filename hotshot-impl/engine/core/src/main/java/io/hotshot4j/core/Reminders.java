@@ -31,7 +31,9 @@ final class Reminders {
   private boolean missedTurn;
   private boolean canBuild = true;
 
-  /** Whether this member asks to be waited for once more, although it cannot build yet. */
+  /**
+   * Whether this member announces that it can lead again after a missed turn even though it cannot build a block yet, so that the others wait for it once more.
+   */
   private boolean isCatchingUp;
 
   Reminders(
@@ -46,7 +48,9 @@ final class Reminders {
     this.self = state.memberIndex.orElse(-1);
   }
 
-  /** Looks for a turn of this member among the views that it has left or skipped. */
+  /**
+   * Resets the reminders and heartbeats for a new view, and records whether this member has missed a turn as leader in the views that it has left or skipped.
+   */
   void onViewEntered() {
     long oldest = Math.max(view.value(), state.view().value() - state.committee.size());
     for (long left = state.view().value() - 1; left >= oldest && view.value() > 0; left--) {
@@ -64,7 +68,9 @@ final class Reminders {
     nextHeartbeatNanos = OptionalLong.empty();
   }
 
-  /** Commit votes can decide a block that the application has yet to validate or apply. */
+  /**
+   * Records whether the application can build a block now, and whether transactions wait that only this member can propose. The application may be unable to build because commit votes can decide a block that it has yet to validate or apply.
+   */
   void setCanBuild(boolean can, boolean needsTurn) {
     canBuild = can;
     isCatchingUp = !can && (isCatchingUp || needsTurn);
@@ -78,7 +84,7 @@ final class Reminders {
   /** Sends the heartbeats and reminders that are due. Called at the end of each step. */
   void consider(boolean building) {
     if (state.self.isEmpty() || state.standsBack) {
-      return; // Either message would tell others that this member can lead.
+      return; // A heartbeat or reminder would tell the others that this member can lead.
     }
     if (missedTurn
         && (canBuild ? synchronizer.judged(state.record.highQc()).isPresent() : isCatchingUp)) {
@@ -114,14 +120,18 @@ final class Reminders {
     }
   }
 
-  /** A large committee omits the highest certificates if the recipients probably have them. */
+  /**
+   * Returns the certificates for a heartbeat or reminder. In a large committee, unless {@code areNeeded}, that is only the short root certificate, because the recipients probably have the highest ones.
+   */
   private Certificates certificates(boolean areNeeded) {
     return areNeeded || state.votesGoToEveryone()
         ? state.certificates()
         : state.rootCertificateAnd(Optional.empty());
   }
 
-  /** The sender applies its heartbeat too, so that it does not time out before the others. */
+  /**
+   * Broadcasts a heartbeat and also applies it locally, so that this member does not time out before the others.
+   */
   private void sendHeartbeat(boolean opensView) {
     hasShownItself = true;
     state.send(Recipients.EVERYONE, certificates(opensView));
@@ -130,8 +140,7 @@ final class Reminders {
   }
 
   /**
-   * Reminds the leader 1, 2, 4 ... intervals after its proposal became due. Most members of a large
-   * committee include their certificates only in the second, because a few are enough for that.
+   * Sends the leader a reminder 1, 2, 4 ... intervals after its proposal became due. In a large committee, most members include their highest certificates only in the second reminder, because those of a few members are enough.
    */
   private void remind(long dueNanos) {
     if (state.now >= nextReminderNanos(dueNanos)) {

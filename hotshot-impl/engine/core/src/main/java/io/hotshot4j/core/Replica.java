@@ -178,8 +178,7 @@ public final class Replica implements Input.Visitor {
   }
 
   /**
-   * Processes the time that a message to an honest member and its answer have recently taken, like
-   * {@link #step}. The waits of a view allow for it, so faulty members must be unable to raise it.
+   * Updates the recently measured round-trip time to honest members, and returns the effects as {@link #step} does. The view's timeouts allow for this time, so faulty members must be unable to raise it.
    */
   public List<Effect> onRoundTrip(long nowNanos, long nanos) {
     return step(nowNanos, new RoundTrip(nanos));
@@ -209,12 +208,16 @@ public final class Replica implements Input.Visitor {
     return step(nowNanos, new EndReceived(end, latest, present));
   }
 
-  /** Processes the members of the committee that is due, or none, like {@link #step}. */
+  /**
+   * Sets the members that the application has named for the next committee, or an empty set if no change is due. Returns the effects as {@link #step} does.
+   */
   public List<Effect> onNamed(long nowNanos, Set<PeerId> named) {
     return step(nowNanos, new MembersNamed(named));
   }
 
-  /** Takes over the previous epoch's measurements of the members, like {@link #step}. */
+  /**
+   * Copies the timing measurements of the members from the previous epoch's replica, and returns the effects as {@link #step} does.
+   */
   public List<Effect> inherit(long nowNanos, Replica previous) {
     return step(nowNanos, new EpochBegun(previous.schedule));
   }
@@ -225,7 +228,9 @@ public final class Replica implements Input.Visitor {
     state.self = OptionalInt.empty();
   }
 
-  /** Ends a {@link #hold}, like {@link #step}. */
+  /**
+   * Ends a {@link #hold}, so that the replica may sign, and returns the effects as {@link #step} does.
+   */
   public List<Effect> release(long nowNanos) {
     return step(nowNanos, new Released());
   }
@@ -236,14 +241,15 @@ public final class Replica implements Input.Visitor {
   }
 
   /**
-   * Takes the record that a joint recovery has made of the current one, like {@link #step}. The
-   * caller stores it, and then passes {@link Input.Returned} if the member had none.
+   * Replaces the safety record with one that a joint recovery has derived from it, and returns the effects as {@link #step} does. The caller stores the record, and then passes {@link Input.Returned} if the member had none.
    */
   public List<Effect> adopt(long nowNanos, SafetyRecord record) {
     return step(nowNanos, record);
   }
 
-  /** Times out in a later view, like {@link #step}. Only a joint recovery makes that safe (R6). */
+  /**
+   * Enters a later view and times out in it, and returns the effects as {@link #step} does. This is safe only during a joint recovery (R6).
+   */
   public List<Effect> skipTo(long nowNanos, View view) {
     return step(nowNanos, view);
   }
@@ -290,7 +296,9 @@ public final class Replica implements Input.Visitor {
       catchUp.onVoted();
     }
     leader.consider();
-    // After a missed turn, the others have a second collector and would take this for a heartbeat.
+    // Broadcasts a certificate that this member has collected, unless its proposal carries it.
+    // After a missed turn it does not: the others then have a second collector, and would take the
+    // broadcast for a heartbeat.
     if (certifier.takeCollected() && !leader.isProposing() && !reminders.hasMissedTurn()) {
       state.send(Recipients.EVERYONE, state.certificates());
     }
@@ -509,7 +517,7 @@ public final class Replica implements Input.Visitor {
       }
       case REPORTS -> safetyRecovery.ask();
       case CATCH_UP -> catchUp.onTimer();
-      case PROPOSE, FETCH -> {} // Both are handled after every input.
+      case PROPOSE, FETCH -> {} // Both timers are checked after every input anyway.
     }
   }
 

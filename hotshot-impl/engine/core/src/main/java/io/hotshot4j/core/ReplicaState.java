@@ -56,19 +56,25 @@ final class ReplicaState {
   /** The index of this node if it may sign, and otherwise empty. */
   OptionalInt self;
 
-  /** While the replica is held, the value that {@link #self} would have otherwise. */
+  /**
+   * Present while the host keeps the replica from signing. Contains the value that {@link #self} would have otherwise.
+   */
   Optional<OptionalInt> hold = Optional.empty();
 
   /** The safety record after all attests emitted so far, with the latest known certificates. */
   SafetyRecord record;
 
-  /** The highest view in which this member may have cast a commit vote, in any start (C2). */
+  /**
+   * The highest view in which this member may have cast a commit vote, including before a restart (C2).
+   */
   View lastCommitView;
 
   /** Whether this member gives up its turns as leader; see {@link OwnTurns}. */
   boolean standsBack;
 
-  /** The time from entering a view until the last decision, if commit votes made that. */
+  /**
+   * The time from the start of the view to the last decision, if commit votes made that decision, and otherwise {@code Long.MAX_VALUE}.
+   */
   long commitNanos = Long.MAX_VALUE;
 
   long now;
@@ -129,14 +135,16 @@ final class ReplicaState {
     return leads(view()) && view().isAfter(record.lastProposedView());
   }
 
-  /** Whether a block of the last round is decided, not counting the view that has just ended. */
+  /**
+   * Returns whether the last decided block is at most one leader rotation (one view per member) old, not counting the view that has just ended.
+   */
   boolean hasDecidedInLastRound() {
     return view().value() - tree.decided().view().value() <= committee.size() + 1;
   }
 
   /** Whether anything may be signed in this view. */
   boolean maySign() {
-    View entered = View.max(view(), record.highQc().view().next()); // Also before the start.
+    View entered = View.max(view(), record.highQc().view().next()); // Valid before the start too.
     boolean above = entered.isAfter(record.silentUpTo());
     return self.isPresent() && (above || record.isFoundersTimeout(entered));
   }
@@ -146,14 +154,15 @@ final class ReplicaState {
   }
 
   /**
-   * Whether this member is in every quorum, and its lock is from before it lost its record. After a
-   * forced rejoin, it may then still learn of later blocks than its timeout names (L7c).
+   * Returns whether this member is in every quorum, and its lock predates the loss of its safety record. After a forced rejoin, it may then still learn of certified blocks above the QC that its timeout reports (L7c).
    */
   boolean isRegainingLock() {
     return record.floor().isAfter(record.highQc().view().next()) && isInEveryQuorum();
   }
 
-  /** Returns whether only the hold has kept this member from signing. */
+  /**
+   * Ends the signing hold, and returns whether this member may now sign because nothing else prevented it.
+   */
   boolean endHold() {
     boolean signs = hold.filter(OptionalInt::isPresent).isPresent() && !ending.isKnown();
     hold = Optional.empty();
@@ -170,7 +179,9 @@ final class ReplicaState {
     return next.isPresent() ? locked : List.of();
   }
 
-  /** Whether the network may be new. A block can be decided without a QC in the record (C5). */
+  /**
+   * Returns whether this node has no evidence that the network has started. Checks the decided height as well as the safety record, because a block can be decided without a QC in the record (C5).
+   */
   boolean knowsNoStart() {
     return record.knowsNoStart() && tree.decided().height().equals(BlockHeight.GENESIS);
   }
@@ -247,7 +258,9 @@ final class ReplicaState {
     own.check(qc);
   }
 
-  /** The same for a timeout certificate. */
+  /**
+   * Checks a verified timeout certificate for an unrecorded signature of this member, and records it as possible evidence of a fork.
+   */
   void witness(TimeoutCertificate tc) {
     forkDetector.onCertificate(tc);
     own.check(tc);
@@ -262,7 +275,9 @@ final class ReplicaState {
     return index < 0 ? OptionalInt.empty() : OptionalInt.of(index);
   }
 
-  /** The same as {@link #member}, with -1 for a non-member. */
+  /**
+   * Returns a peer's index in the committee, like {@link #member}, but -1 for a non-member.
+   */
   int indexOf(PeerId peer) {
     return peers.indexOf(peer);
   }
@@ -332,7 +347,9 @@ final class ReplicaState {
     return new Certificates(highQc, record.highTc().filter(tc -> tc.view().isAfter(highQc.view())));
   }
 
-  /** Returns a message that is short, because the root's certificate has no signatures. */
+  /**
+   * Returns a certificates message with the epoch's root certificate in place of the highest QC. That keeps the message short, because the root certificate has no signatures.
+   */
   Certificates rootCertificateAnd(Optional<TimeoutCertificate> tc) {
     return new Certificates(membership.rootCertificate(), tc);
   }

@@ -29,7 +29,9 @@ final class Reporter {
     this.state = state;
   }
 
-  /** Answers these nodes too, in place of those named before. */
+  /**
+   * Sets the named future members, whose report requests are answered too. Replaces the previous set.
+   */
   void onNamed(Collection<PeerId> peers) {
     named.clear();
     named.addAll(peers);
@@ -42,7 +44,8 @@ final class Reporter {
 
   /** Sends a report if this member has one that it can prove, and returns whether it did. */
   boolean answer(PeerId from, Hash nonce) {
-    // A member that neither signs nor rejoins has a record that this replica does not see.
+    // A member that neither signs nor rejoins does not answer, because it has a safety record that
+    // this replica does not see.
     if (state.memberIndex.isEmpty()
         || state.self.isEmpty() && !rejoins
         || state.ending.isKnown()
@@ -67,9 +70,7 @@ final class Reporter {
   }
 
   /**
-   * A report stores the lock, and a restart can repeat only a timeout that names the stored lock.
-   * The view cannot end without the timeout of a member that is in every quorum. The requester
-   * cannot help to end it either, because the report would put its floor above that view.
+   * Returns whether this member must not send a report now: it is in every quorum, and its lock has risen since it timed out in the current view. A report would store the new lock, and after a restart a timeout can be repeated only if it names the stored lock. The view cannot end without this member's timeout. The requester cannot help to end it either, because the report would put its signing floor above that view.
    */
   private boolean mustKeepTimeout() {
     return state.isInEveryQuorum()
@@ -82,13 +83,13 @@ final class Reporter {
   }
 
   /**
-   * A member without a safety record sends a blank report, until it learns that the network has
-   * started.
+   * Returns the report to sign for a requester, or empty if this member cannot give one. A member without a safety record gives a blank report, until it learns that the network has started.
    */
   private Optional<UnsignedReport> report(Hash nonce, int requester) {
     int self = state.memberIndex.getAsInt();
     if (state.record.knowsNoStart()) {
-      // With a decided block but no QC, any report would deny the start. It waits for a QC.
+      // A member with a decided block but no QC gives no report until it has a QC, because its
+      // report would wrongly state that the network has not started.
       return requester < 0 || !state.knowsNoStart()
           ? Optional.empty()
           : Optional.of(UnsignedReport.blank(state.record, nonce, requester, self));

@@ -39,8 +39,7 @@ final class Retransmitter {
   /**
    * Creates the retransmitter of a replica.
    *
-   * @param stored the record it resumes with: a timeout can only be repeated with the certificate
-   *     that was signed in it, even if the decided blocks prove a higher one
+   * @param stored the safety record as it was stored. A timeout can only be repeated with the certificate that was signed in it, even if the decided blocks prove a higher one
    */
   Retransmitter(
       ReplicaState state,
@@ -73,7 +72,9 @@ final class Retransmitter {
     state.setTimer(TimerKind.RESEND, dueNanos());
   }
 
-  /** In a large committee, the wait grows if the network proves slow in the meantime. */
+  /**
+   * Returns when the next retransmission is due. In a large committee, the wait grows if the network proves slow in the meantime.
+   */
   private long dueNanos() {
     if (state.votesGoToEveryone()) {
       return sentNanos + repeatNanos;
@@ -186,7 +187,7 @@ final class Retransmitter {
     stored
         .lastVote()
         .filter(choice -> choice.view().equals(state.view()) && isKept(choice))
-        .filter(choice -> choice.view().isAfter(stored.floor())) // Not that of a reset (B3).
+        .filter(choice -> choice.view().isAfter(stored.floor())) // Skips a reset's vote (B3).
         .ifPresent(
             choice ->
                 attestAgain(
@@ -226,8 +227,7 @@ final class Retransmitter {
   }
 
   /**
-   * V6 also applies to repeated votes. A recorded vote whose payload or share is not in the log was
-   * never signed: the runtime dropped it, because that data was lost in the same step.
+   * Returns whether the payload or share for a recorded vote is held, which V6 requires for repeated votes too. If that data is not in the log, the vote was never signed: the runtime dropped it, because the data was lost in the same step.
    */
   private boolean isKept(SafetyRecord.LeafChoice choice) {
     return !state.dispersed()

@@ -15,7 +15,9 @@ final class Rotation {
   private final int[] turns;
   private int current;
 
-  /** Among members of equal stake, the first turn goes to the one that follows {@code start}. */
+  /**
+   * Creates a rotation. Among members of equal stake, the first turn goes to the one that follows {@code start}.
+   */
   Rotation(Committee committee, int start) {
     this.committee = committee;
     this.turns = new int[committee.size()];
@@ -52,7 +54,9 @@ final class Rotation {
     }
   }
 
-  /** Does not count the current turn. */
+  /**
+   * Refunds the current turn, so that it does not count against the member's turns in this cycle.
+   */
   void cancel() {
     turns[current]--;
   }

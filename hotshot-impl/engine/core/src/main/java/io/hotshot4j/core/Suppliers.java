@@ -14,8 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The nodes that a replica asks for decided blocks. These are the members of its epoch. Once that
- * epoch has ended, they may all have left, so the members of the latest known epoch follow them.
+ * The nodes that a replica asks for decided blocks. These are the members of its epoch. Once that epoch has ended they may all have left, so the members of the latest known epoch are added after them.
  */
 final class Suppliers {
   private final ReplicaState state;
@@ -23,7 +22,9 @@ final class Suppliers {
   private final AnswerTimes answers;
   private Committee all;
 
-  /** The committee whose stakes count for what the suppliers report. */
+  /**
+   * The committee whose stakes weight the suppliers' reports: that of the latest known epoch.
+   */
   private Committee trusted;
 
   private long oneHonest;
@@ -45,7 +46,8 @@ final class Suppliers {
   void extend(Committee latest, Collection<PeerId> present) {
     trusted = latest;
     oneHonest = latest.oneHonest();
-    // Halving the stakes leaves room in the total for the members that have left.
+    // Stakes are halved so that the total cannot overflow when each former member is added with a
+    // stake of 1.
     List<Member> members =
         Stream.concat(state.committee.members().stream(), latest.members().stream())
             .map(Member::key)
@@ -91,7 +93,9 @@ final class Suppliers {
     state.send(Recipients.only(peer), request);
   }
 
-  /** Returns the measurements of the answers to those requests. */
+  /**
+   * Returns the measured response times of the suppliers.
+   */
   AnswerTimes answers() {
     return answers;
   }
@@ -126,7 +130,9 @@ final class Suppliers {
     return index.isPresent() ? trusted.member(index.getAsInt()).stake() : 0;
   }
 
-  /** Returns the weight that includes an honest supplier. */
+  /**
+   * Returns the minimum combined stake of suppliers that must include an honest one.
+   */
   long oneHonest() {
     return oneHonest;
   }
