@@ -1,5 +1,6 @@
 /** Connection code shared by the TCP transports. It has no public API. */
-@SuppressWarnings("module") // The transports are compiled later.
+// The modules named in the qualified export are compiled after this one.
+@SuppressWarnings("module")
 module io.hotshot4j.transport.netty {
   requires static transitive org.jspecify;
   requires io.netty.buffer;

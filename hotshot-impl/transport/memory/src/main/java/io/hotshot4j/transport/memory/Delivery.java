@@ -83,7 +83,9 @@ final class Delivery {
     }
   }
 
-  /** No callback begins after this one. */
+  /**
+   * Stops delivery and discards the queue. No callback begins after this call.
+   */
   synchronized void stop() {
     closed = true;
     frames.clear();
@@ -91,7 +93,9 @@ final class Delivery {
     wake();
   }
 
-  /** Returns after the last callback, unless called by that callback itself. */
+  /**
+   * Waits until the delivery thread has ended, unless called from a callback on that thread.
+   */
   void awaitEnd() {
     if (Thread.currentThread() == thread) {
       return;
@@ -127,7 +131,7 @@ final class Delivery {
       try {
         wait();
       } catch (InterruptedException e) {
-        // Nobody has a reason to interrupt this thread; close is how it ends.
+        // Ignore interrupts: this thread ends only when the transport is closed.
       } finally {
         idle = false;
       }

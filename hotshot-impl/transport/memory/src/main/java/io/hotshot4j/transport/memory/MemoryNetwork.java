@@ -42,7 +42,9 @@ public final class MemoryNetwork {
     return new MemoryEndpoint(this, self);
   }
 
-  /** Joins and leaves are serial, so that all endpoints hear of them in the same order. */
+  /**
+   * Adds an endpoint and introduces it and the running ones to each other. Joins and leaves are serialized, so that all endpoints see them in the same order.
+   */
   synchronized void join(MemoryEndpoint endpoint) {
     MemoryEndpoint other = running.putIfAbsent(endpoint.self(), endpoint);
     if (other != null) {

@@ -100,7 +100,9 @@ public final class FallbackTransport implements ReportingTransport {
         : Optional.of(Path.SECOND).filter(any -> usesSecond);
   }
 
-  /** Starts both transports. The stage is that of the first, since the second may be down. */
+  /**
+   * Starts both transports. Returns the first transport's stage, since the second may be down.
+   */
   @Override
   public CompletionStage<@Nullable Void> start(Set<Topic> topics, InboundHandler handler) {
     Directory directory = first instanceof MeshTransport mesh ? mesh.directory() : Directory.NONE;
@@ -146,7 +148,9 @@ public final class FallbackTransport implements ReportingTransport {
     return running == null || isClosed ? SendResult.CLOSED : running.broadcast(topic, frame);
   }
 
-  /** Returns the limit of the first transport. The second is not used for frames beyond its own. */
+  /**
+   * Returns the first transport's limit. Frames that exceed the second transport's limit are sent only over the first.
+   */
   @Override
   public int maxFrameLength() {
     return first.maxFrameLength();

@@ -14,7 +14,9 @@ public record PeerAddress(String host, int port) {
   private static final Pattern TEXT =
       Pattern.compile("(?:\\[([0-9A-Za-z:.%]+)]|([0-9A-Za-z._-]+)):(\\d{1,5})");
 
-  /** Anything else may be a URL with a password, and is not quoted. */
+  /**
+   * Matches text that is safe to quote in an error. Anything else may be a URL with a password.
+   */
   private static final Pattern WITHOUT_SECRETS = Pattern.compile("[\\w\\[\\]:./ -]{0,300}");
 
   /** Validates the host and the port. */

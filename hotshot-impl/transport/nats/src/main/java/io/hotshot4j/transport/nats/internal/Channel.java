@@ -31,18 +31,26 @@ final class Channel {
   private static final long MIN_BACKOFF = TimeUnit.MILLISECONDS.toNanos(50);
   private static final long MAX_BACKOFF = TimeUnit.SECONDS.toNanos(2);
 
-  /** A server checks a subscription only once, so a denied connection is renewed after this. */
+  /**
+   * How long to keep a connection with a denied permission before reconnecting. A server checks a subscription only once.
+   */
   private static final long DENIED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** A connection to a lame duck stays open this long, while new subscriptions spread. */
+  /**
+   * How long the old connection stays open after a move, such as from a server in lame duck mode, while the new subscriptions propagate.
+   */
   private static final long OVERLAP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A bulk connection that is apart and hears no known heartbeat for this long is cut off. */
+  /**
+   * A bulk connection on another server than the control lane's is replaced after this long without a heartbeat from a known process.
+   */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private static final long MAX_FOLLOW_BACKOFF = TimeUnit.SECONDS.toNanos(30);
 
-  /** How often in a row to dial an address that leads to other servers than the wanted one. */
+  /**
+   * The maximum number of consecutive dials to reach a specific server, when its address leads to several servers.
+   */
   private static final int DIALS_FOR_ONE_SERVER = 4;
 
   private static final Duration SUBSCRIBE_TIMEOUT = Duration.ofSeconds(5);
@@ -88,7 +96,9 @@ final class Channel {
   private volatile boolean stopped;
   private volatile long heardAt;
 
-  /** The server to move to. The bulk lane keeps it, and the control lane tries it once. */
+  /**
+   * The server to move to. The bulk lane keeps retrying it; the control lane tries it once.
+   */
   private final AtomicReference<@Nullable Place> wanted = new AtomicReference<>();
 
   // The rest belongs to the channel's thread.
@@ -104,7 +114,9 @@ final class Channel {
   private final Backoff followBackoff = new Backoff(MIN_BACKOFF, MAX_FOLLOW_BACKOFF);
   private long nextFollow;
 
-  /** Whether the bulk lane could not follow, and therefore listens to heartbeats itself. */
+  /**
+   * Whether the bulk lane failed to move to the control lane's server, and therefore subscribes to heartbeats itself.
+   */
   private boolean isApart;
 
   /** Creates a channel; the follower is asked to move wherever this one connects. */
@@ -369,7 +381,9 @@ final class Channel {
     }
   }
 
-  /** Tries each address of a server. A refusal says more than the failures of other addresses. */
+  /**
+   * Connects to the first address of the server that works. If all fail, a refusal is thrown in preference to other failures, because it is more informative.
+   */
   private Link open(Cluster.Target target) throws Link.Failure {
     Link.Failure failure = null;
     for (InetAddress address : dialer.resolve(target)) {

@@ -249,7 +249,9 @@ public final class Client implements ReportingTransport {
     }
   }
 
-  /** Does what is due, and returns whether there is more. */
+  /**
+   * Runs the due work of the client's thread, and returns whether more may be waiting.
+   */
   private boolean step(boolean isTick) {
     if (protocol == null) {
       obtainIdentity(isTick);
@@ -287,7 +289,9 @@ public final class Client implements ReportingTransport {
     return current.verifyNext();
   }
 
-  /** Asks the signer, on another thread since it may block, and again after a failure. */
+  /**
+   * Creates the session keys and has them signed, on another thread because the signer may block. After a failure, retries on the next tick.
+   */
   private void obtainIdentity(boolean isTick) {
     CompletableFuture<Identity> pending = signing;
     if (pending == null) {

@@ -38,9 +38,7 @@ final class Cluster {
   }
 
   /**
-   * Takes the addresses in a server's INFO. As in NATS' Go client, a server that is announced by an
-   * IP address needs a certificate for the name of the server that announced it. A list that has
-   * only shrunk is ignored, because a server that is cut off withdraws the healthy ones.
+   * Records the server addresses that a server's INFO announces. As in NATS' Go client, a server that is announced by an IP address needs a certificate for the name of the server that announced it. A list that has only shrunk is ignored, because a partitioned server withdraws the healthy ones.
    */
   synchronized void announce(Target by, List<String> addresses) {
     List<Target> targets = new ArrayList<>();
@@ -54,7 +52,7 @@ final class Cluster {
           targets.add(new Target(server, keepsName ? by.certifiedName() : server.host()));
         }
       } catch (IllegalArgumentException e) {
-        // The other addresses may still serve.
+        // Skip a malformed address; the others may still work.
       }
     }
     if (!announced.containsAll(targets)) {
@@ -66,7 +64,9 @@ final class Cluster {
     return host.startsWith("[") || host.matches("[0-9.]+");
   }
 
-  /** Returns one round of attempts, with one server last. */
+  /**
+   * Returns all servers in the order in which to try them, with {@code last} at the end.
+   */
   List<Target> round(@Nullable Server last) {
     List<Target> round = new ArrayList<>(configured);
     round.addAll(announced);

@@ -7,11 +7,15 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/** A process whose certificate is verified, with the keys that only it and this process have. */
+/**
+ * A remote process whose certificate has been verified, with the pairwise MAC keys that it shares with this process.
+ */
 final class Contact {
   private static final String HMAC = "HmacSHA256";
 
-  /** Enough for two handshakes that cross, and their repetition. */
+  /**
+   * Limits the handshake replies per tick. It allows for two simultaneous handshakes and a retry of each.
+   */
   private static final int MAX_ANSWERS_PER_TICK = 4;
 
   private final PeerId peer;
@@ -64,14 +68,18 @@ final class Contact {
     return destination;
   }
 
-  /** Returns the tag of a message to this contact. */
+  /**
+   * Returns the MAC tag of a message to this contact.
+   */
   byte[] tag(byte[] digest) {
     synchronized (outgoing) {
       return outgoing.doFinal(digest);
     }
   }
 
-  /** Returns whether this contact has tagged the message for this process. */
+  /**
+   * Returns whether the message carries this contact's valid MAC tag for this process.
+   */
   boolean hasTagged(Envelope envelope, byte[] digest) {
     synchronized (incoming) {
       return envelope.hasTag(incoming.doFinal(digest));
@@ -84,14 +92,18 @@ final class Contact {
         envelope.message(), envelope.signatureAt(), broadcastKey, 0, digest, 0, digest.length);
   }
 
-  /** Returns true once per tick, so that replayed heartbeats cause no flood of handshakes. */
+  /**
+   * Returns whether to start a handshake with this contact: at most once per tick, so that replayed heartbeats cause no flood of handshakes.
+   */
   boolean mayAsk(long tick) {
     boolean may = askedAt != tick;
     askedAt = tick;
     return may;
   }
 
-  /** Returns whether to answer a stamp: each only once, and only a few per tick. */
+  /**
+   * Returns whether to answer the handshake challenge {@code ask}, and records it. Each challenge is answered at most once, and only a few per tick.
+   */
   boolean mayAnswer(long ask, long tick) {
     if (ask <= lastAsk) {
       return false;

@@ -43,7 +43,7 @@ final class Dialer {
   /**
    * Connects a link, which the caller must close even if this fails.
    *
-   * @param purpose ends the connection's name in the server's monitoring
+   * @param purpose the suffix of the connection's name in the server's monitoring
    */
   void dial(Link link, String purpose, Lane lane, BiConsumer<String, byte[]> receiver)
       throws Link.Failure {

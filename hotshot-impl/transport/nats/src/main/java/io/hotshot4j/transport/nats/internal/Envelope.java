@@ -21,7 +21,9 @@ final class Envelope {
   /** The least payload of a fragment that is not its frame's last, which bounds their number. */
   static final int MIN_FRAGMENT = 1_024;
 
-  /** The smallest {@code max_payload} that leaves room for such a fragment with all tags. */
+  /**
+   * The smallest NATS {@code max_payload} that fits a fragment of {@code MIN_FRAGMENT} bytes with all tags.
+   */
   static final int MIN_MAX_PAYLOAD = 4_096;
 
   private static final int VERSION = 1;
@@ -52,8 +54,7 @@ final class Envelope {
       int total,
       int offset) {
     /**
-     * Returns the limit of the sender's server, for a kind other than a frame. Earlier releases
-     * send the sequence number as {@code frame}, which gives 0, and ignore that field.
+     * Returns the {@code max_payload} of the sender's NATS server, which messages other than frames encode as {@code frame - sequence}. Earlier releases send the sequence number as {@code frame}, which gives 0, and ignore that field.
      */
     long maxPayload() {
       return frame - sequence;
@@ -141,7 +142,7 @@ final class Envelope {
   byte[] digest(String subject) {
     MessageDigest digest = Sha256.digest();
     digest.update(subject.getBytes(StandardCharsets.US_ASCII));
-    digest.update((byte) ' '); // No subject has a space.
+    digest.update((byte) ' '); // The separator is unambiguous: no subject contains a space.
     digest.update(message, 0, payloadEnd);
     return digest.digest();
   }

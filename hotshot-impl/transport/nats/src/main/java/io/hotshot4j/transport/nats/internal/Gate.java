@@ -24,7 +24,9 @@ final class Gate {
     }
   }
 
-  /** Waits for the running callbacks, except those that have called this themselves. */
+  /**
+   * Closes the gate and waits for the running callbacks, except those that have called close themselves.
+   */
   synchronized void close() {
     closed = true;
     leave();

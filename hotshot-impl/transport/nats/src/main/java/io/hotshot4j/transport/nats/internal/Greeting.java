@@ -8,15 +8,15 @@ import io.hotshot4j.api.types.DecodeException;
 /**
  * The payload of a heartbeat or a handshake message. A heartbeat has zero in all four numbers.
  *
- * @param ask a stamp that the receiver is to echo, or 0
+ * @param ask a challenge (stamp) that the receiver is to echo, or 0
  * @param echo the receiver's stamp that this message answers, or 0
  * @param controlFloor the sender's next sequence number on the control lane
- * @param bulkFloor the same for the bulk lane
+ * @param bulkFloor the sender's next sequence number on the bulk lane
  */
 record Greeting(
     SessionCertificate certificate, long ask, long echo, long controlFloor, long bulkFloor) {
   static Greeting decode(Bytes encoded) throws DecodeException {
-    // A certificate outlives its message, so it must not refer to it.
+    // Copy the bytes: the certificate outlives the message and must not keep its buffer alive.
     CanonicalReader reader = new CanonicalReader(Bytes.wrap(encoded.toByteArray()));
     Greeting greeting =
         new Greeting(

@@ -13,10 +13,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens sessions. A process answers an unknown certificate with a stamp, and opens the session when
- * the stamp comes back under the pairwise key. Nothing is stored for a stamp, so replayed
- * certificates take no place from real ones. Certificates are verified by another thread than the
- * one that delivers frames.
+ * Opens sessions by challenge and response. A process answers an unknown certificate with a challenge (a stamp), and opens the session when the stamp is echoed under the pairwise key. No state is kept per stamp, so replayed certificates cannot displace real ones. Certificates are not verified on the thread that delivers frames.
  */
 final class Handshakes {
   static final int MAX_WAITING_PER_MEMBER = 8;
@@ -34,7 +31,9 @@ final class Handshakes {
   private final Consumer<Outgoing> out;
   private final Runnable onWork;
 
-  /** In the order in which the members take turns. */
+  /**
+   * The members' messages that await certificate verification, served round-robin in the map's order.
+   */
   private final Map<PeerId, Queue<Arrival>> fromMembers = new LinkedHashMap<>();
 
   private final Queue<Arrival> fromObservers = new ArrayDeque<>();

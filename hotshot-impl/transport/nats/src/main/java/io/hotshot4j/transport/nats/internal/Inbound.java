@@ -14,8 +14,7 @@ import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Authenticates messages and delivers their frames, on the thread that reads the connection. A
- * message changes nothing about a peer until it has proved to be the peer's, and new.
+ * Authenticates messages and delivers their frames, on the thread that reads the connection. A message changes a peer's state only after it has been authenticated and passed the replay check.
  */
 final class Inbound {
   static final int SIGNATURES_PER_TICK = 256;
@@ -96,8 +95,8 @@ final class Inbound {
     if (!route.isBroadcast() || !envelope.header().signed()) {
       return false;
     }
-    // A signature costs a hundred times as much as a tag, so those that nobody depends on to hear
-    // a member are rationed.
+    // Rate-limit signature checks, which cost a hundred times as much as a tag. Exempt a member's
+    // broadcasts if this node may get no tag on them.
     boolean isNeeded =
         route.fromMember() && peers.isMember(sender.peer()) && !peers.isAlwaysTagged(self);
     return (isNeeded || signatures.incrementAndGet() <= SIGNATURES_PER_TICK)
@@ -117,8 +116,9 @@ final class Inbound {
     if (admission == Admission.BANNED) {
       ban(sender, isMember);
     } else if (admission == Admission.OVERLOADED && !isMember) {
-      // All peers share the connection, so pausing means dropping. A member's next frame may be
-      // a vote for which the engine has room.
+      // Drop this non-member's frames for a while: all peers share the connection, so reading
+      // cannot pause. Members are exempt, because their next frame may be a vote that the engine
+      // can accept.
       session.pauseUntil(nanos.getAsLong() + PAUSE_NANOS);
     }
   }

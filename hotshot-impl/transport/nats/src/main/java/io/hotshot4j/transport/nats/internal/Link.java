@@ -47,7 +47,9 @@ final class Link {
   static final class Failure extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Whether the settings are at fault, so that waiting will hardly help. */
+    /**
+     * Whether the cause is a configuration error, so that a retry is unlikely to help.
+     */
     final boolean isRefusal;
 
     Failure(String reason, boolean isRefusal) {
@@ -135,7 +137,9 @@ final class Link {
     dialing = thread;
   }
 
-  /** If its reader ends during the login, jnats would still wait for the whole timeout. */
+  /**
+   * Fails a login in progress when a jnats task ends, and interrupts the dialing thread. If its reader ends during the login, jnats would otherwise wait for the whole timeout.
+   */
   private synchronized void onTaskEnd() {
     if (dialing != null) {
       String hint = underTls == null ? "" : "; it may want another client certificate";
@@ -170,7 +174,9 @@ final class Link {
     return Objects.requireNonNull(connection);
   }
 
-  /** Returns the limit from the latest INFO. A server may lower it after the login. */
+  /**
+   * Returns the {@code max_payload} of the server's latest INFO. A server may lower it after the login.
+   */
   long maxPayload() {
     long limit = connection().getMaxPayload();
     return limit > 0 ? limit : Integer.MAX_VALUE;
@@ -249,7 +255,8 @@ final class Link {
     try {
       Socket socket = underTls;
       if (socket != null) {
-        // jnats cannot wake a thread that reads or writes TLS.
+        // Close the underlying socket first: jnats cannot wake a thread that is blocked in a TLS
+        // read or write.
         socket.close();
       }
     } catch (IOException e) {
@@ -289,7 +296,9 @@ final class Link {
     }
   }
 
-  /** Keeps the first reason, since later ones are its consequences. */
+  /**
+   * Records a failure. The first one is kept, since later ones are its consequences, except that a refusal replaces another kind of failure.
+   */
   private void fail(String reason, boolean isRefusal) {
     Failure next = new Failure(printable(reason), isRefusal);
     failure.updateAndGet(first -> first == null || (isRefusal && !first.isRefusal) ? next : first);
@@ -300,18 +309,22 @@ final class Link {
     return text.substring(0, Math.min(text.length(), MAX_TEXT)).replaceAll("[^ -~]", "?");
   }
 
-  /** Learns what jnats has written, which its own methods tell only under the writer's lock. */
+  /**
+   * Counts the bytes that jnats has written. Its own methods report them only under the writer's lock.
+   */
   private final class Writes extends NatsStatistics {
     @Override
     public void registerWrite(long bytes) {
-      // Pings and subscriptions are written without having been counted.
+      // Clamp at zero: pings and subscriptions are written without having been counted.
       if (unwritten.getAndUpdate(count -> Math.max(0, count - bytes)) >= WINDOW) {
         onChange.run();
       }
     }
   }
 
-  /** Also replaces the default error listener, which logs through java.util.logging. */
+  /**
+   * Receives the messages, errors and connection events of jnats. It replaces the default error listener, which logs through java.util.logging.
+   */
   private final class Listener implements ErrorListener, ConnectionListener, ReadListener {
     private final BiConsumer<String, byte[]> receiver;
 

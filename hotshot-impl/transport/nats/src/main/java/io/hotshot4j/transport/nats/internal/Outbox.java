@@ -5,8 +5,7 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The items that wait for one connection. Members and non-members have separate room, and while
- * both wait, members get four fifths of the bytes.
+ * The outbound queue of one connection. Items for members and for non-members have separate capacity, and while both kinds wait, members get four fifths of the bytes sent.
  */
 final class Outbox {
   /** The bytes that an item counts in addition to its payload. */
@@ -22,7 +21,9 @@ final class Outbox {
   private long membersBytes;
   private long observersBytes;
 
-  /** The bytes for members that have passed the first waiting item for a non-member. */
+  /**
+   * The bytes sent to members while the first queued item for a non-member has been waiting.
+   */
   private long passed;
 
   Outbox(long membersRoom, long observersRoom) {

@@ -15,23 +15,28 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The committee and the session of each present peer. Time is counted in ticks of this process, so
- * a pause of its own makes no peer absent. Lookups take no lock.
+ * Tracks the committee and the session of each present peer. Time is counted in this process's ticks, so a local pause does not make peers time out. Lookups take no lock.
  */
 final class Peers {
   /** A peer is absent after more than this many ticks of silence. */
   static final int SILENT_TICKS = 6;
 
-  /** An echo proves that a process runs if its stamp is at most this many ticks old. */
+  /**
+   * The maximum age, in ticks, of a handshake challenge whose echo still proves that a process is running.
+   */
   static final int FRESH_TICKS = 10;
 
   /** The number of non-members for which there is always room. */
   static final int MAX_OBSERVERS = 4_096;
 
-  /** With more non-members than this, one signature is cheaper than their tags. */
+  /**
+   * The maximum number of non-members that get MAC tags on a broadcast. With more, one signature is cheaper.
+   */
   static final int MAX_TAGGED_OBSERVERS = 16;
 
-  /** A non-member cannot make the messages for everybody smaller than this. */
+  /**
+   * The lowest {@code max_payload} accepted from a non-member, since the lowest value limits the messages to all peers.
+   */
   static final int OBSERVERS_MIN_MESSAGE = 32 << 10;
 
   private static final int STAMP_BITS = 24;
@@ -43,10 +48,14 @@ final class Peers {
     }
   }
 
-  /** A change for the handler. */
+  /**
+   * A change in a peer's presence, to be reported to the inbound handler.
+   */
   record Change(PeerId peer, boolean present) {}
 
-  /** It outlives its session for as long as the echo that opened the session could be replayed. */
+  /**
+   * The session state of one peer. The entry outlives its session for as long as the echo that opened the session could be replayed.
+   */
   private static final class Entry {
     volatile @Nullable Session session;
     @Nullable Session reported;
@@ -147,13 +156,17 @@ final class Peers {
     return tick;
   }
 
-  /** Returns a number that is higher than all earlier ones and contains the tick. */
+  /**
+   * Returns a new handshake challenge: a number that is higher than all earlier ones and has the tick in its high bits.
+   */
   synchronized long stamp() {
     stamp = Math.max(stamp + 1, tick << STAMP_BITS);
     return stamp;
   }
 
-  /** Returns whether the contact gave way to another process with its key, which still runs. */
+  /**
+   * Returns whether the contact's session was replaced by that of another process with the same key, which is still open.
+   */
   synchronized boolean isReplaced(Contact contact) {
     Entry entry = entries.get(contact.peer());
     return entry != null && entry.session != null && contact.session().equals(entry.replaced);
@@ -241,7 +254,9 @@ final class Peers {
                     && !isRecent(each.getValue().openedAt));
   }
 
-  /** Returns what has changed since the last call. A new session of a peer is two changes. */
+  /**
+   * Returns and clears the presence changes since the last call. A peer's replaced session is reported as a departure and an arrival.
+   */
   synchronized List<Change> changes() {
     List<Change> changes = new ArrayList<>();
     for (PeerId peer : changed) {

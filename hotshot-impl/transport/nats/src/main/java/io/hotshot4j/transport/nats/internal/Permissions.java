@@ -9,8 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether a newcomer may use a member's subjects. A server cannot be asked, so it tries
- * them, on a separate connection that a denial does no harm to. Any thread.
+ * Checks whether a node that is about to become a member has the NATS permissions for a member's subjects. A server cannot be queried for them, so this tries the subjects on a separate connection, where a denial is harmless. Thread-safe.
  */
 final class Permissions {
   private static final Logger LOG = LoggerFactory.getLogger(Permissions.class);
@@ -19,7 +18,9 @@ final class Permissions {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final String PENDING = "its NATS permissions have not been checked yet";
 
-  /** Every release drops a message that is too short for a header. */
+  /**
+   * An empty message for testing publish permissions. Every release drops it, because it is too short for a header.
+   */
   private static final byte[] PROBE = new byte[0];
 
   private final Dialer dialer;
@@ -37,8 +38,7 @@ final class Permissions {
   }
 
   /**
-   * Returns the latest denial, or else why nothing is known about this server. A node that has no
-   * server is not held up, because it may have another transport.
+   * Returns the latest denial, or else the reason why this server has not been checked. Without a server, only a denial is returned: the node may have another transport and must not be held up.
    */
   synchronized Optional<String> problem(@Nullable Place server) {
     return denial.or(

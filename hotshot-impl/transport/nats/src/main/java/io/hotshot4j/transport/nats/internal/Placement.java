@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Decides when a node surveys the other servers, and to which one it moves. All nodes rank groups
- * of members alike, so the best group stays and the others join it. Time is counted in ticks. One
- * thread.
+ * Decides when a node surveys the other NATS servers, and to which one it moves. A group is the members that are heard on one server. All nodes rank groups alike, so the best group stays and the others join it. Time is counted in ticks. Not thread-safe.
  */
 final class Placement {
-  /** Members that stay in a worse group for this long are taken to be unable to move. */
+  /**
+   * The ticks after which a member that stays in a lower-ranked group is considered unable to move.
+   */
   static final int WAIT_TICKS = 5;
 
   /** Conclusions about which peers can move expire after this time, as they may be wrong. */
@@ -27,7 +27,9 @@ final class Placement {
   private static final int SHORTEST_PAUSE = 2;
   private static final int LONGEST_PAUSE = 12;
 
-  /** Groups with a higher rank attract the others. */
+  /**
+   * The rank of a group of members: by the stake that cannot move, then total stake, then lowest member index. Nodes move to the highest-ranked group.
+   */
   private record Rank(long fixedStake, long stake, int firstMember) {
     static final Comparator<Rank> ORDER =
         Comparator.comparingLong(Rank::fixedStake)
@@ -72,8 +74,8 @@ final class Placement {
   /**
    * Takes the result of a survey, and returns the server to move to, if any.
    *
-   * @param heardHere those whose heartbeats as members arrived on the node's own connection
-   * @param elsewhere the same for each other server, during no longer a time
+   * @param heardHere the peers whose member heartbeats arrived on the node's own connection
+   * @param elsewhere the peers heard on each other server, over a period that is no longer
    */
   <S> Optional<S> choose(
       Committee committee, Set<PeerId> heardHere, Map<S, Set<PeerId>> elsewhere) {
@@ -85,7 +87,8 @@ final class Placement {
     Comparator<Set<PeerId>> byRank =
         Comparator.comparing(group -> rank(committee, group), Rank.ORDER);
     boolean hearsOtherMembers = !rank(committee, all).equals(rank(committee, here));
-    // A node whose committee is out of date knows none of the members that it hears.
+    // If no known member is heard elsewhere, compare groups by size: this node's committee may be
+    // out of date.
     Comparator<Set<PeerId>> order = hearsOtherMembers ? byRank : Placement.bySize(self);
     Optional<Map.Entry<S, Set<PeerId>>> best =
         elsewhere.entrySet().stream()
@@ -107,8 +110,7 @@ final class Placement {
   }
 
   /**
-   * A member cannot move if it runs an earlier release, or reaches only one server. Its group then
-   * outranks the others, provided that joining it could lead to a quorum.
+   * Updates the set of members that are considered unable to move, such as those that run an earlier release or reach only one server. Their group then outranks the others, provided that joining it could lead to a quorum.
    */
   private void learnWhoIsFixed(Committee committee, Set<PeerId> here, Set<PeerId> all) {
     fixed.removeIf(peer -> joined.contains(peer) && !here.contains(peer));

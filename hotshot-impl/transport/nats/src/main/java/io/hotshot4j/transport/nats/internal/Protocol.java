@@ -16,7 +16,9 @@ import java.util.function.Predicate;
 final class Protocol {
   private static final int MAX_CALLS_PER_TICK = 16;
 
-  /** The transport, as the protocol uses it. Any thread calls it, and it never blocks. */
+  /**
+   * The transport, as the protocol uses it. Its methods may be called from any thread and never block.
+   */
   interface Host {
     /** Queues an item, which is later passed to {@link Protocol#seal}. */
     SendResult queue(Outgoing item);
@@ -63,7 +65,8 @@ final class Protocol {
     if (session != null) {
       return send(Envelope.Kind.FRAME, session.contact, frame);
     }
-    // Two observers do not hear each other's heartbeats, so they meet when one calls the other.
+    // Send a heartbeat to start a handshake: observers do not receive each other's broadcast
+    // heartbeats.
     if (!peers.isMember(self)
         && !to.equals(self)
         && called.size() < MAX_CALLS_PER_TICK
@@ -103,7 +106,7 @@ final class Protocol {
     try {
       inbound.receive(subject, route, message);
     } catch (DecodeException e) {
-      // Anybody may have published it, so there is nobody to blame or to tell.
+      // Drop it silently: anyone may have published it, so no peer can be blamed.
     }
   }
 

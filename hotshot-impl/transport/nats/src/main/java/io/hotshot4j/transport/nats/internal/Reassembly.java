@@ -9,11 +9,12 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unfinished frames of one sender on one lane. It holds only bytes that have arrived, and no
- * more than one frame of the maximum length has.
+ * Reassembles the fragmented frames of one sender on one lane. It holds only bytes that have arrived, and in total at most the maximum frame length.
  */
 final class Reassembly {
-  /** Frames follow each other, and overlap only while a node moves to another server. */
+  /**
+   * The maximum number of incomplete frames. Frames are sent in sequence, and overlap only while a node moves to another server.
+   */
   private static final int MAX_FRAMES = 2;
 
   /** A frame that has not grown for this many ticks has lost a fragment. */
@@ -56,7 +57,8 @@ final class Reassembly {
       drop(header.frame());
       return null;
     }
-    // A slice would keep the tags in memory, uncounted.
+    // Copy the payload if the message's overhead is large: a slice would keep the tags in memory,
+    // uncounted.
     boolean isPadded = fragment.message().length - part.length() > part.length() / 8;
     frame.parts.put(header.offset(), isPadded ? Bytes.wrap(part.toByteArray()) : part);
     frame.bytes += part.length();

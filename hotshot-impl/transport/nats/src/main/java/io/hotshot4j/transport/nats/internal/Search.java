@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs surveys while the node lacks a quorum, and moves it. On the client's thread. */
+/**
+ * Surveys the other NATS servers while the node reaches no quorum, and moves the node to a better one. Runs on the client's thread.
+ */
 final class Search {
   private static final Logger LOG = LoggerFactory.getLogger(Search.class);
 
@@ -47,7 +49,8 @@ final class Search {
       next.start(link.isClustered());
     } else if (running != null && running.isDone()) {
       survey = null;
-      // In this order, so that a member who has just started is not heard only elsewhere.
+      // Read the other servers' results before this one's, so that a member that has just started
+      // does not appear only elsewhere.
       Map<Place, Set<PeerId>> elsewhere = running.elsewhere();
       placement
           .choose(peers.committee(), running.here(), elsewhere)

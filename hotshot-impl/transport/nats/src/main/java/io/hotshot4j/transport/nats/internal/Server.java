@@ -32,7 +32,7 @@ public record Server(boolean tls, String host, int port, Login login) {
             scheme.equals("tls"), uri.getHost(), port, info == null ? Login.NONE : login(info));
       }
     } catch (URISyntaxException | IllegalArgumentException e) {
-      // Its message quotes the URL.
+      // Discard the exception: its message quotes the URL, which may hold a secret.
     }
     throw new IllegalArgumentException(
         "NATS server URL number "

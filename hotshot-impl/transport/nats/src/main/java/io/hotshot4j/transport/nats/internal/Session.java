@@ -2,11 +2,15 @@ package io.hotshot4j.transport.nats.internal;
 
 import java.util.concurrent.Semaphore;
 
-/** A contact that has shown that it runs, and what has been received from it since. */
+/**
+ * The session with a remote process that has completed the handshake, and the state of the messages received from it.
+ */
 final class Session {
   final Contact contact;
 
-  /** Held during {@code onFrame}. Successive sessions of a peer share it. */
+  /**
+   * The lock held during {@code onFrame}. Successive sessions of a peer share it.
+   */
   private final Object delivery;
 
   /** The tick of the last authenticated message. */
@@ -44,7 +48,9 @@ final class Session {
     return unfinished[lane == Lane.CONTROL ? 0 : 1];
   }
 
-  /** Runs a delivery, while no other one of this peer runs. Only that may use the pause. */
+  /**
+   * Runs a task under the peer's delivery lock. Only such a task may call {@code pauseUntil} and {@code isPaused}.
+   */
   void inOrder(Runnable task) {
     synchronized (delivery) {
       task.run();

@@ -19,10 +19,14 @@ import org.slf4j.LoggerFactory;
 final class Survey {
   private static final Logger LOG = LoggerFactory.getLogger(Survey.class);
 
-  /** Every member sends two heartbeats in this time. */
+  /**
+   * How long to listen on each server. Every member sends two heartbeats in this time.
+   */
   private static final long LISTEN_NANOS = TimeUnit.MILLISECONDS.toNanos(1_200);
 
-  /** A server that does not answer holds up the result for no longer than this. */
+  /**
+   * The time limit of a survey, so that an unresponsive server cannot delay the result.
+   */
   private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private static final int MAX_SERVERS = 8;
@@ -50,7 +54,9 @@ final class Survey {
     this.isMember = isMember;
   }
 
-  /** Starts to listen. Only if its server is in a cluster can the node's address lead to others. */
+  /**
+   * Starts listening on a sample of the servers. The node's current address is dialed only if its server is clustered, since otherwise it cannot lead to another server.
+   */
   void start(boolean isClustered) {
     var targets = dialer.cluster.sample(MAX_SERVERS);
     for (Cluster.Target target : targets) {
@@ -114,7 +120,7 @@ final class Survey {
         }
       }
     } catch (DecodeException e) {
-      // Anybody may have published it.
+      // Ignore a malformed message: anyone may have published it.
     }
   }
 
@@ -129,7 +135,9 @@ final class Survey {
     return copy;
   }
 
-  /** Returns the same for the node's own server. */
+  /**
+   * Returns the peers whose heartbeats the node's own server has delivered.
+   */
   Set<PeerId> here() {
     return Set.copyOf(here);
   }

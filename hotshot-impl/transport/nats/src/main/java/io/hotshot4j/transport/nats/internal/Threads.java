@@ -91,7 +91,9 @@ final class Threads {
     pool.shutdownNow();
   }
 
-  /** Waits until all threads have ended, unless one of them calls. */
+  /**
+   * Waits up to 10 seconds for all threads to end. Returns at once if called by one of them.
+   */
   void join() {
     if (!all.ownsCurrent()) {
       all.joinAll(JOIN_NANOS);

@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Counts connections by address and bounds those that have not said who they are. A connection is
- * told to go, never made to wait: a flood costs the server its bounds and nothing more, and cannot
- * keep an honest client out for longer than that one's handshake takes.
+ * Limits connections and unfinished handshakes, in total and per address. An excess connection is rejected, never queued, so a flood uses no resources beyond the limits, and cannot keep an honest client out for longer than that client's handshake takes.
  *
  * <p>Threads: any.
  */
 public final class Admissions {
   /** A connection, as far as this class needs to know it. */
   public interface Guest {
-    /** Sends it away, at once and without waiting for it. */
+    /**
+     * Rejects and closes the connection at once, without blocking.
+     */
     void turnAway(RefusedException reason);
   }
 
@@ -82,15 +82,15 @@ public final class Admissions {
         : Optional.empty();
   }
 
-  /** A connection has said who it is. */
+  /**
+   * Records that a connection has completed its handshake.
+   */
   public synchronized void registered(Guest guest) {
     handshakes.remove(guest);
   }
 
   /**
-   * A connection is refused. While it reads why, it counts like one that has not said who it is, or
-   * else those who are refused would take the places of those who are not. Says whether there is
-   * room for that.
+   * Counts a refused connection as a handshake while its peer reads the reason, so that refused connections cannot crowd out accepted ones. Returns false if the handshake limits leave no capacity for it.
    */
   public synchronized boolean refused(Guest guest) {
     ByteBuffer address = guests.get(guest);
@@ -102,7 +102,9 @@ public final class Admissions {
     return true;
   }
 
-  /** A connection is gone; known or not. */
+  /**
+   * Removes a closed connection. Does nothing if it is unknown.
+   */
   public synchronized void leave(Guest guest) {
     forget(guest);
   }

@@ -7,9 +7,7 @@ import io.netty.buffer.PooledByteBufAllocator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Direct memory with a bound on what is taken from the JVM: whole chunks, however little of them is
- * in use. Frames are made of parts that are small against a chunk, so that what one has left serves
- * the next.
+ * A pool of direct memory that limits what it allocates from the JVM, counted in whole chunks however little of them is in use. Frames consist of parts that are much smaller than a chunk, so the space that one frame frees can be reused by the next.
  *
  * <p>Threads: any.
  */
@@ -26,26 +24,33 @@ public final class BoundedPool extends AbstractByteBufAllocator {
   private final PooledByteBufAllocator pool;
   private volatile long limit;
 
-  /** With a limit for frames, in bytes, and for so many threads. */
+  /**
+   * Creates a pool for this many threads, with a limit for frames in bytes.
+   */
   public BoundedPool(long limit, int threads) {
     super(true);
     // Threads share arenas where memory is scarce: each arena may hold a chunk that is hardly used,
     // and take one too many at the same moment.
     int arenas = (int) Math.max(1, Math.min(threads, limit / CHUNK_BYTES / 8));
-    // Without caches: what a thread has put aside would be neither in use nor free.
+    // Disable the thread caches: cached memory would be neither in use nor free.
     this.pool =
         new PooledByteBufAllocator(true, 0, arenas, PAGE_BYTES, PAGES_IN_A_CHUNK_LOG2, 0, 0, false);
     this.limit = limit;
   }
 
-  /** A part of a frame, or null if there is no room for it now. */
+  /**
+   * Allocates a buffer for a part of a frame, or returns null if the pool is full.
+   */
   public @Nullable ByteBuf part(int bytes) {
     return hasRoom(bytes, limit) ? pool.directBuffer(bytes, bytes) : null;
   }
 
-  /** Whether so much finds room without taking more than this from the JVM. */
+  /**
+   * Returns whether {@code bytes} can be allocated without taking more than {@code max} bytes from the JVM.
+   */
   private boolean hasRoom(int bytes, long max) {
-    // With an eighth of all chunks free, there is a place in one of them.
+    // Either another chunk fits, or an eighth of the memory is free, so that an existing chunk has
+    // space.
     return reserved() + CHUNK_BYTES <= max || pool.pinnedDirectMemory() + bytes <= max / 8 * 7;
   }
 
@@ -58,7 +63,9 @@ public final class BoundedPool extends AbstractByteBufAllocator {
     return chunks * CHUNK_BYTES;
   }
 
-  /** How much ought to become free soon: what is in use beyond three quarters of the limit. */
+  /**
+   * Returns the bytes in use beyond three quarters of the limit, which should be freed soon.
+   */
   public long excess() {
     return Math.max(0, pool.pinnedDirectMemory() - limit / 4 * 3);
   }

@@ -32,12 +32,16 @@ public final class Dialer {
   private final int port;
   private final ChannelFactory<Channel> sockets;
 
-  /** {@code shortcutBytes} is the longest frame that a sender writes without the event loop. */
+  /**
+   * Creates a dialer. {@code shortcutBytes} is the longest frame that a sender writes directly, bypassing the event loop.
+   */
   public Dialer(EventLoop loop, Resolver resolver, String host, int port, int shortcutBytes) {
     this(loop, resolver, host, port, () -> new SharedSocket(shortcutBytes));
   }
 
-  /** With sockets of the transport's own. */
+  /**
+   * Creates a dialer that gets its sockets from the given factory.
+   */
   public Dialer(
       EventLoop loop, Resolver resolver, String host, int port, ChannelFactory<Channel> sockets) {
     this.loop = loop;
@@ -48,9 +52,7 @@ public final class Dialer {
   }
 
   /**
-   * Connects with the handlers the function makes for the channel; or says why that failed at every
-   * address. Resolving blocks the loop, so this is for a client without a connection: there is
-   * nothing else for the loop to do.
+   * Resolves the host and connects, with the handlers that the function creates for the channel. If every address fails, passes the reasons to {@code failed}. Resolving blocks the event loop, so use this only while the client has no connection.
    */
   public void dial(Function<Channel, List<ChannelHandler>> handlers, Consumer<String> failed) {
     List<InetAddress> addresses;
@@ -63,7 +65,9 @@ public final class Dialer {
     dial(addresses, 0, "", handlers, failed);
   }
 
-  /** The same at one address, which is known from another connection. */
+  /**
+   * Connects to one address, known from another connection, without resolving the host.
+   */
   public void dial(
       InetAddress address,
       Function<Channel, List<ChannelHandler>> handlers,
@@ -86,9 +90,11 @@ public final class Dialer {
         new Bootstrap()
             .group(loop)
             .channelFactory(sockets)
-            // Resolved above. Netty's would listen for the loop's end on a thread of the JVM's.
+            // The address is already resolved. Netty's resolver would wait for the loop's
+            // termination on a JVM-wide thread.
             .disableResolver()
-            // The adaptive one takes large buffers from the system each time.
+            // Use the pooled allocator: the adaptive one allocates each large buffer from the
+            // system.
             .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
             .option(ChannelOption.TCP_NODELAY, true)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)

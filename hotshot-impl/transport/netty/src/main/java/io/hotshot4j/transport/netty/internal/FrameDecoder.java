@@ -20,11 +20,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts the stream into whole frames, length field included, each in memory of its own: a small
- * frame that waits for a slow receiver must not keep a large read buffer alive. A length beyond the
- * limit is refused before anything is allocated for it. A frame is made of parts that are allocated
- * as its bytes arrive, so the memory is at most twice what has come. One that dribbles in ends the
- * connection: what is held for it is held for so long only.
+ * Splits the stream into whole frames, length field included, each in its own memory: a small frame that waits for a slow receiver must not keep a large read buffer alive. A length beyond the limit is refused before anything is allocated for it. A frame's parts are allocated as its bytes arrive, so it takes at most twice the bytes received. A frame that arrives too slowly closes the connection, which limits how long its memory is held.
  */
 public final class FrameDecoder extends ChannelInboundHandlerAdapter
     implements UnfinishedFrames.Holder, Portions.Progress {
@@ -49,7 +45,9 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   private int missing;
   private long begun;
 
-  /** How many have arrived whole in this turn. */
+  /**
+   * The number of frames completed in the current read loop.
+   */
   private int frames;
 
   /** The input that has arrived while decoding waits for memory or for its share of time. */
@@ -63,12 +61,16 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
     this.nanoClock = nanoClock;
   }
 
-  /** The peer is authenticated: frames of up to this length are taken. */
+  /**
+   * Sets the maximum frame length, once the peer is authenticated.
+   */
   public void trust(IntSupplier longest) {
     limit = longest;
   }
 
-  /** Where frames find room that begin from now on. Any thread. */
+  /**
+   * Switches the memory source for frames that begin from now on. Thread-safe.
+   */
   public void moveTo(FrameRoom other) {
     nextRoom = other;
   }
@@ -83,7 +85,9 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
     return frames;
   }
 
-  /** Nothing that still arrives is looked at. */
+  /**
+   * Drops the partial frame and ignores all further input.
+   */
   public void discard() {
     discarding = true;
     drop();
@@ -124,7 +128,9 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** Takes what has arrived, or says that there is no room or no time for it yet. */
+  /**
+   * Decodes the input. Returns false if the rest must wait for memory or for the connection's time share.
+   */
   private boolean read(ChannelHandlerContext context, ByteBuf input) {
     while (input.isReadable() && !discarding) {
       if (missing == 0 && !nextRoom.time().isLeft(nanoClock.getAsLong())
@@ -183,7 +189,9 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
     channelReadComplete(context);
   }
 
-  /** Says whether the length is there. */
+  /**
+   * Reads the length field and starts a frame. Returns false if the field is incomplete or invalid.
+   */
   private boolean begin(ChannelHandlerContext context, ByteBuf input) {
     while (headerBytes < LENGTH_BYTES && input.isReadable()) {
       length = length << 8 | input.readUnsignedByte();
@@ -209,7 +217,9 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
     context.fireExceptionCaught(new RefusedException(kind, why));
   }
 
-  /** Says whether there was room. */
+  /**
+   * Copies input into the current frame, and passes the frame on once it is complete. Returns false if it must wait for memory.
+   */
   private boolean fill(ChannelHandlerContext context, ByteBuf input) {
     while (missing > 0 && input.isReadable()) {
       ByteBuf part = parts.isEmpty() ? null : parts.get(parts.size() - 1);
@@ -254,7 +264,9 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
     return part;
   }
 
-  /** As much as has arrived or is held already: a claim alone buys next to nothing. */
+  /**
+   * Returns the size of the frame's next part: about as much as has arrived or is already held, so that a large length field alone reserves almost no memory.
+   */
   private int partBytes(int readable) {
     int arrived = parts.isEmpty() ? LENGTH_BYTES + readable : readable;
     int wanted = Math.max(arrived, Math.max(held, room.largestPart() / 64));

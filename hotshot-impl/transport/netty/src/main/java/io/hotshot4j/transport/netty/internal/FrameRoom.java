@@ -5,13 +5,13 @@ import io.netty.buffer.ByteBufAllocator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the frames of some connections find room.
+ * The memory source and the limits for the incoming frames of a group of connections.
  *
- * @param parts gives memory, or nothing if there is none now
- * @param largestPart most bytes of one part
- * @param unfinished the frames that have not arrived whole
- * @param isWaitedFor whether a connection without memory waits for it, or is closed
- * @param time in which their frames are dealt with
+ * @param parts allocates the parts of frames, or returns null if no memory is available now
+ * @param largestPart the maximum size of one part, in bytes
+ * @param unfinished limits the memory of partially received frames
+ * @param isWaitedFor true if a connection without memory waits for it, false if it is closed
+ * @param time the share of thread time for processing their frames
  */
 public record FrameRoom(
     Parts parts,
@@ -19,17 +19,23 @@ public record FrameRoom(
     UnfinishedFrames unfinished,
     boolean isWaitedFor,
     TimeShare time) {
-  /** Memory of an exact size. */
+  /**
+   * Allocates buffers of an exact size.
+   */
   interface Parts {
     @Nullable ByteBuf take(int bytes);
   }
 
-  /** For the end of a single connection. */
+  /**
+   * Returns an instance without a memory or time limit, for a single connection.
+   */
   public static FrameRoom of(ByteBufAllocator allocator, int largestPart) {
     return of(allocator, largestPart, TimeShare.unlimited());
   }
 
-  /** For a bounded number of connections that share some of the threads' time. */
+  /**
+   * Returns an instance without a memory limit, for a bounded number of connections with a common time share.
+   */
   public static FrameRoom of(ByteBufAllocator allocator, int largestPart, TimeShare time) {
     return new FrameRoom(
         bytes -> allocator.buffer(bytes, bytes),
@@ -40,8 +46,7 @@ public record FrameRoom(
   }
 
   /**
-   * For connections that share a pool; partial frames may use at most half of it. If the wait is 0,
-   * a connection that gets no memory is closed.
+   * Returns an instance for connections that share a pool; partial frames may use at most half of it. If the wait is 0, a connection that gets no memory is closed.
    */
   public static FrameRoom of(BoundedPool pool, int largestPart, long waitNanos, TimeShare time) {
     UnfinishedFrames unfinished = new UnfinishedFrames(pool.limit() / 2, waitNanos);

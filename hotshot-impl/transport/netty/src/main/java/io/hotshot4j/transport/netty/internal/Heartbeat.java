@@ -9,7 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Pings at a fixed rate and gives up on a peer that says nothing, so half-open links are found. */
+/**
+ * Pings at a fixed rate and times out a silent peer, to detect half-open connections.
+ */
 public final class Heartbeat extends ChannelInboundHandlerAdapter {
   private final long intervalNanos;
   private final long idleNanos;
@@ -57,9 +59,7 @@ public final class Heartbeat extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Gives up on the peer earlier, unless it says anything within this time. Called on the event
-   * loop, which reads what has arrived before it runs what is due: a pause of our own does not
-   * count as silence.
+   * Times out the peer unless it sends something within {@code nanos}, ahead of the idle timeout. Call this on the event loop, which reads pending input before it runs timers, so a local pause does not count as silence.
    */
   public void question(ChannelHandlerContext context, long nanos) {
     if (!questioned) {
@@ -81,7 +81,8 @@ public final class Heartbeat extends ChannelInboundHandlerAdapter {
     boolean wasPaused = now - lastTick > 2 * intervalNanos;
     lastTick = now;
     if (wasPaused || !context.channel().config().isAutoRead()) {
-      // Not the peer's silence but ours: what it sent meanwhile is still to be read.
+      // Reset the idle timer: this side was paused or not reading, so the peer's data may still be
+      // unread.
       lastRead = now;
     }
     if (now - lastRead > idleNanos) {

@@ -20,7 +20,9 @@ public final class LogBudget {
     this.begin = nanoClock.getAsLong();
   }
 
-  /** Whether there is room for a line, which is then taken. */
+  /**
+   * Returns whether another line may be logged in this second, and counts it.
+   */
   public synchronized boolean allowsLine() {
     long now = nanoClock.getAsLong();
     if (now - begin >= TimeUnit.SECONDS.toNanos(1)) {

@@ -33,12 +33,16 @@ public final class Loops extends AbstractEventExecutorGroup implements EventLoop
   private final List<EventLoop> members;
   private final AtomicInteger turn = new AtomicInteger();
 
-  /** So many daemon threads, with names that begin with this one. */
+  /**
+   * Creates {@code count} event loops on daemon threads whose names begin with {@code name}.
+   */
   public Loops(int count, String name) {
     this(count, name, NioIoHandler.newFactory());
   }
 
-  /** With whatever waits for the channels of a loop. */
+  /**
+   * Creates event loops that use the given I/O handlers.
+   */
   Loops(int count, String name, IoHandlerFactory handlers) {
     DefaultThreadFactory factory =
         new DefaultThreadFactory(name, true) {
@@ -55,7 +59,8 @@ public final class Loops extends AbstractEventExecutorGroup implements EventLoop
         made.add(new SingleThreadIoEventLoop(null, factory, handlers));
       }
     } catch (RuntimeException e) {
-      // Each has a selector: without them closed, what is short now would stay short.
+      // Shut down the loops created so far, or their selectors would leak when resources are
+      // already short.
       made.forEach(loop -> loop.shutdownGracefully(0, 0, TimeUnit.SECONDS));
       throw e;
     }
@@ -89,7 +94,9 @@ public final class Loops extends AbstractEventExecutorGroup implements EventLoop
     }
   }
 
-  /** The loops in turn. */
+  /**
+   * Returns the next event loop, round-robin.
+   */
   @Override
   public EventLoop next() {
     return members.get(Math.floorMod(turn.getAndIncrement(), members.size()));
@@ -122,7 +129,9 @@ public final class Loops extends AbstractEventExecutorGroup implements EventLoop
     return terminationFuture();
   }
 
-  /** Nobody may listen for the end, or that thread would start; {@link #awaitTermination} waits. */
+  /**
+   * Unsupported: returns a failed future, because listening for termination would start Netty's JVM-wide thread. Use {@link #awaitTermination}.
+   */
   @Override
   public Future<?> terminationFuture() {
     return ImmediateEventExecutor.INSTANCE.newFailedFuture(new UnsupportedOperationException());

@@ -6,8 +6,7 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.util.UncheckedBooleanSupplier;
 
 /**
- * How much is read from one connection before all others have had their turn: many bytes, but few
- * frames. Votes would wait for thousands of tiny frames of one client otherwise.
+ * Limits how much is read from one connection before the event loop serves the others: many bytes, but few frames. Otherwise votes would wait behind thousands of tiny frames from one client.
  */
 public final class Portions extends AdaptiveRecvByteBufAllocator {
   /** The most that one read gives, unless the frames are long. */
@@ -25,7 +24,9 @@ public final class Portions extends AdaptiveRecvByteBufAllocator {
     /** Bytes of the frame under way that have not arrived. */
     int missing();
 
-    /** Frames that have arrived whole in this turn. */
+    /**
+     * Returns the number of frames completed in the current read loop.
+     */
     int frames();
   }
 

@@ -22,21 +22,29 @@ import org.jspecify.annotations.Nullable;
  * waking the loop for a vote costs as much as sending it.
  */
 public final class SendQueue {
-  /** The channel takes frames until so much is ahead of the socket, one frame more at most. */
+  /**
+   * The channel accepts frames until this many bytes wait for the socket, which one frame may exceed.
+   */
   public static final int AHEAD_BYTES = 512 << 10;
 
   private static final int PIECE_BYTES = 64 << 10;
 
-  /** Below this a copy is cheaper than another buffer in the channel's queue. */
+  /**
+   * Payloads up to this size are always copied, which is cheaper than another buffer in the channel's queue.
+   */
   static final int COPIED_BYTES = 4 << 10;
 
-  /** A frame that follows another so soon is part of a burst, which the loop writes at once. */
+  /**
+   * A frame offered within this time of the previous one is part of a burst, and is queued so that the event loop writes the burst together.
+   */
   static final long BURST_NANOS = 20_000;
 
   /** A channel that can be written to without its event loop. */
   public interface Shortcut {
 
-    /** Has a whole frame put into a buffer and sends it, or does neither. Never blocks. */
+    /**
+     * Lets the consumer write a whole frame into a buffer and sends it, or does neither and returns false. Never blocks.
+     */
     boolean tryWrite(Consumer<ByteBuf> frame);
   }
 
@@ -61,7 +69,9 @@ public final class SendQueue {
   private final AtomicLong queuedBytes = new AtomicLong();
   private final AtomicBoolean scheduled = new AtomicBoolean();
 
-  /** Frames that were queued and are not flushed; the shortcut would overtake them. */
+  /**
+   * The number of frames queued but not yet flushed. While it is positive, a direct write would overtake them.
+   */
   private final AtomicInteger unflushed = new AtomicInteger();
 
   private volatile long lastOfferNanos;
@@ -83,7 +93,9 @@ public final class SendQueue {
     limit = Math.max(limit, bytes);
   }
 
-  /** Takes a frame, or not for want of room. */
+  /**
+   * Writes or queues a frame. Returns false if the queue is full or the event loop has stopped.
+   */
   public boolean offer(Frame frame) {
     boolean taken = writeAlone(frame) || enqueue(frame);
     lastOfferNanos = nanoClock.getAsLong();
@@ -158,8 +170,8 @@ public final class SendQueue {
   public void drain() {
     scheduled.set(false);
     if (!channel.isWritable()) {
-      // Netty reports a full channel from within a write. A flush here would let another frame
-      // into the middle of the one that is being written.
+      // Return without flushing. Netty reports a full channel from within a write, and a flush here
+      // would let another frame into the middle of the one being written.
       return;
     }
     int written = 0;
@@ -176,7 +188,9 @@ public final class SendQueue {
     unflushed.addAndGet(-written);
   }
 
-  /** A frame is written in one go: whatever else is sent on the channel comes before or after. */
+  /**
+   * Writes one whole frame to the channel, so that nothing else is interleaved with it.
+   */
   private void write(Frame frame) {
     ByteBuffer payload = frame.payload();
     boolean isShared = channel instanceof Copying && payload.remaining() > COPIED_BYTES;
@@ -198,7 +212,9 @@ public final class SendQueue {
     }
   }
 
-  /** The piece under way, or a new one that is no larger than what waits. */
+  /**
+   * Returns the current output buffer if {@code bytes} fit in it, or else writes it out and allocates a new one, sized to the queued data.
+   */
   private ByteBuf pieceWith(int bytes, int max) {
     ByteBuf current = piece;
     if (current == null || current.writableBytes() < bytes) {

@@ -22,7 +22,9 @@ final class SharedSocket extends NioSocketChannel implements SendQueue.Shortcut 
 
   private boolean loopIsWriting; // Guarded by the lock.
 
-  /** With the most bytes that {@link #tryWrite} is given at a time. */
+  /**
+   * Creates a socket whose {@link #tryWrite} accepts frames of up to {@code longestFrame} bytes.
+   */
   SharedSocket(int longestFrame) {
     this.longestFrame = longestFrame;
   }
@@ -41,16 +43,19 @@ final class SharedSocket extends NioSocketChannel implements SendQueue.Shortcut 
         return true;
       }
     } catch (IOException e) {
-      // The loop fails in the same way, and closes the connection.
+      // Ignore it: the event loop's write fails in the same way, and closes the connection.
     } finally {
       writing.unlock();
     }
-    // Netty tries to write for as long as it has something, be it empty.
+    // Flush an empty buffer so that the event loop writes the rest: Netty retries while anything is
+    // queued, even if empty.
     writeAndFlush(Unpooled.EMPTY_BUFFER);
     return true;
   }
 
-  /** Says whether all is out. This never blocks, so an interrupt does not close the socket. */
+  /**
+   * Writes the rest of a sender's frame, and returns whether all of it was sent. This never blocks, so an interrupt does not close the socket.
+   */
   private boolean writeRest() throws IOException {
     if (rest.isReadable()) {
       rest.readBytes(javaChannel(), rest.readableBytes());

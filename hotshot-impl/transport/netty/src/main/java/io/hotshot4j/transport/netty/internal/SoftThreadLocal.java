@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
  * library is closed. Netty's own threads do not use this class.
  */
 public final class SoftThreadLocal<T> {
-  /** A subclass, because the relocation would replace any mention of the plain class here too. */
+  /**
+   * The per-thread values, which are not inherited. It is an {@code InheritableThreadLocal} only because the relocation would replace a plain {@code ThreadLocal} here too.
+   */
   private final InheritableThreadLocal<@Nullable SoftReference<T>> values =
       new InheritableThreadLocal<@Nullable SoftReference<T>>() {
         @Override

@@ -8,7 +8,9 @@ package io.hotshot4j.transport.netty.internal;
  * <p>Threads: any.
  */
 public final class TimeShare {
-  /** How much may be taken at once after a silence. */
+  /**
+   * The maximum credit that accumulates while the connections are idle.
+   */
   static final long SAVED_NANOS = 2_000_000L;
 
   private final double share;
@@ -16,16 +18,18 @@ public final class TimeShare {
   private long at;
 
   /**
-   * With a share in the time of one thread, more than 1 for several.
+   * Creates a limit of {@code share} times one thread's time; more than 1 spans several threads.
    *
-   * @param now any clock's, the same as later
+   * @param now the current time in nanoseconds, from the clock that later calls use
    */
   public TimeShare(double share, long now) {
     this.share = share;
     this.at = now;
   }
 
-  /** For connections that nobody has to be protected from. */
+  /**
+   * Returns a share without a limit, for connections that need no throttling.
+   */
   public static TimeShare unlimited() {
     return new TimeShare(Double.POSITIVE_INFINITY, 0);
   }
@@ -39,7 +43,9 @@ public final class TimeShare {
     return left > 0;
   }
 
-  /** Time has been taken. */
+  /**
+   * Subtracts used time from the credit.
+   */
   synchronized void take(long nanos) {
     left -= nanos;
   }

@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 public final class UnfinishedFrames {
   /** The receiving end of a connection. */
   public interface Holder {
-    /** Gives up what it holds. Any thread calls this. */
+    /**
+     * Drops the partial frame and frees its memory. May be called from any thread.
+     */
     void letGo();
   }
 
@@ -27,13 +29,17 @@ public final class UnfinishedFrames {
   private @Nullable Holder waitedFor;
   private long waitingSince;
 
-  /** With the most bytes for all, and how long they wait for the eldest. */
+  /**
+   * Creates a limit of {@code limit} bytes in total. Frames wait up to {@code timeoutNanos} for the oldest one before it is dropped.
+   */
   public UnfinishedFrames(long limit, long timeoutNanos) {
     this.limit = limit;
     this.timeoutNanos = timeoutNanos;
   }
 
-  /** Counts more for a frame, or says that it has to wait for the others. */
+  /**
+   * Reserves more bytes for the holder's frame, or returns false if it must wait. Drops the oldest frame if that has blocked others for the whole timeout.
+   */
   public boolean hold(Holder holder, int bytes, long now) {
     Holder leaving = null;
     synchronized (this) {
@@ -58,14 +64,18 @@ public final class UnfinishedFrames {
     return true;
   }
 
-  /** A frame is complete or given up. */
+  /**
+   * Releases the holder's bytes, when its frame is complete or dropped.
+   */
   public synchronized void release(Holder holder) {
     Long bytes = held.remove(holder);
     total -= bytes == null ? 0 : bytes;
     waitedFor = waitedFor == holder ? null : waitedFor;
   }
 
-  /** Changes the most bytes for all. */
+  /**
+   * Changes the limit on the total bytes held.
+   */
   public synchronized void limit(long bytes) {
     limit = bytes;
   }

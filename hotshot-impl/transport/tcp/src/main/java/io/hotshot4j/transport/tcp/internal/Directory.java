@@ -6,7 +6,9 @@ import io.hotshot4j.transport.SendResult;
 import java.nio.ByteBuffer;
 import java.util.function.Predicate;
 
-/** A transport that needs another one to learn where its peers are. Any thread. */
+/**
+ * The peer discovery of a transport that learns its peers' addresses through another transport. Thread-safe.
+ */
 public interface Directory {
   /** The directory of a transport that finds its peers by itself. */
   Directory NONE = new Directory() {};
@@ -27,7 +29,9 @@ public interface Directory {
   /** Tells which peers the other transport reaches, so that no member need relay for them. */
   default void useFallback(Predicate<PeerId> reaches) {}
 
-  /** Sends a frame about the ends of epochs to a peer that is connected only to exchange them. */
+  /**
+   * Sends a frame about epoch ends to a visitor: a peer that is not admitted, and is connected only to exchange epoch ends.
+   */
   default SendResult sendToVisitor(PeerId to, ByteBuffer frame) {
     return SendResult.UNREACHABLE;
   }

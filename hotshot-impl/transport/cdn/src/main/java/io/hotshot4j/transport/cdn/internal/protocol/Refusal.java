@@ -3,10 +3,10 @@ package io.hotshot4j.transport.cdn.internal.protocol;
 import io.hotshot4j.transport.netty.internal.RefusedException;
 
 /**
- * Why a peer is sent away.
+ * The reason for closing a peer's connection.
  *
- * @param reason the kind
- * @param text for the operator at the other end
+ * @param reason the kind of refusal
+ * @param text an explanation for the operator at the other end
  */
 public record Refusal(CloseReason reason, String text) {
   public static Refusal protocol(String text) {

@@ -26,7 +26,9 @@ public record RelayHeader(
     int payloadLength) {
   public static final int MAX_BYTES = Wire.LENGTH_BYTES + 1 + 2 * (1 + PeerId.MAX_LENGTH);
 
-  /** Reads it from a whole frame, whose position is left alone; its payload has a bound. */
+  /**
+   * Parses the header of a whole frame without moving its reader index. Rejects a payload longer than {@code maxPayload}.
+   */
   public static RelayHeader of(ByteBuf frame, int maxPayload) throws DecodeException {
     int senderAt = frame.readerIndex() + Wire.LENGTH_BYTES + 2;
     int senderLength = part(frame, senderAt - 1);
@@ -71,7 +73,9 @@ public record RelayHeader(
     return PeerId.of(ByteBufUtil.getBytes(frame, targetAt, targetLength));
   }
 
-  /** Bytes of a whole frame with this sender, target and payload. */
+  /**
+   * Returns the length in bytes of a whole frame with this sender, target and payload length.
+   */
   public static int frameLength(byte[] sender, byte[] target, int payloadLength) {
     return Wire.LENGTH_BYTES + 1 + 1 + sender.length + 1 + target.length + payloadLength;
   }

@@ -9,15 +9,21 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Optional;
 
-/** Numbers of the wire format. A frame is {@code [u32 length][u8 type][body]}. */
+/**
+ * The constants and framing of the wire format. A frame is {@code [u32 length][u8 type][body]}.
+ */
 public final class Wire {
-  /** Highest version of everything in this package; the two ends speak the lower of theirs. */
+  /**
+   * The highest supported protocol version. A connection uses the lower of its two ends' versions.
+   */
   public static final int VERSION = 2;
 
   /** The first version with epochs, and with subscriptions that change. */
   public static final int EPOCHS_VERSION = 2;
 
-  /** Most bytes that a member may bring for the application's genesis. */
+  /**
+   * The maximum number of bytes that a member may contribute to the application's genesis data.
+   */
   public static final int MAX_MEMBER_DATA = 1024;
 
   /** Lowest version that is still spoken. */
@@ -26,13 +32,19 @@ public final class Wire {
   /** Longest payload unless a network needs more: a block and its envelope. */
   public static final int MAX_PAYLOAD = (4 << 20) + (64 << 10);
 
-  /** Bound of the length field before authentication. */
+  /**
+   * The maximum value of a frame's length field before authentication.
+   */
   public static final int LIMIT_BEFORE = 4 << 10;
 
-  /** The same after it, unless a network needs more. */
+  /**
+   * The maximum value of a frame's length field after authentication, unless a network needs more.
+   */
   public static final int LIMIT_AFTER = limitAfter(MAX_PAYLOAD);
 
-  /** Bytes in front of the type. */
+  /**
+   * The size of the length field, which precedes the frame's type.
+   */
   public static final int LENGTH_BYTES = FrameDecoder.LENGTH_BYTES;
 
   /** Longest payload that travels on the control connection. */
@@ -59,10 +71,7 @@ public final class Wire {
   private Wire() {}
 
   /**
-   * Longest payload in an epoch. Certificates come with a block and grow with the committee: from
-   * 159 members on a full block needs more than {@link #MAX_PAYLOAD}. The engine's bound, for
-   * signatures of 64 bytes: four certificates, the groups of a timeout certificate and an
-   * application's header.
+   * Returns the maximum payload length for a block size and a committee size. Certificates travel with a block and grow with the committee: from 159 members on, a full block needs more than {@link #MAX_PAYLOAD}. This is the engine's limit for 64-byte signatures: the block, four certificates, the groups of a timeout certificate and an application's header.
    */
   public static int maxPayload(int blockBytes, int members) {
     int certificates = 4 * (64 * members + 128) + members * (members / 8 + 32);
@@ -89,12 +98,16 @@ public final class Wire {
         .orElse(MAX_PAYLOAD);
   }
 
-  /** Longest length field for payloads of up to so many bytes. */
+  /**
+   * Returns the limit of a frame's length field after authentication, for this maximum payload length.
+   */
   public static int limitAfter(int maxPayload) {
     return maxPayload + 256;
   }
 
-  /** A whole frame. */
+  /**
+   * Encodes a whole frame: length, type and body.
+   */
   public static ByteBuf frame(int type, Bytes body) {
     ByteBuf frame = Unpooled.buffer(LENGTH_BYTES + 1 + body.length());
     frame.writeInt(1 + body.length());

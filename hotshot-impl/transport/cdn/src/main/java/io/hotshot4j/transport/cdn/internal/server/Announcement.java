@@ -4,11 +4,15 @@ import io.netty.buffer.ByteBuf;
 import java.util.Collection;
 import java.util.List;
 
-/** The same frames for many clients, in one buffer for all members and one for all the others. */
+/**
+ * Sends the same frames to many clients, using one shared buffer for the members and one for the non-members.
+ */
 final class Announcement {
   private Announcement() {}
 
-  /** Sends them, after whatever was posted before. */
+  /**
+   * Sends the frames to each client, after whatever was posted to it before, and releases them.
+   */
   static void send(Collection<Session> clients, ByteBuf frames) {
     send(clients.stream().filter(Session::isMember).toList(), frames.duplicate());
     send(clients.stream().filter(client -> !client.isMember()).toList(), frames.duplicate());

@@ -62,7 +62,9 @@ final class ClientAdmission {
     return options.maxObservers(founding.expected());
   }
 
-  /** At the limit, a client is evicted from an address that has at least two more. */
+  /**
+   * Returns whether another observer can be admitted. At the limit, that requires an address with at least two more observers than this client's address, so that one of them can be evicted.
+   */
   private boolean hasCapacityFor(Session session) {
     if (sessions.size() - founding.connected() < maxObservers()) {
       return true;

@@ -14,14 +14,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets from one client the ends that the server lacks, one request at a time, and offers the hub
- * the chain that they make. A client whose ends are not valid keeps its connection: it may run a
- * later release. Touched by the connection's event loop only, except for {@link #letGo}.
+ * Downloads from one client the epoch ends that the server lacks, one request at a time, and offers the resulting chain to the hub. A client whose ends are not valid keeps its connection: it may run a later release. Confined to the connection's event loop, except for {@link #letGo}.
  */
 final class EndsDownload implements UnfinishedFrames.Holder {
   private static final NodeLog LOG = new NodeLog(EndsDownload.class);
 
-  /** So much memory is not counted, and so cannot be denied to the chain of a small network. */
+  /**
+   * A download of up to this size does not count against the shared memory limit, so a small network's chain is never refused.
+   */
   private static final int FREE_BYTES = 16 << 10;
 
   private static final long NO_ROOM_MILLIS = 100;
@@ -32,7 +32,9 @@ final class EndsDownload implements UnfinishedFrames.Holder {
 
   private EpochMessages.@Nullable Latest claimed;
 
-  /** Claims up to this epoch have been dealt with. */
+  /**
+   * The highest epoch already handled; the client's claims up to this epoch are ignored.
+   */
   private long settled = Epoch.FIRST.value();
 
   /** Whether the client's chain is known not to continue the server's. */
@@ -89,7 +91,8 @@ final class EndsDownload implements UnfinishedFrames.Holder {
   /** Returns the chain whose next end is wanted, or null if none is. */
   private @Nullable Chain startingPoint() {
     EpochMessages.Latest latest = claimed;
-    Chain servers = hub.chain(); // First: it may grow by the claimed epoch at any moment.
+    // Read before hub.knows: the hub's chain may reach the claimed epoch at any moment.
+    Chain servers = hub.chain();
     if (latest == null || latest.epoch().value() <= settled || hub.knows(latest)) {
       return null;
     }
@@ -103,7 +106,7 @@ final class EndsDownload implements UnfinishedFrames.Holder {
     if (chain == null) {
       return diverged ? hub.firstEpoch(servers.genesis()) : servers;
     }
-    // Another client may have been faster.
+    // Skip to the server's chain if another client has extended it further meanwhile.
     return !diverged && servers.epoch().compareTo(chain.epoch()) > 0 ? servers : chain;
   }
 
@@ -133,7 +136,9 @@ final class EndsDownload implements UnfinishedFrames.Holder {
         });
   }
 
-  /** Others have waited too long for this one's memory. The client starts again later. */
+  /**
+   * Discards the download, because others have waited too long for its memory. The download starts again later.
+   */
   @Override
   public void letGo() {
     connection.later(0, this::forget);
@@ -181,7 +186,8 @@ final class EndsDownload implements UnfinishedFrames.Holder {
         }
       }
     } finally {
-      // The ends before one that fails are valid, and may be the last that this release can read.
+      // Offer the valid ends even if a later one fails: they may be the last that this release can
+      // read.
       if (reached != before) {
         offer(reached);
       }

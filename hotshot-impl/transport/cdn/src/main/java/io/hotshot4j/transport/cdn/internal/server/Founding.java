@@ -59,7 +59,9 @@ final class Founding {
     return chain == null ? nodes : chain.latest().committee().size();
   }
 
-  /** Of those expected, how many are present. */
+  /**
+   * Returns how many of the expected members are connected.
+   */
   int connected() {
     return chain == null ? Math.min(nodes, candidates().size()) : connected(chain);
   }
@@ -74,8 +76,7 @@ final class Founding {
   }
 
   /**
-   * Returns whether the genesis that this one presents becomes the network's when it joins. A
-   * genesis of another size is adopted only with verified ends that {@linkplain #fits fit}.
+   * Returns whether the genesis that this client presents becomes the network's when the client joins. A genesis with another committee size is adopted only with verified epoch ends that {@linkplain #fits fit}.
    */
   boolean wouldAdopt(Registrant registrant) {
     return chain == null
@@ -83,8 +84,7 @@ final class Founding {
   }
 
   /**
-   * Returns whether this one may start without the start signal. It has run before, and may be a
-   * member of a later epoch; a node gets its stored ends to its transport only when it starts.
+   * Returns whether this client may start without the start signal. Such a client has run before and may be a member of a later epoch, but a node passes its stored epoch ends to its transport only when it starts.
    */
   boolean mayResume(Registrant registrant) {
     return registrant.hasRun()
@@ -94,7 +94,9 @@ final class Founding {
         && objectionToGenesis(registrant).isEmpty();
   }
 
-  /** Why this one cannot join what is known of the network, if so. */
+  /**
+   * Returns the reason to reject a client whose genesis, committee size or chain id conflicts with the network's, if any.
+   */
   Optional<Refusal> objection(Registrant registrant) {
     Optional<Refusal> own = objectionToGenesis(registrant);
     if (own.isPresent() || chain != null) {
@@ -118,13 +120,17 @@ final class Founding {
         .map(refusal -> objectionToSize(registrant).orElse(refusal));
   }
 
-  /** Returns whether this server was started for a network of that size. */
+  /**
+   * Returns whether the chain's first or latest committee has the size that this server was started for.
+   */
   boolean fits(Chain offered) {
     return offered.genesis().committee().size() == nodes
         || offered.latest().committee().size() == nodes;
   }
 
-  /** Catches mistakes. After a change of members, an operator may well give their new number. */
+  /**
+   * Rejects a client if neither its genesis nor its latest committee has the configured size, to catch operator mistakes. After a change of members, an operator may well configure their new number.
+   */
   private Optional<Refusal> objectionToSize(Registrant registrant) {
     int members = registrant.presented().map(one -> one.committee().size()).orElse(nodes);
     if (members == nodes || registrant.latestMembers() == nodes) {
@@ -160,8 +166,7 @@ final class Founding {
   }
 
   /**
-   * Lets one in that nothing speaks against. Gives those who have to go because of the genesis it
-   * brought.
+   * Adds a client that has passed the checks. If its genesis is adopted, returns the clients that conflict with it and must be evicted.
    */
   Map<PublicKey, Refusal> join(Registrant registrant) {
     present.remove(registrant.key());
@@ -187,7 +192,9 @@ final class Founding {
     return evicted;
   }
 
-  /** Its connection is gone. */
+  /**
+   * Removes a client whose connection has closed.
+   */
   void leave(PublicKey key) {
     present.remove(key);
   }
@@ -246,7 +253,9 @@ final class Founding {
     }
   }
 
-  /** Whether it is a member that was there, in this very process, when the network was founded. */
+  /**
+   * Returns whether the client is a member that was connected, from the same process as now, when the network was bootstrapped.
+   */
   boolean isFounder(Registrant registrant) {
     return Objects.equals(founders.get(registrant.key()), registrant.instance());
   }

@@ -12,27 +12,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
 /**
- * The memory for the frames of all clients, those that arrive and those that wait. Members have
- * theirs and everybody else has another: keys cost nothing to make, and whatever is done with them
- * must not cost a member its blocks. A frame is held once, however many wait for it, so queues
- * cannot be added up; the pools know what is taken.
+ * Limits the memory for the incoming and queued frames of all clients. Members and non-members have separate pools: anyone can generate keys, and non-members must not use up the memory for members' blocks. A frame is stored once, however many queues hold it, so usage is read from the pools and not summed over the queues.
  */
 public final class FrameMemory {
   /** The bytes that each member adds to the members' share. */
   public static final long BYTES_PER_MEMBER = 2L << 20;
 
-  /** With direct memory for fewer full blocks, the members' share holds too few of them. */
+  /**
+   * The number of full blocks that direct memory should hold. With less, the members' share is too small.
+   */
   private static final long MIN_BLOCKS = 8;
 
-  /** How long members wait for one of them that does not go on. */
+  /**
+   * How long members wait for memory held by a stalled member before it is disconnected.
+   */
   static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private static final int LARGEST_PART = 64 << 10;
   private static final long OTHERS_BYTES = 64L << 20;
 
   /**
-   * Where they find room who have not proved a key yet: on the heap, so that nobody takes the room
-   * in which a member says who it is. Their frames are short, and their number has a bound.
+   * The frame memory of connections that have not authenticated yet. It is on the heap, so that other traffic cannot use up the memory for a member's handshake. These frames are short, and their number is limited.
    */
   static final FrameRoom HANDSHAKES =
       FrameRoom.of(new UnpooledByteBufAllocator(false), Wire.LIMIT_BEFORE);
@@ -75,9 +75,7 @@ public final class FrameMemory {
   }
 
   /**
-   * As much as is wanted for members, if the JVM allows it: five eighths of its direct memory are
-   * for them, one for the others, the rest is left to sockets and whatever else runs there. Places
-   * in queues are on the heap and have a quarter of it.
+   * Creates pools that fit the JVM's memory. Members get {@code wanted} bytes, up to five eighths of the direct memory, and non-members up to one eighth; the rest is left to sockets and other users. Queue entries may take a quarter of the heap.
    */
   static FrameMemory within(long directBytes, long heapBytes, long wanted, int threads) {
     return new FrameMemory(
@@ -101,7 +99,9 @@ public final class FrameMemory {
     return member ? memberPool : otherPool;
   }
 
-  /** Where the frames of members, or of the others, find room. */
+  /**
+   * Returns the memory for the incoming frames of members, or that for non-members.
+   */
   FrameRoom room(boolean member) {
     return member ? memberRoom : otherRoom;
   }
@@ -120,7 +120,7 @@ public final class FrameMemory {
       shortSince = now;
     }
     boolean isCrowded = sum(sessions, Session::queuedFrames) > maxQueued;
-    // The last part of a frame may be twice as long as what is in it.
+    // Queued bytes count double: a frame's last buffer may be twice as large as its content.
     boolean isTheirs =
         excess > 0 && 2 * sum(others, Session::queuedBytes) >= excess
             || isCrowded && sum(others, Session::queuedFrames) >= maxQueued / 8;

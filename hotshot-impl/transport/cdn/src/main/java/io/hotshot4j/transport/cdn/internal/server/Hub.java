@@ -37,10 +37,14 @@ final class Hub {
   /** How long a client may be silent when another process claims its key. */
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(2);
 
-  /** With more clients than this, news wait for the next round. */
+  /**
+   * With more clients than this, progress and presence updates are batched until the next periodic publish.
+   */
   private static final int FEW = 100;
 
-  /** The most that all handovers keep, and how long they wait for the oldest one beyond that. */
+  /**
+   * The memory limit for all downloads of epoch ends together. At the limit, the oldest download is discarded after {@code HANDOVER_TIMEOUT}.
+   */
   private static final long HANDOVER_BYTES = 16L << 20;
 
   private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(2);
@@ -72,7 +76,9 @@ final class Hub {
   private boolean rerouted;
   private boolean delayOver;
 
-  /** The executor completes what others wait for, outside of the lock. */
+  /**
+   * Creates a hub. The executor completes the start signal's future outside the lock.
+   */
   Hub(ServerSettings options, Trust trust, FrameMemory memory, Executor executor) {
     this.options = options;
     this.trust = trust;
@@ -167,7 +173,9 @@ final class Hub {
     return succession.knows(latest);
   }
 
-  /** A client has proved these epochs; {@code isComplete} if it knows no later one. */
+  /**
+   * Considers a chain of epochs that a client has proved, and follows it if it is chosen. {@code isComplete} is true if the client knows no later epoch.
+   */
   synchronized void offer(Chain offered, boolean isComplete, PublicKey from) {
     succession.offer(offered, isComplete, from);
     if (chain == null && succession.change().isPresent()) {
@@ -188,10 +196,10 @@ final class Hub {
   }
 
   /**
-   * Registers a client; the connection has proved the key.
+   * Registers or refuses a client whose connection has authenticated its key.
    *
-   * @param mayWait whether the client is handing over ends, which may earn it a place
-   * @return false if it has to try again when it has done so
+   * @param mayWait whether the client is still sending epoch ends, which may prove it a member
+   * @return false if the caller must try again after more ends have arrived
    */
   synchronized boolean register(Session session, boolean mayWait) {
     Registrant registrant = session.registrant();
@@ -257,8 +265,7 @@ final class Hub {
   }
 
   /**
-   * Two processes with one key: the one that runs keeps its place for as long as it answers. The
-   * other one comes again, and finds the place free if it does not.
+   * Refuses a second process that uses a connected key, and probes the first. If the first does not answer, it is disconnected, and the second is admitted when it retries.
    */
   private void refuseSecond(Session session, Session running) {
     Registrant registrant = session.registrant();
@@ -354,7 +361,9 @@ final class Hub {
     }
   }
 
-  /** The same bytes for all founders and for all others: a large genesis is long. */
+  /**
+   * Sends the start signal to a client. The frame is encoded once for the founders and once for all others, because a genesis can be large.
+   */
   private void sendStart(Session session) {
     ByteBuf signal =
         startSignals.computeIfAbsent(
@@ -394,7 +403,9 @@ final class Hub {
     }
   }
 
-  /** Tells many clients what has changed since the last time; to be called every now and then. */
+  /**
+   * Sends the batched progress and presence updates and refreshes the routes. Call this periodically.
+   */
   synchronized void publish() {
     if (progressed) {
       progressed = false;
@@ -405,7 +416,9 @@ final class Hub {
     }
   }
 
-  /** A control connection is gone. */
+  /**
+   * Removes a session whose control connection has closed.
+   */
   synchronized void unregister(Session session) {
     if (sessions.get(session.registrant().key()) == session) {
       remove(session);
@@ -452,8 +465,7 @@ final class Hub {
   }
 
   /**
-   * Sets a client's topics. The first time, it is told who is there, and the others of it. Further
-   * answers would pile up for a client that does not read them.
+   * Sets a client's topics. Only the first call sends it the list of connected peers and announces it to them: repeated answers would pile up for a client that does not read them.
    */
   synchronized void subscribe(Session session, List<Topic> topics) {
     if (sessions.get(session.registrant().key()) != session) {
@@ -467,7 +479,9 @@ final class Hub {
     tellPresence();
   }
 
-  /** Lets go of what is kept for clients that come; there are none any more. */
+  /**
+   * Releases the cached start signal frames, once no client can connect any more.
+   */
   synchronized void close() {
     startSignals.values().forEach(ByteBuf::release);
     startSignals.clear();

@@ -21,13 +21,17 @@ final class Presence {
   private final Set<Session> newcomers = new LinkedHashSet<>();
   private final List<Messages.Peer> changes = new ArrayList<>();
 
-  /** A client's transport has started. */
+  /**
+   * Records the arrival of a client whose transport has started.
+   */
   void come(Session session) {
     newcomers.add(session);
     changes.add(new Messages.Peer(session.peer(), true));
   }
 
-  /** One whose transport had started is gone. */
+  /**
+   * Records the departure of a client whose transport had started.
+   */
   void leave(Session session) {
     newcomers.remove(session);
     changes.add(new Messages.Peer(session.peer(), false));
@@ -37,7 +41,9 @@ final class Presence {
     return !changes.isEmpty();
   }
 
-  /** Of all sessions those that have subscribed hear the news, and the newcomers who is there. */
+  /**
+   * Sends the recorded changes to the subscribed sessions. Newcomers get the full list of peers instead.
+   */
   void tell(Collection<Session> sessions) {
     List<Session> present = sessions.stream().filter(one -> one.topics() != null).toList();
     List<Session> settled = present.stream().filter(one -> !newcomers.contains(one)).toList();

@@ -9,15 +9,13 @@ import java.util.Optional;
 /**
  * A client that asks to join the network.
  *
- * @param key proved by its connection
+ * @param key the key that its connection has authenticated
  * @param chainId the chain it was told to join
- * @param instance random, one per client object: tells a lost connection from a lost process
- * @param hasRun whether it holds state of the genesis it presents; without a genesis, that it takes
- *     no place in a network that is founded
+ * @param instance a random value per client object, which distinguishes a reconnect from a restart
+ * @param hasRun whether it holds state of the genesis it presents; if it presents none, true means that it must not become a member of a newly bootstrapped network
  * @param presented the genesis it was given earlier or configured with
  * @param data its contribution to the application's genesis
- * @param latestMembers the size of the latest committee that it claims to know; 0 in the first
- *     epoch
+ * @param latestMembers the size of the latest committee that it claims to know; 0 in the first epoch
  */
 record Registrant(
     PublicKey key,
@@ -28,7 +26,9 @@ record Registrant(
     Bytes data,
     int latestMembers) {
 
-  /** Whether it only wants to follow a network that others begin. */
+  /**
+   * Returns whether the client only wants to observe a network that others bootstrap.
+   */
   boolean onlyObserves() {
     return hasRun && presented.isEmpty();
   }

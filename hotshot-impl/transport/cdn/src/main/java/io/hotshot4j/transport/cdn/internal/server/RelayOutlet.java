@@ -8,8 +8,7 @@ import io.netty.channel.ChannelPromise;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The way out to one client. Its queue is bounded; what does not fit is dropped, and a client whose
- * queue stays full is cut off, so that nobody else ever waits for it.
+ * The outbound queue to one client. The queue is bounded: frames that do not fit are dropped, and a client whose queue stays full is disconnected, so that it never blocks others.
  */
 final class RelayOutlet {
   /** How long a queue may stay full, with blocks of the default size. */
@@ -40,18 +39,16 @@ final class RelayOutlet {
   }
 
   /**
-   * Whether less than an eighth of the queue is taken. Keys cost nothing to make: what they send
-   * must neither crowd out the members' frames nor fill a queue and so have its client cut off.
+   * Returns whether frames from observers may be queued, which is while less than an eighth of the queue is used. Anyone can generate observer keys, so their frames must neither crowd out the members' nor fill a queue and get its client disconnected.
    */
   boolean hasRoomForObservers() {
     return queuedBytes() < channel.config().getWriteBufferHighWaterMark() / 8;
   }
 
   /**
-   * Queues another reference to a frame. Returns whether the caller has to see to the flush, which
-   * it does once for many frames.
+   * Queues a reference to the frame, or drops it if the queue or the sender's share is full. Returns whether the caller must flush, which it does once for many frames.
    *
-   * @param members among whom the last quarter of the queue is shared
+   * @param members the number of members, who share the last quarter of the queue
    */
   boolean write(ByteBuf frame, Session sender, int members) {
     int limit = channel.config().getWriteBufferHighWaterMark();
@@ -70,7 +67,7 @@ final class RelayOutlet {
       return false;
     }
     full = false;
-    // Whose frames they are matters only to a queue that grows.
+    // Track the sender's share only once a quarter of the queue is used.
     channel.write(
         frame.retainedDuplicate(),
         queued < limit / 4 ? channel.voidPromise() : counted(frame.readableBytes(), sender));
@@ -89,8 +86,7 @@ final class RelayOutlet {
   }
 
   /**
-   * Whether the client should be cut off. A larger block takes longer to leave the queue. On a slow
-   * link it takes seconds, so a queue that drops no member's frames is never a reason.
+   * Returns whether the client should be disconnected because its queue has stayed full, or nearly full without progress, for too long. The timeout grows with the block size. On a slow link a block takes seconds to send, so a queue too short to drop members' frames never counts as stuck.
    */
   boolean isStuck(int blockBytes) {
     long now = System.nanoTime();

@@ -27,7 +27,9 @@ public final class RelayServer implements AutoCloseable {
 
   private static final long ROUND_MILLIS = 100;
 
-  /** How long close waits for clients to take the last word. */
+  /**
+   * How long close waits for the shutdown notice to be sent to the clients.
+   */
   private static final long GOODBYE_MILLIS = 500;
 
   private final Loops loops;
@@ -43,10 +45,10 @@ public final class RelayServer implements AutoCloseable {
   }
 
   /**
-   * Listens.
+   * Starts a server that listens on the configured port.
    *
-   * @param frameBytes most that the frames of all clients hold
-   * @throws IOException if the port cannot be had, with a message for the operator
+   * @param frameBytes the memory for the members' frames, as far as the JVM's direct memory allows
+   * @throws IOException if the port cannot be bound, with a message for the operator
    */
   public static RelayServer start(ServerSettings options, Trust trust, long frameBytes)
       throws IOException {
@@ -122,7 +124,9 @@ public final class RelayServer implements AutoCloseable {
     return ((InetSocketAddress) listener.localAddress()).getPort();
   }
 
-  /** How it is doing. */
+  /**
+   * Returns the server's current state and counters.
+   */
   public ServerStatus status() {
     return hub.status();
   }

@@ -37,13 +37,17 @@ import org.jspecify.annotations.Nullable;
 final class ServerConnection extends ChannelInboundHandlerAdapter implements Admissions.Guest {
   private static final NodeLog LOG = new NodeLog(ServerConnection.class);
 
-  /** How long a refused peer has to read why. */
+  /**
+   * How long a refused connection stays open so that the peer can read the reason.
+   */
   private static final long LINGER_MILLIS = 1_000;
 
   private enum State {
     HELLO,
     REGISTER,
-    /** There is no place for the client unless the ends that it is handing over give it one. */
+    /**
+     * Registration is pending: the client is admitted only if the epoch ends that it is sending qualify it.
+     */
     PROVING,
     READY,
     CLOSING
@@ -103,7 +107,9 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     }
   }
 
-  /** Without the moment to read the reason that others get: a flood would live in it. */
+  /**
+   * Sends the refusal and closes at once. Unlike other refusals it does not linger, because a flood would pile up lingering connections.
+   */
   private void turnAwayNow(Refusal refusal) {
     if (state == State.CLOSING) {
       close();
@@ -221,7 +227,9 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     channel.writeAndFlush(Wire.frame(Wire.ACCEPTED, accepted), channel.voidPromise());
   }
 
-  /** Older servers ignore what a ping says, so this needs no other version. */
+  /**
+   * Stores the member data that a ping carries before registration. Older servers ignore a ping's body, so this needs no new protocol version.
+   */
   private void noteData(ByteBuf frame) throws DecodeException {
     if (frame.readableBytes() > Wire.MAX_MEMBER_DATA + Wire.LENGTH_BYTES + 1) {
       throw new DecodeException("member data may have at most " + Wire.MAX_MEMBER_DATA + " bytes");
@@ -304,7 +312,9 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     post(Wire.frame(type, body));
   }
 
-  /** The same for whole frames, which are the connection's from now on. */
+  /**
+   * Sends encoded frames after those posted before, and takes ownership of the buffer. Thread-safe.
+   */
   void post(ByteBuf frames) {
     try {
       channel.eventLoop().execute(() -> channel.writeAndFlush(frames, channel.voidPromise()));
@@ -314,18 +324,23 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     }
   }
 
-  /** A copy in the memory that this connection writes from, which others may share. */
+  /**
+   * Copies the frames into this connection's memory pool, or onto the heap if that is full. Other connections may share the copy.
+   */
   ByteBuf copy(ByteBuf frames) {
     int length = frames.readableBytes();
     try {
       return channel.alloc().directBuffer(length, length).writeBytes(frames);
     } catch (NoRoomException e) {
-      // Each connection finds out for itself, and is closed if there is still no room.
+      // Fall back to the heap. Each connection allocates again when it writes, and is closed if the
+      // pool is still full.
       return Unpooled.copiedBuffer(frames);
     }
   }
 
-  /** Moves to the memory of members, or of the others; any thread. */
+  /**
+   * Switches this connection to the members' memory pool, or to the non-members'. Thread-safe.
+   */
   void serve(boolean member) {
     decoder.moveTo(hub.memory().room(member));
     channel.config().setAllocator(hub.memory().pool(member));
@@ -335,7 +350,9 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     return channel.isActive();
   }
 
-  /** Of the client, for people. */
+  /**
+   * Returns the client's IP address and port, for messages.
+   */
   String address() {
     InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
     return remote.getAddress().getHostAddress() + ":" + remote.getPort();
@@ -352,7 +369,9 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
         });
   }
 
-  /** Says why and closes, from any thread. */
+  /**
+   * Sends the refusal to the client and closes the connection. Thread-safe.
+   */
   void refuse(Refusal refusal) {
     onLoop(() -> refuseNow(refusal));
   }
@@ -371,8 +390,8 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     }
     leave();
     decoder.discard();
-    // Input that nobody has read turns a close into a reset, and a reset overtakes the reason: the
-    // peer gets a moment to read it and to close first.
+    // Shut down only the output, and give the peer time to read the reason and close first. Closing
+    // with unread input causes a TCP reset, which can overtake the reason.
     channel
         .writeAndFlush(closing(refusal))
         .addListener(done -> ((DuplexChannel) channel).shutdownOutput());
@@ -380,12 +399,16 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     channel.eventLoop().schedule(this::close, linger, TimeUnit.MILLISECONDS);
   }
 
-  /** Closes without a word, from any thread. */
+  /**
+   * Closes the connection without sending a reason. Thread-safe.
+   */
   void close() {
     channel.close();
   }
 
-  /** The client does not keep up. */
+  /**
+   * Disconnects a client that does not keep up, and logs and counts it as slow.
+   */
   void cutOff(String why) {
     hub.counters().slowClients.increment();
     LOG.get()
@@ -393,7 +416,9 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     close();
   }
 
-  /** Says goodbye as the server closes. */
+  /**
+   * Sends a shutdown notice and closes the connection.
+   */
   void sayGoodbye() {
     onLoop(
         () -> {

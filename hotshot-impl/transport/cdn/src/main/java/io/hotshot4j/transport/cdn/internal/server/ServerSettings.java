@@ -34,7 +34,9 @@ public record ServerSettings(
     LinkSettings link,
     IntFunction<Admissions.Limits> connections,
     int threads) {
-  /** Returns how many may connect besides these members; every client needs two connections. */
+  /**
+   * Returns the maximum number of observers for a committee of this size. Every client needs two connections.
+   */
   int maxObservers(int members) {
     Admissions.Limits limits = connections.apply(members);
     return Math.max(0, (limits.total() - limits.handshakes()) / 2 - members);

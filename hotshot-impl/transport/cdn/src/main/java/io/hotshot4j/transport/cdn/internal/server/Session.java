@@ -51,7 +51,9 @@ final class Session {
     return !registrant.instance().equals(newcomer.instance());
   }
 
-  /** Another process claims the key; says whether it is the first time. Under the hub's lock. */
+  /**
+   * Records that another process claims this key, and returns whether that is the first time. Call this under the hub's lock.
+   */
   boolean contest() {
     boolean first = !contested;
     contested = true;
@@ -62,7 +64,9 @@ final class Session {
     return peer;
   }
 
-  /** The bytes of the key; not to be written. */
+  /**
+   * Returns the bytes of the client's key. The caller must not modify them.
+   */
   byte[] key() {
     return key;
   }
@@ -82,7 +86,9 @@ final class Session {
     }
   }
 
-  /** Null until its transport has started. */
+  /**
+   * Returns the subscribed topics, or null until the client's transport has started.
+   */
   @Nullable List<Topic> topics() {
     return topics;
   }
@@ -97,7 +103,9 @@ final class Session {
     return control.outlet().queuedBytes() + (second == null ? 0 : second.outlet().queuedBytes());
   }
 
-  /** Frames that wait for it on both connections. */
+  /**
+   * Returns the number of frames queued for the client on both connections.
+   */
   long queuedFrames() {
     ServerConnection second = bulk;
     return (long) control.outlet().queuedFrames()
@@ -122,7 +130,9 @@ final class Session {
     }
   }
 
-  /** Returns the connection for a frame to this client, whichever the sender has used. */
+  /**
+   * Chooses the control or the bulk connection for a frame to this client, regardless of the lane that the sender used.
+   */
   @Nullable ServerConnection connectionFor(ByteBuf frame, RelayHeader header, Session sender) {
     ServerConnection second = bulk;
     int length = header.payloadLength();

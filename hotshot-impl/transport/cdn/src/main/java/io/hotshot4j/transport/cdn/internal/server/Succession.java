@@ -26,7 +26,9 @@ final class Succession {
   private final Founding founding;
   private final LogBudget lines;
 
-  /** Null until an end has been accepted. */
+  /**
+   * The preferred chain, which was seen first; null until an epoch end has been accepted.
+   */
   private @Nullable Chain first;
 
   private @Nullable Chain second;

@@ -20,7 +20,9 @@ import java.util.SortedMap;
  * @param checkpoint the hash of a block that ended an epoch; no chain without it is followed
  */
 public record Trust(Verifier verifier, QuorumScheme quorums, Optional<Hash> checkpoint) {
-  /** For a network whose certificates are lists of signatures, without a checkpoint. */
+  /**
+   * Returns the settings for a network whose certificates are lists of signatures, without a checkpoint.
+   */
   public static Trust of(Verifier verifier) {
     return new Trust(verifier, new Lists(verifier), Optional.empty());
   }

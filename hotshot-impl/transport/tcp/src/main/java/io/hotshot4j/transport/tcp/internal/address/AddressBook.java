@@ -37,7 +37,9 @@ public final class AddressBook {
     return Optional.ofNullable(entries.get(member)).map(Entry::record);
   }
 
-  /** Forgets all other peers. */
+  /**
+   * Removes the records of peers that do not match the predicate.
+   */
   public void retain(Predicate<PeerId> isMember) {
     entries.keySet().removeIf(isMember.negate());
   }

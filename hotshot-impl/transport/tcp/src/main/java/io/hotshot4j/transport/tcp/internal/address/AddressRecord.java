@@ -14,7 +14,7 @@ import java.util.List;
 /**
  * Where a member listens, signed by that member so that anyone may pass it on.
  *
- * @param sequence the higher one replaces the lower
+ * @param sequence the record's version; a record with a higher one replaces this one
  * @param admitsObservers whether non-members may connect
  */
 public record AddressRecord(

@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Pairs the frames that one peer has sent over both transports. A frame cancels one equal frame
- * from the other transport, so retransmissions still arrive. Whole frames are compared: with a
- * checksum, a relay could cancel a frame by sending another. One thread at a time.
+ * Detects the frames that one peer has sent over both transports. A frame cancels only one equal frame from the other transport, so retransmissions still arrive. Whole frames are compared: with a checksum, a relay could cancel a frame by sending another. Not thread-safe.
  */
 final class Duplicates {
   static final long WINDOW_NANOS = 2_000_000_000L;
@@ -22,7 +20,9 @@ final class Duplicates {
 
   private record Seen(ByteBuffer frame, long nanos) {}
 
-  /** All peers share {@code freeBytes}. Without room, a duplicate is delivered. */
+  /**
+   * Creates a detector that draws on {@code freeBytes}, the memory budget of all peers. If that is used up, frames are not remembered and their duplicates are delivered.
+   */
   Duplicates(AtomicLong freeBytes) {
     this.freeBytes = freeBytes;
   }

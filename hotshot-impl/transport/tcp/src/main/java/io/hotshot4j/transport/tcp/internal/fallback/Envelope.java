@@ -42,7 +42,9 @@ final class Envelope {
     return frame.putLong(MAGIC).put(kind).put(body.duplicate()).flip();
   }
 
-  /** Returns a frame of the engine as it has to be sent. */
+  /**
+   * Returns an engine frame ready to send: wrapped in an {@code ESCAPED} envelope if it looks like an envelope, otherwise unchanged.
+   */
   static ByteBuffer escape(ByteBuffer frame) {
     return isOne(frame) ? of(ESCAPED, frame) : frame;
   }

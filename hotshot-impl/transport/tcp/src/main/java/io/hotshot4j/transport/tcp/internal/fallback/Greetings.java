@@ -21,7 +21,9 @@ final class Greetings {
   /** The minimum time between a node's greetings, however many peers ask for one. */
   private static final long MIN_PAUSE_NANOS = 500_000_000L;
 
-  /** A greeting may be lost. It is repeated after pauses that double up to this. */
+  /**
+   * The maximum interval between greetings. They may be lost, so they are repeated at intervals that double up to this.
+   */
   private static final long LONGEST_PAUSE_NANOS = 32_000_000_000L;
 
   private static final int LONGEST_ANNOUNCEMENT = 4 << 10;
@@ -44,12 +46,16 @@ final class Greetings {
     this.sentNanos = now - MIN_PAUSE_NANOS;
   }
 
-  /** The second transport has connected, and this node may have missed greetings. Any thread. */
+  /**
+   * Makes the next greeting request the peers' greetings, which this node may have missed before the second transport connected. Thread-safe.
+   */
   void onConnected() {
     mustAsk.set(true);
   }
 
-  /** Any thread. */
+  /**
+   * Passes a peer's announcement to the directory, and notes whether the peer requests a greeting. Thread-safe.
+   */
   void onGreeting(PeerId from, ByteBuffer body) {
     if (body.hasRemaining() && body.remaining() <= LONGEST_ANNOUNCEMENT) {
       if (body.get() != 0) {
@@ -59,7 +65,9 @@ final class Greetings {
     }
   }
 
-  /** Nodes that nobody connects to only ask, so that many observers cause little traffic. */
+  /**
+   * Broadcasts a greeting if one is due. A node with no announcement and no direct peers only requests greetings, and neither answers nor repeats, so that many observers cause little traffic.
+   */
   void tick(long now, boolean hasDirectPeers) {
     if (now - sentNanos < MIN_PAUSE_NANOS) {
       return;

@@ -1,15 +1,16 @@
 package io.hotshot4j.transport.tcp.internal.fallback;
 
 /**
- * Probes the first path to one peer, and doubts it while an answer is overdue. The timeout follows
- * the measured round trips, as TCP's does (RFC 6298). Any thread.
+ * Probes the first transport's path to one peer, and marks it as in doubt while an answer is overdue. The timeout follows the measured round trips, as TCP's does (RFC 6298). Thread-safe.
  */
 final class RoundTrips {
   private static final long MILLISECOND = 1_000_000L;
   static final long BUSY_INTERVAL = 200 * MILLISECOND;
   static final long IDLE_INTERVAL = 1_000 * MILLISECOND;
 
-  /** Shorter pauses of a process are common, and sending twice would not help then. */
+  /**
+   * The minimum margin of the timeout over the smoothed round trip. Shorter process pauses are common, and sending over both transports would not help then.
+   */
   static final long MIN_TIMEOUT = 150 * MILLISECOND;
 
   static final long FIRST_TIMEOUT = 500 * MILLISECOND;
@@ -41,7 +42,9 @@ final class RoundTrips {
     }
   }
 
-  /** Updates the doubt, and returns whether to send a probe now. */
+  /**
+   * Marks the path as in doubt if an answer is overdue, and returns whether to send a probe now.
+   */
   synchronized boolean isProbeDue(long now) {
     if (isWaiting && now - unansweredSince > timeout()) {
       isInDoubt = true;
@@ -58,7 +61,9 @@ final class RoundTrips {
     return true;
   }
 
-  /** Only an answer that comes in time ends a doubt, not one that has waited out a failure. */
+  /**
+   * Records the answer to a probe and updates the round-trip estimate. Only an answer within the timeout clears the doubt, not one that was delayed by an outage.
+   */
   synchronized void onAnswer(long sentAt, long now) {
     long sample = now - sentAt;
     if (sample < 0 || sentAt - probedAt > 0) {
@@ -73,7 +78,9 @@ final class RoundTrips {
     }
   }
 
-  /** Returns whether to answer the peer's probe: on average, at most twice as often as is due. */
+  /**
+   * Returns whether to answer the peer's probe. Answers are limited to an average of two per {@code BUSY_INTERVAL}.
+   */
   synchronized boolean mayAnswer(long now) {
     if (answeredAt - now > 0) {
       return false;

@@ -5,16 +5,21 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** How one peer is reached. Written under the peer's lock; any thread reads the volatile fields. */
 final class Route {
-  /** Larger frames take one transport only. */
+  /**
+   * The largest frame that counts as small. Larger frames normally take only one transport.
+   */
   static final int SMALL_BYTES = 16 << 10;
 
   private static final long SECOND_NANOS = 1_000_000_000L;
 
-  /** Large frames are remembered only for so long after the second transport has delivered any. */
+  /**
+   * Large frames are remembered for duplicate detection only this long after the last frame from the second transport.
+   */
   private static final long RECENT_NANOS = 5 * SECOND_NANOS;
 
-  // The traffic per second that the second transport may add while the first works. It does not
-  // prove a frame's sender, so it must not be able to use up that peer's quota in the engine.
+  // The frames and bytes per second accepted from the second transport while the first works. The
+  // second does not authenticate senders, so it must not be able to use up a peer's quota in the
+  // engine.
   private static final int EXTRA_FRAMES = 100;
   private static final int EXTRA_BYTES = 4 << 20;
 
@@ -24,7 +29,9 @@ final class Route {
   /** Whether the peer has a fallback transport too. Any other would not understand a probe. */
   volatile boolean hasGreeted;
 
-  /** Whether the first transport has confirmed that. A relay can forge a greeting. */
+  /**
+   * Whether the peer has sent a fallback frame, such as a probe, over the first transport. A greeting alone proves nothing, because a relay can forge it.
+   */
   volatile boolean answersProbes;
 
   volatile RoundTrips roundTrips;
@@ -72,7 +79,9 @@ final class Route {
     return hasRoom;
   }
 
-  /** The engine has accepted a frame. */
+  /**
+   * Remembers a frame that the engine has accepted, if a duplicate may arrive over the other transport.
+   */
   void onDelivered(boolean isFirst, ByteBuffer frame, long now) {
     boolean mayRecur = frame.remaining() <= SMALL_BYTES || now - secondNanos < RECENT_NANOS;
     if (hasFirst && hasSecond && mayRecur) {

@@ -38,12 +38,16 @@ public final class Router {
   private final AtomicLong freeBytes = new AtomicLong(DUPLICATE_BYTES);
   private final AtomicInteger secondPeers = new AtomicInteger();
 
-  /** The peers of the first transport, which are few, and how many only the second one has. */
+  /**
+   * The routes of the few peers that the first transport reaches. {@code indirect} counts those that only the second reaches.
+   */
   private final Map<PeerId, Route> direct = new ConcurrentHashMap<>();
 
   private final AtomicInteger indirect = new AtomicInteger();
 
-  /** The engine expects the calls for one peer to be serial. */
+  /**
+   * Striped locks that serialize the handler calls for each peer, as the engine expects.
+   */
   private final List<ReentrantLock> locks =
       Stream.generate(ReentrantLock::new).limit(LOCKS).toList();
 
@@ -102,7 +106,9 @@ public final class Router {
     return locks.get(Math.floorMod(peer.hashCode(), LOCKS));
   }
 
-  /** Gives up at the close: the holder may be a callback that closes and waits for this thread. */
+  /**
+   * Acquires the peer's lock, or returns false once the router is closed. The holder may be a callback that closes the transport and waits for this thread.
+   */
   private boolean lock(PeerId peer) {
     ReentrantLock lock = lockOf(peer);
     boolean wasInterrupted = false;
@@ -171,7 +177,9 @@ public final class Router {
     }
   }
 
-  /** Unknown kinds are ignored, because they may come from a later release. */
+  /**
+   * Handles a greeting, a probe or a probe's answer. Unknown kinds are ignored, because they may come from a later release.
+   */
   private void onOwnFrame(boolean isFirst, PeerId from, byte kind, ByteBuffer body) {
     long now = nanoTime.getAsLong();
     Route route = routes.get(from);
@@ -194,7 +202,9 @@ public final class Router {
     }
   }
 
-  /** Greets and probes. One thread at a time. */
+  /**
+   * Sends the greetings and probes that are due, and expires remembered frames. Must not be called concurrently.
+   */
   public void tick() {
     long now = nanoTime.getAsLong();
     greetings.tick(now, !direct.isEmpty());
@@ -240,7 +250,9 @@ public final class Router {
         : running(over.send(to, frame));
   }
 
-  /** Peers that are reached directly never depend on the second transport for a broadcast. */
+  /**
+   * Broadcasts over the first transport, and also over the second if that fails or any peer needs it. Directly reached peers therefore never depend on the second transport for a broadcast.
+   */
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
     ByteBuffer escaped = Envelope.escape(frame);
     SendResult result = broadcast(first, topic, escaped);
@@ -258,7 +270,9 @@ public final class Router {
         : running(over.broadcast(topic, frame));
   }
 
-  /** One transport that is closed, or not started yet, does not make the pair closed. */
+  /**
+   * Maps {@code CLOSED} to {@code UNREACHABLE}: one transport that is closed, or not started yet, does not make the pair closed.
+   */
   private static SendResult running(SendResult result) {
     return result == SendResult.CLOSED ? SendResult.UNREACHABLE : result;
   }
@@ -267,7 +281,9 @@ public final class Router {
     return one == SendResult.SENT || other == SendResult.UNREACHABLE ? one : other;
   }
 
-  /** A transport that has not admitted a peer gives it no rights over the other one. */
+  /**
+   * Returns whether the observer may submit transactions. Only a transport on which it is present can grant that.
+   */
   public boolean maySubmit(PeerId observer) {
     Route route = routes.get(observer);
     return route != null

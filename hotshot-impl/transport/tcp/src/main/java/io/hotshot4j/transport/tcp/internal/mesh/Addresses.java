@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Learns, passes on and stores the members' addresses. Event loop only, unless stated otherwise.
  */
 final class Addresses {
-  /** Changes are stored together, so that no member can keep the disk busy. */
+  /**
+   * The minimum interval between writes of the address file, so that no member can keep the disk busy.
+   */
   private static final long STORE_NANOS = 500_000_000L;
 
   private final Settings settings;
@@ -31,7 +33,9 @@ final class Addresses {
   private final Executor disk;
   private final AddressBook book;
 
-  /** In order of arrival, so that every member gets its turn. Guarded by itself. */
+  /**
+   * The unverified records from another transport, in order of arrival so that no member is starved. Guarded by itself.
+   */
   private final Map<PeerId, AddressRecord> offered = new LinkedHashMap<>();
 
   private volatile @Nullable AddressRecord own;
@@ -68,7 +72,8 @@ final class Addresses {
       own = known.get();
       return CompletableFuture.completedStage(null);
     }
-    // The clock only spares a node that has lost its file the detour of being told its old record.
+    // Use the clock so that a node that has lost its file supersedes its old record without first
+    // learning it from a peer. Correctness does not depend on the clock.
     long sequence =
         Math.max(System.currentTimeMillis(), known.map(last -> last.sequence() + 1).orElse(0L));
     isSigning = true;
@@ -87,14 +92,18 @@ final class Addresses {
     return Optional.ofNullable(own);
   }
 
-  /** Returns whether a record is worth the time that its verification takes. */
+  /**
+   * Returns whether a record is worth verifying: it is newer than the known one, and belongs to a member or to this node.
+   */
   boolean isNews(AddressRecord record, Roster roster) {
     boolean isWanted =
         record.key().equals(identity.self) ? !isSigning : roster.isMember(record.key());
     return isWanted && book.isNewer(record);
   }
 
-  /** Verifies and stores such a record. If it is an outdated one of this node, replaces it. */
+  /**
+   * Verifies and stores a record. If it is an outdated record of this node, signs a new one to replace it.
+   */
   void learn(AddressRecord record) {
     if (book.add(record) && record.key().equals(identity.self)) {
       var unused = announce();

@@ -34,7 +34,9 @@ import org.jspecify.annotations.Nullable;
 final class Dialing {
   private static final NodeLog LOG = new NodeLog(Dialing.class);
 
-  /** The higher key waits, so that two members rarely dial each other at once. */
+  /**
+   * How long the node with the higher key waits before it dials, so that two members rarely dial each other at once.
+   */
   private static final long YIELD_NANOS = 300_000_000L;
 
   /** The longest time between two attempts to connect to an address. */
@@ -54,7 +56,9 @@ final class Dialing {
     final boolean isConfigured;
     final Backoff backoff = new Backoff(100, 2_000);
 
-    /** A refusal has cost both ends a handshake, and its reason rarely goes away at once. */
+    /**
+     * The longer backoff after a refusal, which costs both ends a handshake and whose cause rarely goes away at once.
+     */
     final Backoff afterRefusal = new Backoff(500, LONGEST_PAUSE.toMillis());
 
     /** The latest failure at each endpoint since the peer last answered. */
@@ -65,10 +69,14 @@ final class Dialing {
     /** The member, or the peer that last answered at a configured address. */
     @Nullable PeerId key;
 
-    /** Selects the endpoint, and then the address of a name that has several. */
+    /**
+     * Counts failed attempts, to rotate through the endpoints and through the addresses of a host name.
+     */
     int failures;
 
-    /** Every other attempt goes here, so that useless endpoints do not prolong an outage. */
+    /**
+     * The endpoint that last answered. Every second attempt uses it, so that useless endpoints do not prolong an outage.
+     */
     @Nullable Endpoint answered;
 
     boolean skipsAnswered;
@@ -132,7 +140,9 @@ final class Dialing {
     }
   }
 
-  /** Loopback is meant for the member's own machine, so it counts only if there is nothing else. */
+  /**
+   * Returns the announced endpoints without the loopback ones, unless there are no others. Loopback works only on the member's own machine.
+   */
   static List<Endpoint> worthDialing(List<Endpoint> announced) {
     List<Endpoint> others =
         announced.stream()
@@ -176,7 +186,7 @@ final class Dialing {
   }
 
   /**
-   * Each attempt looks the name up again, on a thread of its own: one slow name delays no other.
+   * Resolves the host and then connects. Each attempt looks a name up again, on its own thread, so that one slow name delays no other.
    */
   private void resolve(Target target, Link.Purpose purpose) {
     Routes.literal(purpose.at().host())
@@ -227,7 +237,9 @@ final class Dialing {
             why -> failed(target, purpose, why, target.backoff));
   }
 
-  /** The bulk connection follows at once, to the same address. */
+  /**
+   * Records a link's successful handshake and dials what is still missing, so that the bulk connection follows at once to the same address.
+   */
   void onIdentified(Link link) {
     failures.onAdmitted();
     Target target = attempts.remove(link);

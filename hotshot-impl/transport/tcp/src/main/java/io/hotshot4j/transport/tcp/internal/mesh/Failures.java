@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 final class Failures {
   private static final int MAX_LINES = 3;
 
-  /** A peer that keeps dialing is refused again within this time. */
+  /**
+   * How long a refused inbound connection is reported. A peer that keeps dialing is refused again within this time.
+   */
   private static final long INBOUND_NANOS = 15_000_000_000L;
 
   private Optional<String> inbound = Optional.empty();
@@ -27,7 +29,9 @@ final class Failures {
     }
   }
 
-  /** A node that dials nobody learns only this way what is wrong. */
+  /**
+   * Records a refused inbound connection, which is the only diagnostic for a node that dials nobody.
+   */
   void onRefused(String remote, String why, long now) {
     String host = remote.replaceAll("^.*/|:\\d+$", "");
     inbound = Optional.of("no connection with a peer that dialed from " + host + ": " + why);
@@ -38,7 +42,9 @@ final class Failures {
     inbound = Optional.empty();
   }
 
-  /** A refusal comes first, because it shows that the peer runs and says what to change. */
+  /**
+   * Returns up to three lines that describe the failures. Refusals come first, because they show that the peer is running and say what to change.
+   */
   List<String> lines(Stream<Failure> dialed, long now) {
     List<String> refused = new ArrayList<>();
     List<String> unreachable = new ArrayList<>();
@@ -64,7 +70,9 @@ final class Failures {
         .formatted(Setting.PEERS, Setting.PEER_HOST, Setting.PEER_PORT, Setting.PEER_ADDRESS);
   }
 
-  /** A peer's word does not prove which end is wrong, so this never advises discarding data. */
+  /**
+   * Returns the advice to append to a refusal, or an empty string. It never advises discarding data, because a peer's claim does not prove which end is wrong.
+   */
   private static String ifRefused(String line) {
     if (line.endsWith(Refusals.OTHER_GENESIS)) {
       return " (check the address, and compare %s on both nodes)".formatted(Setting.GENESIS);

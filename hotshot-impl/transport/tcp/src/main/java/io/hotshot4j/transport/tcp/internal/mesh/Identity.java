@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Signs what this node declares its own, and verifies the same of others. Any thread. */
+/**
+ * Signs this node's transport keys and address records, and verifies those of peers. Thread-safe.
+ */
 final class Identity {
   final PeerId self;
   private final Genesis genesis;
@@ -39,7 +41,9 @@ final class Identity {
     this.crypto = crypto;
   }
 
-  /** These signatures serve all peers, so outsiders cannot keep a hardware signer busy. */
+  /**
+   * Signs this process's TLS key and exchange key with the node's key. The signatures are reused for all peers, so outsiders cannot keep a hardware signer busy.
+   */
   CompletionStage<Credentials> certify(Keys keys) {
     return sign(Hello.subject(keys.tls().fingerprint()))
         .thenCompose(signature -> certify(keys, signature));

@@ -59,7 +59,9 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
   private static final int BULK_QUEUE_FRAMES = 3;
   private static final int READS_PER_TURN = 4;
 
-  /** Frames are handed to the engine, so each is an array of its own. */
+  /**
+   * Allocates incoming frames as unpooled heap arrays, because they are handed to the engine.
+   */
   static final UnpooledByteBufAllocator HEAP = new UnpooledByteBufAllocator(false);
 
   /** The resources that all links of a node share. */
@@ -72,29 +74,39 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
       Owner owner) {}
 
   interface Owner {
-    /** Returns whether a key may not connect at all, not even for a visit. */
+    /**
+     * Returns whether a key may not connect at all, not even just to exchange epoch ends.
+     */
     boolean isDenied(PeerId key);
 
     /** Returns why a peer that claims this key must not connect, before its claim is verified. */
     Optional<String> objectionTo(Link link, PeerId key);
 
-    /** The same once it is verified. */
+    /**
+     * Returns why a peer must not connect with this key, after its claim to the key is verified.
+     */
     Optional<String> conflictWith(Link link, PeerId key);
 
     /** Returns the number of the latest epoch that this node knows. */
     long epoch();
 
-    /** A key that is not admitted claims this epoch, or 0 if its release states none. */
+    /**
+     * Reports the epoch that a peer which is not admitted claims to know, or 0 if its release states none.
+     */
     void onUnadmitted(long epoch);
 
     void onIdentified(Link link);
 
-    /** The link serves only to exchange the ends of epochs with a peer that claims this one. */
+    /**
+     * Reports a visit: a link that serves only to exchange epoch ends with a peer that claims to know {@code epoch}.
+     */
     void onVisit(Link link, long epoch, String whyRefused);
 
     void onFrame(Link link, int type, ByteBuffer body) throws DecodeException;
 
-    /** The last call for every link. */
+    /**
+     * Reports that the link has closed. This is the last callback for every link.
+     */
     void onClosed(Link link);
   }
 
@@ -120,7 +132,9 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
   private @Nullable String closeReason;
   private boolean isRefused;
 
-  /** Relayed pieces have a queue of their own, so that they never displace this node's frames. */
+  /**
+   * The state of a link whose peer is identified. Relayed pieces have their own queue, so that they never displace this node's frames.
+   */
   private record Identified(
       PeerId peer, int version, Lane lane, SendQueue own, SendQueue relayed) {}
 
@@ -295,7 +309,7 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
 
   private Optional<String> mismatch(Hello hello) {
     Identity identity = shared.identity();
-    // This comes first, because nothing else about the wrong node matters.
+    // Check first that the intended node was reached; if not, other mismatches are irrelevant.
     if (hello.expected().filter(key -> !key.equals(identity.self)).isPresent()
         || purpose.flatMap(Purpose::expected).filter(key -> !key.equals(hello.key())).isPresent()) {
       return Optional.of(Refusals.OTHER_NODE);
@@ -339,7 +353,9 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
     decoder.moveTo(room);
   }
 
-  /** Queues a frame, and returns how many older ones had to go. Any thread. */
+  /**
+   * Queues a frame, dropping the oldest ones if the queue is full, and returns how many were dropped. Thread-safe.
+   */
   int send(Outgoing frame) {
     return identified().own().offerNewest(frame);
   }

@@ -38,14 +38,18 @@ final class Listener {
   private static final int BACKLOG = 1024;
   private static final long SETTLED_SECONDS = 10;
 
-  /** Names that resolve so quickly spare the node a move. The start waits for no others. */
+  /**
+   * How long the start waits for name lookups. If a name resolves later, the listener may have to rebind.
+   */
   private static final long LOOKUP_NANOS = 250_000_000L;
 
   private static final int MAX_HANDSHAKES = 512;
 
   private final int maxHandshakes = Math.min(MAX_HANDSHAKES, OpenFiles.ofProcess().forHandshakes());
 
-  /** Identified peers are bounded by the committee and the number of observers. */
+  /**
+   * Limits only handshakes: identified peers are already limited by the committee and the number of observers.
+   */
   final Admissions admissions =
       new Admissions(
           new Admissions.Limits(
@@ -206,7 +210,9 @@ final class Listener {
         .orElse(true);
   }
 
-  /** Blocks, so it has a thread of its own. */
+  /**
+   * Looks up the routes and interfaces, and applies them on the event loop. Runs on its own thread because it blocks.
+   */
   private void look(Runnable onNewAddresses) {
     Routes routes = Routes.find(settings);
     List<InetAddress> own = Interfaces.all();
@@ -235,7 +241,9 @@ final class Listener {
         .ifPresentOrElse(host -> moveTo(host, finish), finish);
   }
 
-  /** Connections that are open stay open. */
+  /**
+   * Rebinds the listening port to another interface, and then runs {@code then}. Open connections stay open.
+   */
   private void moveTo(InetAddress host, Runnable then) {
     ChannelFuture binding = bind(host, bound.getPort());
     binding.addListener(

@@ -51,7 +51,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the parts of one node's mesh, and takes calls from other threads to them. */
+/**
+ * The mesh transport of one node. Creates its components, and passes calls from other threads on to them.
+ */
 public final class Mesh implements ReportingTransport, Directory {
   /** The components that the event loop uses. */
   record Parts(
@@ -301,7 +303,9 @@ public final class Mesh implements ReportingTransport, Directory {
     return parts.visits().send(to, frame);
   }
 
-  /** Peers can dial this node before it dials them only if its port or address is fixed. */
+  /**
+   * Returns how long after the start a peer may still appear: forever until all known addresses have answered. After that, the longest dial backoff if this node's port or address is fixed, since only then can peers dial it first; otherwise zero.
+   */
   @Override
   public Duration discoveryTime() {
     PeerLinks running = links;
@@ -342,7 +346,7 @@ public final class Mesh implements ReportingTransport, Directory {
         parts.addresses().offer(record);
       }
     } catch (DecodeException e) {
-      // It is empty, or from a later release.
+      // Ignore the announcement: it is empty, or from a later release.
     }
   }
 

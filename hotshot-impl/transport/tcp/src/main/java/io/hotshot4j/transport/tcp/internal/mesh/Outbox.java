@@ -17,13 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** Puts frames into the peers' queues, within the share of non-members. Any thread. */
+/**
+ * Puts frames into the peers' send queues, and limits the bandwidth of non-members. Thread-safe.
+ */
 final class Outbox {
   /** The share of this node's uplink for all non-members together. */
   private static final double OBSERVER_BYTES_PER_SECOND = 8 << 20;
 
   /**
-   * A broadcast reads this once, so it misses no peer that moves from one group to another.
+   * An immutable snapshot of the reachable peers. A broadcast reads it once, so it misses no peer that moves from one group to another.
    *
    * @param paths the members whose frames take a relay, even if they still have a connection
    */
@@ -35,7 +37,8 @@ final class Outbox {
   private final DataBudget budget;
   private volatile Recipients recipients = new Recipients(List.of(), Map.of(), List.of());
 
-  // Guarded by this. A frame may overdraw the balance, so that frames of any length pass.
+  // Guarded by this. The non-members' token bucket. A frame may overdraw it, so that frames of any
+  // length can pass.
   private double balance = OBSERVER_BYTES_PER_SECOND;
   private long refilledNanos;
   private int turn;
@@ -48,7 +51,9 @@ final class Outbox {
     this.refilledNanos = nanoTime.getAsLong();
   }
 
-  /** A peer has come, gone or changed its role. Event loop only. */
+  /**
+   * Rebuilds the recipients after a peer has connected, left or changed its role. Event loop only.
+   */
   void update() {
     publish(recipients.paths());
   }
@@ -99,13 +104,17 @@ final class Outbox {
     return SendResult.SENT;
   }
 
-  /** All peers share the uplink, and therefore one budget for data on their control lanes. */
+  /**
+   * Returns a frame's lane, moving small data frames to the bulk lane when the control lanes' data budget is used up. All peers share one budget, because they share the uplink.
+   */
   private Lane laneOf(Outgoing frame) {
     boolean isSmallData = frame.lane() == Lane.CONTROL && frame.type() == Wire.DATA;
     return isSmallData && !budget.admits(frame.payload()) ? Lane.BULK : frame.lane();
   }
 
-  /** Event loop only. */
+  /**
+   * Queues another member's frame on the peer's bulk link, and returns whether it was queued. Event loop only.
+   */
   boolean relay(PeerId to, Outgoing frame) {
     Peer peer = peers.get(to);
     Link link = peer == null ? null : peer.link(Lane.BULK);
@@ -137,7 +146,9 @@ final class Outbox {
     return SendResult.SENT;
   }
 
-  /** Members behind a relay get whole frames, and take no part in the exchange of pieces. */
+  /**
+   * Broadcasts to the members that are reached through a relay. They get whole frames, and take no part in the exchange of pieces.
+   */
   private void sendOnPaths(Map<PeerId, Path> paths, Topic topic, Outgoing frame) {
     Bytes payload = Bytes.wrap(frame.payload());
     Hash digest = Sha256.hash(payload);
@@ -157,7 +168,9 @@ final class Outbox {
     }
   }
 
-  /** Non-members take turns at being first, so that all suffer alike when their share runs out. */
+  /**
+   * Returns the index of the non-member to serve first. It rotates, so that drops are spread evenly when their bandwidth runs out.
+   */
   private synchronized int nextTurn(int count) {
     turn = (turn + 1) % count;
     return turn;

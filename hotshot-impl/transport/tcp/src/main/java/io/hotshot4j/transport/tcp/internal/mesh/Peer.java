@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  * take the newer. The event loop changes this, and any thread may read its volatile fields.
  */
 final class Peer {
-  /** A peer that has just connected is probably about to connect to the other members too. */
+  /**
+   * The ticks that a peer must be present before it is used for relaying. A peer that has just connected is probably still connecting to the other members.
+   */
   private static final int SETTLED_TICKS = 10;
 
   final PeerId id;
@@ -33,7 +35,9 @@ final class Peer {
   /** Whether the peer has said that this node may not submit. */
   boolean refusesTransactions;
 
-  /** Whether the log names this key as that of a non-member. */
+  /**
+   * Whether this peer's admission as a non-member has been logged.
+   */
   boolean isLogged;
 
   /** Whether a ping was overdue at the last tick, on a connection that frames take. */
@@ -92,7 +96,9 @@ final class Peer {
     return links.stream().filter(link -> link.lane() == lane).reduce((a, b) -> b).orElse(null);
   }
 
-  /** Sends {@link #maySubmit} if it is news, in a ping, whose body earlier releases ignore. */
+  /**
+   * Sends {@link #maySubmit} to the peer if it has changed. It travels in the body of a ping, which earlier releases ignore.
+   */
   void tellRights() {
     Link link = control;
     if (link != null && !Boolean.valueOf(maySubmit).equals(toldMaySubmit)) {
@@ -101,7 +107,9 @@ final class Peer {
     }
   }
 
-  /** Reads the body of a ping, and returns whether it changes this node's rights. */
+  /**
+   * Reads from a ping's body whether this node may submit transactions to the peer, and returns whether that has changed.
+   */
   boolean takeRights(ByteBuffer ping) {
     boolean before = refusesTransactions;
     refusesTransactions = ping.hasRemaining() ? ping.get() == 0 : before;

@@ -140,7 +140,9 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
     dropSlowestObservers();
   }
 
-  /** Each queue is bounded, but there may be a thousand non-members that do not read. */
+  /**
+   * Disconnects the non-members with the largest queues when their total exceeds the memory limit. Each queue is bounded, but a thousand non-members may stop reading.
+   */
   private void dropSlowestObservers() {
     List<Peer> others = peers.values().stream().filter(peer -> !peer.isMember).toList();
     if (others.stream().mapToLong(Peer::heldBytes).sum() > observersBytes) {
@@ -178,7 +180,9 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
     writeToAll(Wire.TOPICS, Topics.encode(topics));
   }
 
-  /** Applies another roster. Records of new members were ignored until now, so it asks again. */
+  /**
+   * Applies a new roster. Also asks the peers for their address records again, because those of new members were ignored until now.
+   */
   void setRoster(Roster next) {
     roster = next;
     dialedRevision = -1;
@@ -207,8 +211,7 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   /**
-   * An address alone lets a key follow the chain. It may submit only while it could also connect as
-   * an observer.
+   * Decides which peers may submit transactions, and notifies them. A non-member that is admitted only for its configured address may follow the chain, but may submit only while an observer slot is free.
    */
   private void assignRights() {
     boolean hasFreePlace = observers() < parts.settings().observers();
@@ -235,8 +238,7 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   /**
-   * Returns whether a peer takes an observer's place. A node at a configured address does not: it
-   * may be a member of an epoch that this node does not know yet.
+   * Returns whether a peer occupies an observer slot. A node at a configured address does not: it may be a member of an epoch that this node does not know yet.
    */
   private boolean isObserver(Peer peer) {
     return !roster.isKnown(peer.id) && dialing.configuredAddressOf(peer.id).isEmpty();
@@ -306,14 +308,18 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
     return roster.epoch();
   }
 
-  /** A node of release 3 cannot show what it knows, so it may be ahead too. */
+  /**
+   * Records the highest epoch that a rejected peer claims. A node of release 3 states no epoch, so it is assumed to be one epoch ahead.
+   */
   @Override
   public void onUnadmitted(long epoch) {
     claimedEpoch = Math.max(claimedEpoch, epoch == 0 ? roster.epoch() + 1 : epoch);
     hasReachedAll &= claimedEpoch <= roster.epoch();
   }
 
-  /** A visitor goes on counting as a handshake, which limits the number of visits. */
+  /**
+   * Starts an exchange of epoch ends with a peer that is not admitted. The link still counts as a handshake, which limits the number of such visits.
+   */
   @Override
   public void onVisit(Link link, long epoch, String whyRefused) {
     link.readInto(observerRoom);
@@ -336,7 +342,7 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
     assignRole(peer);
     dialing.onIdentified(link);
     if (link.purpose.isPresent()) {
-      // The peer that answered at this configured address before has become an observer.
+      // The peer that previously answered at this configured address may now count as an observer.
       dropExcessObservers("there are too many observers");
     }
     assignRights(); // Before the topics, so that a peer knows its rights once this node is present.
@@ -433,7 +439,9 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
     }
   }
 
-  /** There is a problem while members that make up a quorum are not connected. */
+  /**
+   * Updates the reported failures and problems. A problem is reported while the reachable members do not make up a quorum.
+   */
   private void report() {
     failures = dialing.failures();
     String why = failures.isEmpty() ? TOO_FEW : String.join("; ", failures);
@@ -523,14 +531,17 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   private void deliver(Peer peer, Link link, ByteBuffer frame) {
     Admission admission = handler.onFrame(peer.id, frame);
     if (admission == Admission.OVERLOADED && peer.isMember) {
-      // The decoder pauses non-members, and the end of this pause would override that.
+      // Pause only members: the decoder already throttles non-members, and the end of this pause
+      // would override that.
       link.pauseReading();
     } else if (admission == Admission.BANNED) {
       ban(peer.id);
     }
   }
 
-  /** The relay's connection is never paused or closed for what another member has sent. */
+  /**
+   * Hands a relayed frame to the engine, and bans its origin if the engine says so. The relay's connection is never paused or closed for what another member has sent.
+   */
   @Override
   public void deliverRelayed(PeerId origin, Bytes frame) {
     if (handler.onFrame(origin, frame.toFrame()) == Admission.BANNED) {

@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Decides which peers take part in relaying, and gives it their connections. Event loop only. */
+/**
+ * Connects the relay logic to the mesh: decides which peers take part in relaying, and writes to their links. Event loop only.
+ */
 final class Relaying implements Neighbours, RelayQueues.Links {
   interface Owner {
     Roster roster();
@@ -62,7 +64,9 @@ final class Relaying implements Neighbours, RelayQueues.Links {
     detours.tick();
   }
 
-  /** The members may disagree about who is one, so a frame that is not passed on is no fault. */
+  /**
+   * Forwards an envelope to its target if both ends may use this node as a relay. Otherwise drops it without blame, because members may disagree about the membership.
+   */
   void onRelay(Peer origin, Lane lane, Addressed frame) throws DecodeException {
     if (isRelay(origin.id) && isSettled(frame.peer()) && !frame.peer().equals(origin.id)) {
       queues.pass(origin.id, frame.peer(), lane, frame.envelope());

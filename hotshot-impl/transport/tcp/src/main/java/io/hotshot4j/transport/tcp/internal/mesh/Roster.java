@@ -12,12 +12,11 @@ import java.util.stream.Collectors;
  * The keys that belong to the mesh.
  *
  * @param epoch the number of the latest epoch
- * @param committee that of the latest epoch
- * @param current its members
- * @param named the members of a change that is due, and the seats of a stake table
- * @param previous the members of the epoch before, or before the last removal, which may still have
- *     things to hand over
- * @param denied the keys that may not connect, whatever else they are
+ * @param committee the committee of the latest epoch
+ * @param current the members of that committee
+ * @param named the members of a pending membership change, and the seats of a stake table
+ * @param previous the members of the previous epoch, or from before the last removal, which may still have data to hand over
+ * @param denied the keys that may not connect, even if they are members
  */
 record Roster(
     long epoch,
@@ -31,7 +30,9 @@ record Roster(
         Epoch.FIRST.value(), committee, peers(committee), Set.of(), Set.of(), Set.of());
   }
 
-  /** Handing over payloads may take longer than an epoch lasts while stakes keep moving. */
+  /**
+   * Returns the roster of the next epoch. If payloads are handed over and no member leaves, {@code previous} is kept: a handover may outlast an epoch while stakes keep changing.
+   */
   Roster followedBy(Committee next, boolean handsOverPayloads) {
     boolean keeps = handsOverPayloads && peers(next).containsAll(current);
     return new Roster(epoch + 1, next, peers(next), named, keeps ? previous : current, denied);

@@ -21,10 +21,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * The addresses of this machine from which it reaches the relay, or else the peers, at one time. If
- * the host to listen on is a name, it is the address of that name.
+ * A snapshot of the local addresses from which this machine reaches the CDN server, or else the peers. If the host to listen on is a name, holds that name's address instead.
  *
- * @param local loopback comes last, because the list of peers may name this node as localhost
+ * @param local the local addresses; loopback comes last, because the list of peers may name this node as localhost
  * @param unreached the hosts without an address or a route
  */
 record Routes(List<InetAddress> local, List<String> unreached) {
@@ -35,7 +34,9 @@ record Routes(List<InetAddress> local, List<String> unreached) {
     return find(settings, Long.MAX_VALUE);
   }
 
-  /** The same, but a name that is not resolved within this time counts as unreached. */
+  /**
+   * Resolves the hosts, counting a name that is not resolved within {@code nanos} as unreached.
+   */
   static Routes find(Settings settings, long nanos) {
     long begun = System.nanoTime();
     LongSupplier left = () -> nanos - (System.nanoTime() - begun);
@@ -73,7 +74,9 @@ record Routes(List<InetAddress> local, List<String> unreached) {
     return new Routes(local, unreached);
   }
 
-  /** Each name has a thread of its own, so that one slow name delays no other. */
+  /**
+   * Resolves a host asynchronously. Each name has its own thread, so that one slow name delays no other.
+   */
   private static CompletableFuture<List<InetAddress>> lookUp(Settings settings, String host) {
     return literal(host)
         .or(
@@ -107,14 +110,16 @@ record Routes(List<InetAddress> local, List<String> unreached) {
     }
   }
 
-  /** Returns the address that a host spells out, which needs no name server. */
+  /**
+   * Parses a host that is an IP address literal, without DNS. Returns empty for a name or a scoped IPv6 address.
+   */
   static Optional<InetAddress> literal(String host) {
     return Optional.ofNullable(
         host.contains("%") ? null : NetUtil.createInetAddressFromIpAddressString(host));
   }
 
   /**
-   * Returns where to listen at the start. Loopback says little while other names are missing.
+   * Returns the address to listen on at the start. While some hosts are unreached, the previous address is preferred to loopback.
    *
    * @param before where the node listened in its last run, if the machine still has that address
    */

@@ -21,15 +21,15 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
 /**
- * The recipients' side of a large broadcast: passes on this node's piece and restores the frame.
- * The manifest comes from the origin itself, so no other member can alter the frame. All limits are
- * per member, so none can take another's room. Event loop only.
+ * The recipients' side of a large broadcast: forwards this node's erasure-coded piece and restores the frame. The manifest comes from the origin itself, so no other member can alter the frame. All limits are per member, so none can use up another's capacity. Event loop only.
  */
 public final class Assembler {
   /** So many broadcasts of an origin are remembered, so that late pieces are recognized. */
   private static final int REMEMBERED = 16;
 
-  /** So many pieces of a sender wait for their manifests. */
+  /**
+   * The maximum number of pieces per sender that are kept while their manifests have not arrived.
+   */
   private static final int EARLY = 4;
 
   /** So many of an origin's pieces may wait to be passed on to one peer. */
@@ -66,7 +66,9 @@ public final class Assembler {
     long grownNanos;
     boolean isCollecting = true;
 
-    /** From the arrival of this node's own piece until it asks for the whole frame. */
+    /**
+     * Whether the whole frame may be requested: true from the arrival of this node's own piece until that request.
+     */
     boolean mayAsk;
 
     Assembly(Manifest manifest, long now) {
@@ -74,7 +76,9 @@ public final class Assembler {
       this.begunNanos = now;
     }
 
-    /** Pieces that came slowly mean slow links, on which whole frames would make things worse. */
+    /**
+     * Returns whether pieces have stopped arriving, so that the whole frame should be requested. The timeout is longer if pieces came slowly, because whole frames would make slow links worse.
+     */
     boolean isStalled(long now) {
       long timeout = Math.max(STALL_TIMEOUT_NANOS, 2 * (grownNanos - begunNanos));
       return isCollecting && mayAsk && now - grownNanos > timeout;
@@ -148,7 +152,9 @@ public final class Assembler {
     members.send(origin, new Outgoing(Wire.WHOLE_REQUEST, Bytes.EMPTY, id));
   }
 
-  /** The newest frames of an origin are collected, up to twice the longest frame in all. */
+  /**
+   * Adds an assembly, and stops collecting an origin's older frames once their total exceeds twice the longest frame.
+   */
   private void add(Deque<Assembly> assemblies, Assembly newest) {
     assemblies.addFirst(newest);
     if (assemblies.size() > REMEMBERED) {
@@ -191,7 +197,7 @@ public final class Assembler {
     }
     assembly.seen.set(index);
     if (!manifest.matches(index, piece.data())) {
-      return; // The origin may be the liar, so the sender is not blamed.
+      return; // Drop the piece without blaming its sender: the origin may be the faulty one.
     }
     assembly.grownNanos = now;
     if (isOwn) {
@@ -207,7 +213,9 @@ public final class Assembler {
     }
   }
 
-  /** Starts with the next recipient, so that not everybody serves the same one first. */
+  /**
+   * Forwards this node's piece to the other recipients. Starts with the next one in the list, so that the members do not all serve the same one first.
+   */
   private void passOn(Manifest manifest, int own, Piece piece) {
     Map<PeerId, List<ByteBuffer>> relayed =
         Objects.requireNonNull(senders.get(piece.origin())).relayed;

@@ -21,7 +21,9 @@ public final class Coder {
     this.thread = thread;
   }
 
-  /** Queues work with the code for so many recipients, unless too much is waiting. */
+  /**
+   * Queues a task that uses the erasure code for this number of recipients. Returns false if the backlog is full.
+   */
   boolean offer(int recipients, Consumer<ReedSolomon> work) {
     if (waiting.incrementAndGet() > MAX_WAITING) {
       waiting.decrementAndGet();

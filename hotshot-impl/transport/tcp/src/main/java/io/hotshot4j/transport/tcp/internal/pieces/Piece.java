@@ -8,7 +8,9 @@ import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
 import io.hotshot4j.transport.tcp.internal.wire.Wire;
 
-/** The recipient's own piece if it comes from the origin, and otherwise that of its sender. */
+/**
+ * One erasure-coded piece of a large broadcast. It is the recipient's own piece if it comes from the origin, and otherwise its sender's piece.
+ */
 record Piece(PeerId origin, long id, Bytes data) {
   Outgoing outgoing() {
     Bytes prefix = new CanonicalWriter(48).bytes(Wire.bytesOf(origin)).i64(id).toBytes();

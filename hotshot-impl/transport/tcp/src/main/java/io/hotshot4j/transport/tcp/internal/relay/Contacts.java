@@ -7,8 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Keeps the last verified certificate for each member and relay. It outlives the path, because its
- * verification may have waited for longer than a path lives. A relay can replace only its own.
+ * Caches the last verified certificate for each pair of member and relay. An entry outlives its path, because a verification may be queued for longer than a path lives. A relay can replace only its own entries.
  */
 final class Contacts {
   private final Map<PeerId, Map<PeerId, Contact>> byMember = new HashMap<>();

@@ -5,9 +5,7 @@ import io.hotshot4j.support.internal.transport.DataBudget;
 import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
 
 /**
- * Counts the control envelopes of one origin through one relay, for all targets together. They
- * share connections with the relay's own votes. Both keep a count: the relay holds the excess back,
- * and the origin stays below that limit by using the bulk lane. Guarded by its owner.
+ * Rate-limits the control envelopes of one origin through one relay, for all targets together, because they share connections with the relay's own votes. Origin and relay each keep a budget: the relay delays the excess, and the origin stays below that limit by using the bulk lane. Guarded by its owner.
  */
 final class ControlBudget {
   private static final int RELAY_BYTES_PER_TICK = 25 << 10;
@@ -51,7 +49,9 @@ final class ControlBudget {
         <= ORIGIN_BURST_BYTES - (isData || length > VOTE_BYTES ? RESERVED_BYTES : 0);
   }
 
-  /** An origin sends its reports in any case, so the debt needs a limit. */
+  /**
+   * Charges a frame to the budget. The debt is capped, because an origin sends its reports even when over budget.
+   */
   void spend(Outgoing frame) {
     int bytes = frame.headerBytes() + frame.payload().remaining() + OVERHEAD;
     spent = Math.min(2 * RELAY_BURST_BYTES, spent + bytes);

@@ -17,13 +17,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The paths to one member. Frames take the answering relay whose last failure is the oldest, so a
- * faulty relay cannot win them back from one that works.
+ * The relayed paths to one member, and the choice among them. Frames take the responsive relay whose last failure is the oldest, so a faulty relay cannot displace one that works.
  */
 final class Detour {
   private static final int REPORT_TICKS = 3;
 
-  /** A member's wish for a relay holds so long. */
+  /**
+   * How long a member's report that it needs a relay stays in effect.
+   */
   private static final int NEED_TICKS = 15;
 
   /** The search goes on for so long after the relay in use has failed. */
@@ -51,7 +52,9 @@ final class Detour {
   private int rounds;
   private long nextRound;
 
-  /** The search begins at {@code turn}, so that not all members choose the same relay. */
+  /**
+   * Creates a detour whose search for a relay begins at index {@code turn}, so that not all members choose the same relay.
+   */
   Detour(PeerId member, Neighbours mesh, Function<PeerId, Path> newPath, int turn) {
     this.member = member;
     this.mesh = mesh;
@@ -158,7 +161,8 @@ final class Detour {
     Path path = paths.computeIfAbsent(relay, newPath);
     boolean isReplaced = !path.meet(contact, nonce);
     if (isReplaced) {
-      // The member has restarted, or has given up its end. If the relay lies, it spoils only this.
+      // Replace the path: the member has restarted, or has closed its end. A relay that fakes this
+      // harms only its own path.
       close(path, now);
       path = paths.computeIfAbsent(relay, newPath);
       path.meet(contact, nonce);

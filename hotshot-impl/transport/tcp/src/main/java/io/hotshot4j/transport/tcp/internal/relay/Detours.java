@@ -13,9 +13,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
-/** This node as an end of paths: reaches the members that it misses, and answers the others. */
+/**
+ * Manages this node's relayed paths: opens them to the members that it cannot reach directly, and answers those that other members open.
+ */
 public final class Detours {
-  /** The contacts of former members are removed so often. */
+  /**
+   * The interval at which the contacts of former members are removed.
+   */
   private static final int SWEEP_TICKS = 100;
 
   private final PeerId self;
@@ -93,7 +97,7 @@ public final class Detours {
         detour(member).onSealed(relay, sealed, now);
       }
     } catch (DecodeException e) {
-      // Either of them may have made it.
+      // Drop it without blame: either the relay or the member may have produced it.
     }
   }
 

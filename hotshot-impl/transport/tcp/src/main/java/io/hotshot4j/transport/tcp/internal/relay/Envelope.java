@@ -6,7 +6,9 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 
-/** A message from one end of a path to the other. The relay does not read it. */
+/**
+ * A message from one end of a relayed path to the other. The relay does not read it.
+ */
 public sealed interface Envelope {
   /** The most that an envelope adds to a frame of the engine. */
   int HEADER_BYTES = 1 + Long.BYTES + Hash.LENGTH;
@@ -35,7 +37,9 @@ public sealed interface Envelope {
     }
   }
 
-  /** Each kind has sequence numbers of its own. */
+  /**
+   * The kind of an authenticated envelope. Each kind has its own sequence numbers.
+   */
   enum Kind {
     REPORT,
     CONTROL,

@@ -39,7 +39,8 @@ public final class ExchangeKey {
       agreement.doPhase(KeyFactory.getInstance("EC").generatePublic(encoded), true);
       return Optional.of(Bytes.wrap(agreement.generateSecret()));
     } catch (GeneralSecurityException | RuntimeException e) {
-      // Providers also reject keys with unchecked exceptions, which would close the relay's link.
+      // Catch unchecked exceptions too: providers also reject keys with them, which would close the
+      // relay's link.
       return Optional.empty();
     }
   }

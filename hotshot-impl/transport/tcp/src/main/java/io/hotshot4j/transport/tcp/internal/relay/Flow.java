@@ -3,12 +3,18 @@ package io.hotshot4j.transport.tcp.internal.relay;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Numbers one kind of envelope on a path, in both directions. Guarded by the path. */
+/**
+ * Tracks the sequence numbers and delivery deadlines of one kind of envelope on a path, in both directions. Guarded by the path.
+ */
 final class Flow {
-  /** A frame is overdue so long after it was sent, plus its time on a slow link. */
+  /**
+   * The ticks after which an unconfirmed frame is overdue, in addition to its transmission time on a slow link.
+   */
   static final int OVERDUE_TICKS = 15;
 
-  /** The speed of that link. */
+  /**
+   * The speed of the slow link that deadlines allow for.
+   */
   private static final int BYTES_PER_TICK = 100 << 10;
 
   /** The frames up to this sequence number must be confirmed by this tick. */
@@ -18,17 +24,21 @@ final class Flow {
   private long sent;
   private long confirmed;
 
-  // At most one is added in each tick, and none depends on anything that the relay does.
+  // The pending deadlines. At most one is added per tick, and the relay cannot influence them.
   private final Deque<Deadline> deadlines = new ArrayDeque<>();
   private long timed;
 
-  /** The bytes that would still wait for the slow link. */
+  /**
+   * The bytes that would still be queued on a link with a speed of {@code BYTES_PER_TICK}.
+   */
   private long queuedBytes;
 
   private long highest;
   private long accepted;
 
-  /** The time on the slow link counts for at most {@code extraTicks}. */
+  /**
+   * Creates a flow whose deadlines allow at most {@code extraTicks} for transmission time.
+   */
   Flow(int extraTicks) {
     this.mostQueuedBytes = (long) extraTicks * BYTES_PER_TICK;
   }
@@ -61,7 +71,9 @@ final class Flow {
     return isOverdue;
   }
 
-  /** A lane keeps the order of its frames, so no window is needed. */
+  /**
+   * Returns whether a sequence number is above all accepted ones. A lane keeps its frames in order, so no replay window is needed.
+   */
   boolean isNew(long sequence) {
     return sequence > highest;
   }

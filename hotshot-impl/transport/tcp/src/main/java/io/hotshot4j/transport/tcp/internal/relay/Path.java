@@ -15,9 +15,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's session with one member through one relay, which can therefore disturb no other. Its
- * keys depend on a nonce that no other path has, and are fixed by the first envelope that it
- * accepts. So no envelope is accepted twice, by any path or process.
+ * This node's session with one member through one relay. Each relay has its own session, so it cannot disturb the others. The keys depend on a nonce that no other path has, and are fixed by the first accepted envelope. So no envelope is accepted twice, by any path or process.
  */
 public final class Path {
   /** A path ends unless a round trip has begun and ended within this time. */
@@ -62,7 +60,9 @@ public final class Path {
     return relay;
   }
 
-  /** Any thread. */
+  /**
+   * Returns whether the member subscribes to the topic, according to its last report. Thread-safe.
+   */
   public boolean subscribesTo(Topic topic) {
     Set<Topic> wanted = topics;
     return wanted != null && wanted.contains(topic);
@@ -114,9 +114,11 @@ public final class Path {
     return Optional.ofNullable(keys).map(Keys::contact);
   }
 
-  /** Returns whether an envelope is new and from the member. Otherwise it changes nothing. */
+  /**
+   * Authenticates and records an envelope, and returns whether it is new and from the member. A rejected envelope changes nothing.
+   */
   boolean accept(Sealed sealed) {
-    // Senders must not wait for the lock while a large frame is hashed.
+    // Hash outside the lock, so that senders do not wait while a large frame is hashed.
     return mayAccept(sealed) && accept(sealed, Sha256.hash(sealed.payload()));
   }
 
@@ -141,7 +143,9 @@ public final class Path {
     seal(Kind.REPORT, report, Sha256.hash(report));
   }
 
-  /** Only an echo shows that the member is alive, because a relay can hold reports back. */
+  /**
+   * Applies the member's report. Only the tick that it echoes counts as proof that the member is alive, because a relay can delay reports.
+   */
   synchronized void onReport(Report report, long now) {
     echo = report.tick();
     confirmedAt = Math.max(confirmedAt, Math.min(now, report.echo()));

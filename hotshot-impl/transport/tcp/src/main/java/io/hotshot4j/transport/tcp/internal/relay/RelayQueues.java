@@ -34,13 +34,17 @@ public final class RelayQueues {
   /** This node's own envelopes get so many times the memory of another origin. */
   private static final int OWN_SHARES = 4;
 
-  /** A connection is given no more while it holds this much, so its own votes do not wait. */
+  /**
+   * No more envelopes are written to a connection while this many of their bytes are unsent, so that its own votes do not wait.
+   */
   private static final int AHEAD_BYTES = 16 << 10;
 
   private static final int CONTROL_BYTES_PER_TICK = 1 << 20;
   private static final int BULK_BYTES_PER_TICK = 4 << 20;
 
-  /** A target that does not read loses its own frames, not those for the others. */
+  /**
+   * Orders the backlogs for dropping: the longest stalled first, then the largest. So a target that does not read loses its own frames, not those for the others.
+   */
   private static final Comparator<Backlog> FIRST_TO_LOSE =
       Comparator.comparingLong(Backlog::waitingSince).thenComparingLong(each -> -each.bytes);
 
@@ -49,7 +53,9 @@ public final class RelayQueues {
     /** Writes a frame, and runs a task later, when it is written or lost. False if it cannot. */
     boolean write(PeerId to, Lane lane, Outgoing frame, Runnable then);
 
-    /** A frame had to make room. Any thread. */
+    /**
+     * Reports that a frame was dropped to free queue space. May be called from any thread.
+     */
     void onDropped();
   }
 
@@ -57,7 +63,9 @@ public final class RelayQueues {
 
   private record Ends(PeerId origin, PeerId target) {}
 
-  /** Envelopes are numbered in the order of their arrival. */
+  /**
+   * A queued envelope, with its number in the order of arrival.
+   */
   private record Waiting(Outgoing frame, long arrival) {}
 
   /** The envelopes that wait for one connection. */
@@ -68,7 +76,9 @@ public final class RelayQueues {
     long spentBytes;
     boolean isScheduled;
 
-    /** The arrival of the envelope that the connection was given last. */
+    /**
+     * The arrival number of the envelope that was last written to the connection.
+     */
     long lastArrival;
 
     Exit(Lane lane) {
@@ -103,7 +113,9 @@ public final class RelayQueues {
       this.account = account;
     }
 
-    /** An idle connection has kept nothing waiting, even if its turn on the loop is yet to come. */
+    /**
+     * Returns the arrival number since which the connection has been stalled, or {@code Long.MAX_VALUE} if it can accept more, even if the event loop has yet to drain it.
+     */
     long waitingSince() {
       return exit.isFull() ? Math.min(exit.lastArrival, firstArrival()) : Long.MAX_VALUE;
     }
@@ -136,7 +148,8 @@ public final class RelayQueues {
   private final Executor loop;
   private final int longestFrame;
 
-  // Guarded by this. An exit that uses up an origin's budget comes last at the next tick.
+  // Guarded by this. An exit that uses up an origin's budget moves to the end, so that the next
+  // tick serves it last.
   private final Map<Hop, Exit> exits = new LinkedHashMap<>();
   private final Map<Hop, Account> accounts = new HashMap<>();
   private final Map<PeerId, ControlBudget> ownBudgets = new HashMap<>();

@@ -10,7 +10,9 @@ import java.security.MessageDigest;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The key of one direction of a path. One thread at a time. */
+/**
+ * Computes and verifies the HMAC tags of one direction of a relayed path. Not thread-safe.
+ */
 final class Seal {
   private static final String HMAC = "HmacSHA256";
 

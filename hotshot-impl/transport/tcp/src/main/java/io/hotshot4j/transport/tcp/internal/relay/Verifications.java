@@ -5,8 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Limits the time spent on certificates. Relays take turns, and so do the members behind each, so
- * neither a faulty relay nor a faulty member can keep another's greeting waiting for ever.
+ * Rate-limits the verification of certificates. Relays are served round-robin, and so are the members behind each, so neither a faulty relay nor a faulty member can starve another's greeting.
  */
 final class Verifications {
   static final int PER_TICK = 4;

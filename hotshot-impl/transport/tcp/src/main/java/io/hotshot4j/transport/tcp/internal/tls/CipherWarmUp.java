@@ -14,7 +14,9 @@ import javax.crypto.spec.SecretKeySpec;
  * not bytes, so full records take seconds to get there, and single blocks milliseconds.
  */
 public final class CipherWarmUp {
-  /** Calls count only once the first compiler has run, so they come in rounds with pauses. */
+  /**
+   * The number of warm-up rounds. Calls count towards optimization only after the first-tier JIT compiler has run, so the rounds are separated by pauses.
+   */
   private static final int ROUNDS = 20;
 
   private static final long PAUSE_MILLIS = 200;
@@ -41,8 +43,8 @@ public final class CipherWarmUp {
       for (int message = 0; message < MESSAGES; message++) {
         byte[] nonce = ByteBuffer.allocate(12).putInt(message).array();
         cipher.init(Cipher.ENCRYPT_MODE, key, new GCMParameterSpec(128, nonce));
-        // A header and every length of a last block: a branch that is first taken by a real record
-        // would discard the optimized code.
+        // Exercise a header and every length of the last block: a branch that a real record takes
+        // first would deoptimize the code.
         cipher.updateAAD(input, 0, TlsReader.RECORD_HEADER_BYTES);
         for (int block = 0; block < BLOCKS; block++) {
           cipher.update(input, 0, BLOCK_BYTES, output);
