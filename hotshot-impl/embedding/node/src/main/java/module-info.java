@@ -1,5 +1,5 @@
 /** A complete node for any application, built on the public API of the engine. */
-@SuppressWarnings("module") // The users of the internal package are built later.
+@SuppressWarnings("module") // The modules that the internal package is exported to are built later.
 module io.hotshot4j.node {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.crypto;

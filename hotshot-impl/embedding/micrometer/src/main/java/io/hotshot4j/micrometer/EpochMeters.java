@@ -23,15 +23,17 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The metrics of the epoch, and those tagged with a member's key. The latter are removed once they
- * no longer apply, so their number does not grow with the changes of members. Counts of
- * contradictions outlast a membership, up to a limit. Thread-safe.
+ * The metrics of the epoch, and those tagged with a member's key. The latter are removed once they no longer apply, so their number does not grow with membership changes. Equivocation counters are kept for a limited number of former members. Thread-safe.
  */
 final class EpochMeters {
-  /** The number of members that are not ready is a metric of its own. */
+  /**
+   * The most members that get a {@code change.unready} gauge. The full count of unready members is a separate metric.
+   */
   private static final int MAX_UNREADY = 100;
 
-  /** The number of former members whose contradictions stay; the latest offenders are kept. */
+  /**
+   * The number of former members whose equivocation counters are kept; the latest offenders stay.
+   */
   private static final int MAX_FORMER_OFFENDERS = 100;
 
   private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -39,7 +41,9 @@ final class EpochMeters {
   private final MeterRegistry registry;
   private final Supplier<Optional<EpochStatus>> status;
 
-  /** Consensus threads use it, and must not wait for this object's lock. */
+  /**
+   * The vote counter of each member. The map is concurrent because consensus threads update it and must not wait for this object's lock.
+   */
   private final Map<PublicKey, Counter> votes = new ConcurrentHashMap<>();
 
   // Guarded by this.
@@ -158,7 +162,9 @@ final class EpochMeters {
                 .register(registry));
   }
 
-  /** Events are lossy, and none says that a member is ready, so any of them prompts a refresh. */
+  /**
+   * Refreshes the per-member metrics when an epoch begins or a change is due, and on any other event at most once a second. The latter is needed because events may be lost, and none reports that a member has become ready.
+   */
   synchronized void onEvent(NodeEvent event) {
     if (event instanceof NodeEvent.EpochBegun begun) {
       keepCountersOf(begun.committee());

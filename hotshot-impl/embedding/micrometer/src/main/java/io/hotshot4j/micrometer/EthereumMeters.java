@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Takes its values by name, so that this module does not depend on those that have them. */
+/**
+ * Registers the metrics of the Ethereum connection or of the state rules. The values come as a map by name, so that this module does not depend on the modules that produce them.
+ */
 record EthereumMeters(Supplier<Map<String, Double>> metrics) implements MeterBinder {
   private static final String PROBLEM = "hotshot.l1.problem";
   private static final Set<String> COUNTERS =
@@ -18,7 +20,8 @@ record EthereumMeters(Supplier<Map<String, Double>> metrics) implements MeterBin
   public void bindTo(MeterRegistry registry) {
     for (String name : metrics.get().keySet()) {
       if (COUNTERS.contains(name)) {
-        // A counter holds its object weakly, and the gauges keep this one alive.
+        // A FunctionCounter references its object weakly; the gauges' lambdas keep this binder
+        // alive.
         FunctionCounter.builder(name, this, self -> self.value(name))
             .description(description(name))
             .register(registry);

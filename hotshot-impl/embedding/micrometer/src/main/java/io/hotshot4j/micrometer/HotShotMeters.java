@@ -26,12 +26,9 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's metrics, with the prefix {@code hotshot.}. Register them with {@code
- * HotShotMeters.of(node).bindTo(registry)}. Gauges report NaN while there is no node.
+ * A node's metrics, with the prefix {@code hotshot.}. Register them with {@code HotShotMeters.of(node).bindTo(registry)}. Gauges report NaN while there is no node.
  *
- * <p>Failed views are counted per leader and equivocations per member. Both counts come from the
- * node's lossy event stream, so they may miss a few events under heavy load. A member's counters
- * are removed when it leaves the committee.
+ * <p>Failed views are counted per leader and equivocations per member. Both counts come from the node's lossy event stream, so they may miss a few events under heavy load. A member's counters are removed when it leaves the committee, except that equivocation counts are kept for up to 100 former members.
  */
 public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEvent> {
   private final Supplier<Optional<NodeStatus>> status;
@@ -40,10 +37,12 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   private final Map<MeterRegistry, EpochMeters> members = new ConcurrentHashMap<>();
   private final Map<MeterRegistry, StepListener> steps = new ConcurrentHashMap<>();
 
-  /** The latest engine, unless these metrics were made by a constructor. */
+  /**
+   * Supplies the latest engine. Set by {@code of} and {@code following}; empty if a constructor was called directly.
+   */
   private volatile Optional<Supplier<HotShotNode>> engine = Optional.empty();
 
-  // On the thread that tells events, one at a time.
+  // The current view and its leader. Used only by onNext, whose calls never overlap.
   private View view = View.GENESIS;
   private @Nullable PublicKey leader;
 
@@ -60,8 +59,7 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   }
 
   /**
-   * Creates metrics without those of the epoch for a node that may be replaced. Subscribe them to
-   * each new node's events.
+   * Creates all metrics except the epoch metrics, for a node that may be replaced. Subscribe them to each new node's events.
    *
    * @param status supplies the current node's status, or empty if there is no node
    * @param ready tells whether there is a node and it is {@linkplain HotShotNode#readiness ready}
@@ -171,7 +169,7 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
     try {
       return Optional.of(node.epochStatus());
     } catch (UnsupportedOperationException e) {
-      return Optional.empty(); // An implementation from before epochs.
+      return Optional.empty(); // This HotShotNode implementation does not support epochs.
     }
   }
 

@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class DiskWatch implements Runnable, AutoCloseable {
   private static final NodeLog LOG = new NodeLog(DiskWatch.class);
 
-  /** Checks between two attempts to free space, if the first one fails. */
+  /**
+   * The number of disk checks to wait after a failed attempt to free space, before the next attempt.
+   */
   private static final int RETRY_CHECKS = 10;
 
   /** The node that is suspended and resumed. Called on the thread of the watch. */
@@ -28,7 +30,9 @@ final class DiskWatch implements Runnable, AutoCloseable {
 
     void comeBack();
 
-    /** Deletes what the node need not retain; called only after it has left. */
+    /**
+     * Deletes data that the node need not retain. Called only after the node has left the network.
+     */
     void reclaim() throws IOException;
   }
 
@@ -47,7 +51,9 @@ final class DiskWatch implements Runnable, AutoCloseable {
 
   private Space space = Space.ENOUGH;
 
-  /** Checks until the node is next asked to free space; negative once it has. */
+  /**
+   * The number of disk checks until the node is next asked to free space; negative once it has done so.
+   */
   private int untilReclaim;
 
   private boolean reclaimFailed;
@@ -73,8 +79,7 @@ final class DiskWatch implements Runnable, AutoCloseable {
   }
 
   /**
-   * Returns whether the node has failed for lack of space, and if so suspends it. The failing node
-   * may have released some space. That is assumed only once, because damaged files fail again.
+   * Returns whether a full disk caused the failure, and if so suspends the node. If there is enough space to resume, the failing node may have released it, so the disk is still blamed; but not twice in a row, because damaged files would fail again.
    */
   boolean isToBlameFor(Throwable failure) {
     try {
@@ -182,7 +187,7 @@ final class DiskWatch implements Runnable, AutoCloseable {
   public void close() {
     thread.shutdownNow();
     try {
-      // It may be pruning, with the storage open.
+      // Wait for the watcher thread, which may be pruning with the storage open.
       if (watcher != null) {
         watcher.join(10_000);
       }

@@ -25,7 +25,9 @@ import java.util.Set;
 public class EthereumFields implements Extension {
   private final Optional<Verifier> scheme;
 
-  /** Creates the extension, which takes keys as they are written. */
+  /**
+   * Creates the extension, which parses members' keys without converting them.
+   */
   public EthereumFields() {
     scheme = Optional.empty();
   }

@@ -12,7 +12,9 @@ import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The storage in a home, which reports a key or genesis that it was not written with. */
+/**
+ * The consensus storage in a node's home directory. Recovery checks that the stored state was written with this node's genesis and key.
+ */
 final class HomeStorage extends ForwardingStorage {
   private static final NodeLog LOG = new NodeLog(HomeStorage.class);
 
@@ -27,7 +29,9 @@ final class HomeStorage extends ForwardingStorage {
     this.key = key;
   }
 
-  /** The engine makes the same checks, but does not know the files. */
+  /**
+   * Recovers the state, and checks its safety record against this node's genesis and key. The engine makes the same checks, but cannot name the files in its messages.
+   */
   @Override
   public RecoveredState recover() throws IOException {
     RecoveredState state = super.recover();
@@ -36,12 +40,14 @@ final class HomeStorage extends ForwardingStorage {
         check(StoredRecords.signed(state.safetyRecord().get()));
       }
     } catch (DecodeException e) {
-      // The engine refuses such a record, or discards it to rejoin.
+      // Left to the engine, which refuses an undecodable record, or discards it to rejoin.
     }
     return state;
   }
 
-  /** A node that has signed nothing may get a new key. */
+  /**
+   * Throws if the record belongs to another genesis, or has votes of another key. Only warns about another key that has signed nothing, because such a node may get a new key.
+   */
   private void check(StoredRecords.Signed signed) throws IOException {
     ownership.requireGenesis(signed, genesis);
     Optional<String> other = ownership.otherKey(signed, key);

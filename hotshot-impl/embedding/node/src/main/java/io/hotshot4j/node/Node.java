@@ -55,7 +55,9 @@ public final class Node implements AutoCloseable {
   /** Held while the node leaves the network or returns to it. */
   private final Mutex transition;
 
-  /** A run that is closed while its engine starts keeps the storage until that start is over. */
+  /**
+   * Held while a run starts or an extension uses the storage. A run that is closed while its engine starts keeps the storage open until that start is over.
+   */
   private final Mutex storageUse;
 
   private volatile Optional<Genesis> genesis;
@@ -164,7 +166,9 @@ public final class Node implements AutoCloseable {
 
   /** Reacts to the runs and to the disk watch. */
   private final class Events implements Run.Outcome, DiskWatch.Watched {
-    /** After the first start, the reason for leaving says more. */
+    /**
+     * Reports the start step as the reason why no engine runs. Only during the first start: later, the reason for leaving the network is more informative.
+     */
     @Override
     public void starting(String step) {
       synchronized (Node.this) {
@@ -191,7 +195,7 @@ public final class Node implements AutoCloseable {
     @Override
     public void failed(Throwable cause) {
       if (endWith(cause)) {
-        // Not on the caller's thread, which closing may wait for.
+        // Close on a new thread, because closing may wait for the caller's thread.
         String why = "the node has failed: " + Problems.describe(cause);
         plan.time().start("hotshot-leave", () -> closeRun(why));
       }
@@ -202,7 +206,9 @@ public final class Node implements AutoCloseable {
           && ended.completeExceptionally(cause);
     }
 
-    /** Two processes with one key would sign conflicting votes, so this one waits for its turn. */
+    /**
+     * Leaves the network because another process has this key, and begins a run that waits until the CDN server admits it. Two processes with one key would sign conflicting votes.
+     */
     @Override
     public void displaced(Run displaced, String reason) {
       replace(
@@ -241,7 +247,7 @@ public final class Node implements AutoCloseable {
               comeBack(wasDisplaced);
             }
           };
-      // Not on the caller's thread, which closing waits for.
+      // Use a new thread, because closing the run waits for the caller's thread.
       plan.time().start("hotshot-leave", () -> transition.run(change));
     }
 
@@ -309,7 +315,8 @@ public final class Node implements AutoCloseable {
      * {@linkplain #crypto suite}, its keys may also have 64 or 65 bytes.
      */
     public Builder genesis(Path file) {
-      // The suite may be set later, so the start reads the file again if it refuses these keys.
+      // The suite may be set later, so accept secp256k1 keys too. The start reads the file again if
+      // the final suite refuses the keys as parsed here.
       try {
         genesis(NodeHome.readGenesis(file));
       } catch (NodeException e) {
@@ -338,7 +345,9 @@ public final class Node implements AutoCloseable {
       return this;
     }
 
-    /** Sets how each run opens its storage, in place of the home's. This ends the disk watch. */
+    /**
+     * Sets how each run opens its storage, in place of the home's. The home's free disk space is then no longer monitored by default.
+     */
     public Builder storage(Supplier<? extends ConsensusStorage> factory) {
       storage = Optional.of(factory);
       return this;
@@ -383,7 +392,9 @@ public final class Node implements AutoCloseable {
       return this;
     }
 
-    /** Closes a resource that all runs share, once the node is closed or has failed to start. */
+    /**
+     * Registers a resource that all runs share. It is closed once the node is closed or has failed to start.
+     */
     public Builder own(AutoCloseable resource) {
       open.add(resource);
       return this;
@@ -433,7 +444,7 @@ public final class Node implements AutoCloseable {
       Runnable undo = open::close;
       try {
         for (int i = 0; i < extensions.size(); i++) {
-          extensions.get(i).prepare(this); // It may add to the list.
+          extensions.get(i).prepare(this); // prepare may add extensions to the list.
         }
         if (warmsUp) {
           extensions.add(0, new WarmUpExtension(findAll(Workload.class)));
@@ -510,7 +521,8 @@ public final class Node implements AutoCloseable {
       locked.map(NodeHome::path).ifPresent(WarmUp::removeFiles);
       boolean hadKey = locked.filter(it -> Files.notExists(it.keyFile())).isEmpty();
       if (!hadKey && crypto.isEmpty() && key.isEmpty()) {
-        // Checked before the key is created: a start never deletes one, so it would stay for good.
+        // Check the genesis's key scheme before creating a key: a start never deletes a key, so an
+        // unusable one would stay.
         stored.or(() -> genesis).ifPresent(network -> Run.requireScheme(network, scheme));
       }
       Optional<KeyPair> own = crypto.isPresent() ? key : key.or(() -> locked.map(NodeHome::key));

@@ -38,10 +38,14 @@ import org.jspecify.annotations.Nullable;
  * closing. Methods throw a {@link NodeException} if a file cannot be used. Thread-safe.
  */
 public final class NodeHome implements AutoCloseable {
-  /** {@link #isInUse} holds the lock for a moment, so locking is retried for about a second. */
+  /**
+   * The number of attempts to lock the home, spread over about a second. Retries are needed because {@link #isInUse} briefly holds the lock.
+   */
   private static final int ATTEMPTS = 20;
 
-  /** The last two are a sequencer's. */
+  /**
+   * The names of a home's files and directories. Only a sequencer has the last two.
+   */
   private static final List<String> PARTS =
       List.of("key.pem", "genesis.json", "consensus", "query", "accepted.log");
 
@@ -132,7 +136,7 @@ public final class NodeHome implements AutoCloseable {
               + directory
               + ". Check the path, and that its disk is mounted; on a new disk, create it empty");
     }
-    // Without permission to read it, every file in it would seem to be missing.
+    // Throws if the directory is unreadable; otherwise every file in it would seem to be missing.
     names();
     return this;
   }
@@ -142,7 +146,9 @@ public final class NodeHome implements AutoCloseable {
     return isHeld(directory, "lock") || isStorageInUse();
   }
 
-  /** A state machine's node of an earlier release locks only its storage. */
+  /**
+   * Returns whether the consensus storage is locked. A state machine node of an earlier release locks only its storage, not the home.
+   */
   private boolean isStorageInUse() {
     return isHeld(consensus(), "LOCK");
   }
@@ -157,8 +163,7 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Returns whether the directory is missing or has no contents. What a new file system, a new
-   * user's home directory or a refused start leaves in it does not count.
+   * Returns whether the directory is missing or empty. Names that start with a dot, {@code lost+found} and lock files are ignored: a new file system, a new user's home directory or a refused start leaves those.
    */
   public boolean isUnused() {
     requireNoObstacle();
@@ -174,7 +179,9 @@ public final class NodeHome implements AutoCloseable {
     }
   }
 
-  /** A part behind a dangling link is on a disk that is not there; it must not count as missing. */
+  /**
+   * Throws if the path to one of the home's parts is unusable, for example through a dangling link. Such a part is on a disk that is not mounted, and must not be treated as missing.
+   */
   private void requireNoObstacle() {
     for (String part : PARTS) {
       Optional<String> obstacle = Mounts.obstacle(directory.toAbsolutePath().resolve(part));
@@ -211,8 +218,7 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Returns why nothing may use the blocks here, if a restore or an import with a checkpoint is
-   * unfinished.
+   * Returns the reason why the stored blocks must not be used, if a restore or an import with a checkpoint is unfinished; otherwise empty.
    */
   public Optional<String> unfinishedImport() {
     try {
@@ -272,7 +278,9 @@ public final class NodeHome implements AutoCloseable {
     }
   }
 
-  /** An imported chain belongs to no key, unlike a restored backup or the storage of a member. */
+  /**
+   * Returns whether the storage holds only an imported chain. Its safety record then names no key, unlike that of a restored backup or of a member.
+   */
   private boolean isImport() throws IOException {
     if (of(consensus()).isUnused()) {
       return false;

@@ -15,7 +15,9 @@ import java.util.Optional;
  * network and returns has several runs, one after the other. Thread-safe.
  */
 public interface NodeRun extends LocalNode {
-  /** Returns the node's key, from which others can be derived; empty if it was given a suite. */
+  /**
+   * Returns the node's key pair, from which other keys can be derived; empty if the node was given a crypto suite instead.
+   */
   Optional<KeyPair> key();
 
   /** Returns the extensions' data for a CDN server that assembles a genesis, or empty bytes. */
@@ -51,8 +53,7 @@ public interface NodeRun extends LocalNode {
   NodeOptions options();
 
   /**
-   * Closes a resource at the end of this run. Resources are closed in reverse order: those added
-   * after the engine's start are closed before the engine, and the others after it.
+   * Registers a resource to be closed at the end of this run, and returns it. Resources are closed in reverse order: those added after the engine's start are closed before the engine, and the others after it.
    *
    * @throws IllegalStateException if the run has ended; the resource is then closed immediately
    */

@@ -49,7 +49,9 @@ final class Run implements NodeRun, AutoCloseable {
   private static final NodeLog LOG = new NodeLog(Run.class);
   private static final long FACTORY_MILLIS = 5_000;
 
-  /** The settings that all runs of a node share. Empty storage stands for the home's. */
+  /**
+   * The settings that all runs of a node share. If {@code storage} is empty, the home's storage is used.
+   */
   record Plan(
       Optional<NodeHome> home,
       Optional<KeyPair> key,
@@ -63,7 +65,9 @@ final class Run implements NodeRun, AutoCloseable {
       Platform platform,
       Scheduler time) {}
 
-  /** Receives what becomes of a run, on any thread. */
+  /**
+   * Receives the progress and the end of a run. May be called on any thread.
+   */
   interface Outcome {
     void starting(String step);
 
@@ -76,7 +80,9 @@ final class Run implements NodeRun, AutoCloseable {
     /** The engine has stopped, although the run is not closed. */
     void stopped(Optional<Throwable> failure);
 
-    /** Another part has failed, and the engine may still be running. */
+    /**
+     * Reports that a component other than the engine has failed. The engine may still be running.
+     */
     void failed(Throwable cause);
   }
 
@@ -85,7 +91,9 @@ final class Run implements NodeRun, AutoCloseable {
   private final Outcome outcome;
   private final Resources open = resources();
 
-  /** A second caller of {@link #close} waits, so that nothing is closed out of order. */
+  /**
+   * Held during {@link #close}, so that a second caller waits and nothing is closed out of order.
+   */
   private final Mutex closing;
 
   private volatile Optional<Genesis> genesis;
@@ -94,7 +102,9 @@ final class Run implements NodeRun, AutoCloseable {
   private volatile @Nullable ConsensusStorage storage;
   private volatile @Nullable NodeOptions engineOptions;
 
-  /** Whether the engine has started, or has written to a storage outside the home. */
+  /**
+   * Whether the home must keep its genesis: the engine has started, or has written to a storage outside the home.
+   */
   private volatile boolean isBound;
 
   private volatile boolean isRunning;
@@ -136,7 +146,9 @@ final class Run implements NodeRun, AutoCloseable {
     }
   }
 
-  /** Waits for the factory, so that the next run finds its ports free. */
+  /**
+   * Interrupts a running transport factory and waits up to 5 s for it to return, so that the next run finds its ports free.
+   */
   private synchronized void interruptFactory() throws InterruptedException {
     if (connecting != null && !connecting.equals(Thread.currentThread())) {
       connecting.interrupt();
@@ -159,7 +171,8 @@ final class Run implements NodeRun, AutoCloseable {
     try {
       startEngine(network, connected, isRestart, unbound.isPresent());
     } catch (RuntimeException | Error e) {
-      // Failure policy: the genesis may be the cause, so the next start may name another.
+      // Failure policy: remove a newly stored genesis that is still unused. It may be the cause,
+      // and the next start can then use another.
       unbound.filter(home -> !isBound && !isClosed()).ifPresent(NodeHome::removeUnusedGenesis);
       throw e;
     }
@@ -198,7 +211,8 @@ final class Run implements NodeRun, AutoCloseable {
                 stored, new GuardedStorage(stored, durable, extension.getClass().getSimpleName()));
       }
     }
-    NodeOptions options = options(managed); // First: an extension may configure the engine by them.
+    // First, because an extension may use the options to configure the engine.
+    NodeOptions options = options(managed);
     NodeBuilder builder = HotShot.node(network).hold(new UnsettledHold(this));
     plan.engine().accept(builder.onStartStep(outcome::starting));
     if (isRestart) {
@@ -228,10 +242,12 @@ final class Run implements NodeRun, AutoCloseable {
     engine.termination().thenAccept(this::terminated);
   }
 
-  /** The engine may wait for a server. Closing the run closes the transport, which ends that. */
+  /**
+   * Starts the engine so that closing the run aborts the start. The engine may be waiting for a server; closing the run closes the transport, which ends that wait.
+   */
   private HotShotNode startClosably(
       NodeBuilder builder, ConsensusStorage stored, Transport frames) {
-    replace(frames, frames); // Now it is closed first.
+    replace(frames, frames); // Registers the transport again, so that it is closed first.
     try {
       return builder.storage(open.handOver(stored)).start();
     } finally {
@@ -244,7 +260,9 @@ final class Run implements NodeRun, AutoCloseable {
     return own(wrapper);
   }
 
-  /** Opens the home's storage in any case, because earlier releases know only its lock. */
+  /**
+   * Opens the configured storage, or else the home's. The home's storage is opened in both cases, to hold its lock: earlier releases check no other lock.
+   */
   private ConsensusStorage openStorage(UnaryOperator<ConsensusStorage> watch) {
     try {
       ConsensusStorage ofHome =
@@ -374,7 +392,9 @@ final class Run implements NodeRun, AutoCloseable {
     return plan.home().filter(NodeHome::hasGenesis).isPresent();
   }
 
-  /** Synchronized with closing, so that nothing is written to the home afterwards. */
+  /**
+   * Records the suggested timing, and stores it in the home unless the run is closed. Synchronized with closing, so that nothing is written to the home afterwards.
+   */
   @Override
   public synchronized void suggestTiming(Timing timing) {
     if (!isClosed() && !storedTiming().equals(Optional.of(timing))) {

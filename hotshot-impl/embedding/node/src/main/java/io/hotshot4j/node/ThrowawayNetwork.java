@@ -35,7 +35,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
-/** The keys, genesis and transports of a warm-up. Two members run the code of leader and voter. */
+/**
+ * The keys, genesis and transports of a warm-up network. It has two members, so that both the leader's and the voter's code run.
+ */
 final class ThrowawayNetwork implements Workload.Network, AutoCloseable {
   private final Resources open = Run.resources();
   private final List<Path> homes;
@@ -51,7 +53,8 @@ final class ThrowawayNetwork implements Workload.Network, AutoCloseable {
         Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)))
             .withAvailability(isDispersed ? Availability.committee(1) : Availability.ALL)
             .withProtocolVersion(real.protocolVersion());
-    // By name, and in classes of their own, because the host may lack either module.
+    // The host may lack either transport module, so match the class by name, and use each module
+    // only in its own nested class.
     if (transport.getName().startsWith("io.hotshot4j.transport.tcp.")) {
       transports = new Mesh();
     } else if (transport.getName().startsWith("io.hotshot4j.transport.cdn.")) {
@@ -105,7 +108,9 @@ final class ThrowawayNetwork implements Workload.Network, AutoCloseable {
     }
   }
 
-  /** The server starts the network only with all members, so the first call connects them all. */
+  /**
+   * Creates the members' CDN transports. The first call connects all members, because the server starts the network only once all are connected.
+   */
   private final class Cdn implements Function<LocalNode, Transport> {
     private final Map<PeerId, CdnClient> clients = new HashMap<>();
 

@@ -19,8 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /**
- * Makes the JVM compile a node's code within minutes, which takes hours at a light load. Two
- * throwaway members with new keys decide a few thousand transactions in the background.
+ * Makes the JIT compiler compile a node's code within minutes, instead of the hours that this takes at a light load. Two throwaway members with new keys decide a few thousand transactions in the background.
  *
  * <p>The warm-up begins once the node is ready, pauses while the node is busy, and ends by itself.
  * It only reads the node's status. Its members log nothing and listen only on loopback. A failure
@@ -33,7 +32,9 @@ import java.util.concurrent.CancellationException;
  * @see Node.Builder#warmUp
  */
 public final class WarmUp implements AutoCloseable {
-  /** Backups omit names that start with a dot, also in earlier releases. */
+  /**
+   * The warm-up's directory. Backups omit it, also in earlier releases, because its name starts with a dot.
+   */
   static final String DIRECTORY = ".warm-up";
 
   private static final NodeLog LOG = new NodeLog(WarmUp.class);
@@ -135,7 +136,9 @@ public final class WarmUp implements AutoCloseable {
         .filter(any -> status.poolTransactions() == 0 && node.readiness().isReady());
   }
 
-  /** Garbage counts as used, which can only end the warm-up early. */
+  /**
+   * Throws if free heap or spare disk space is too low. Uncollected garbage counts as used heap, which can only end the warm-up early.
+   */
   private void requireRoom(long heapBytes, long reserve) {
     Runtime jvm = Runtime.getRuntime();
     if (jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory() < heapBytes) {

@@ -8,14 +8,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs a warm-up in a node's first run. It is the first extension, and so sees the bare transport.
+ * Runs a warm-up in a node's first run. This extension comes first, so it sees the unwrapped transport.
  */
 final class WarmUpExtension implements NodeExtension {
   private final Workload workload;
   private Class<?> transport = Transport.class;
   private volatile Optional<WarmUp> started = Optional.empty();
 
-  /** Takes the extensions' workloads. The last one is that of the highest layer. */
+  /**
+   * Uses the last of the extensions' workloads, which belongs to the highest layer, or the engine's workload if there is none.
+   */
   WarmUpExtension(List<Workload> offered) {
     workload = offered.isEmpty() ? new EngineWorkload() : offered.get(offered.size() - 1);
   }
@@ -23,7 +25,8 @@ final class WarmUpExtension implements NodeExtension {
   @Override
   public Transport wrapTransport(NodeRun run, Transport bare) {
     transport = bare.getClass();
-    // Owned this early, so that the engine closes first and does not wait for it.
+    // Registered this early so that it is closed after the engine, whose shutdown then does not
+    // wait for the warm-up.
     run.own(() -> started.ifPresent(WarmUp::close));
     return bare;
   }

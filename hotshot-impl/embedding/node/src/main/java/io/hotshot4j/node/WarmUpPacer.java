@@ -11,10 +11,14 @@ import java.util.function.Supplier;
 final class WarmUpPacer {
   static final int TRANSACTIONS = 6_000;
 
-  /** Limits the cost on a slow machine. Pauses for the real node do not count. */
+  /**
+   * The most time spent on transactions and the rests between them, which limits the cost on a slow machine. Time spent waiting for the real node to be idle does not count.
+   */
   static final Duration MAX_WORK = Duration.ofMinutes(4);
 
-  /** A node that is busy for this long has warmed itself up. */
+  /**
+   * The limit on the warm-up's total duration. A node that is busy for this long has warmed itself up.
+   */
   static final Duration MAX_ELAPSED = Duration.ofMinutes(15);
 
   static final Duration PAUSE = Duration.ofMillis(100);
@@ -24,14 +28,18 @@ final class WarmUpPacer {
   private final long start;
   private Optional<View> last = Optional.empty();
 
-  /** Takes the real node's view, which is empty while it has transactions or is not ready. */
+  /**
+   * Creates a pacer. {@code idleView} supplies the real node's current view, or empty while that node has pending transactions or is not ready.
+   */
   WarmUpPacer(Scheduler time, Supplier<Optional<View>> idleView) {
     this.start = time.nanoTime();
     this.time = time;
     this.idleView = idleView;
   }
 
-  /** Waits until the node's view stands still, and returns false if the time is over first. */
+  /**
+   * Waits until the real node is idle and in the same view at two consecutive polls. Returns false if {@code MAX_ELAPSED} passes first.
+   */
   boolean awaitIdle() throws InterruptedException {
     while (time.nanoTime() - start < MAX_ELAPSED.toNanos()) {
       Optional<View> before = last;

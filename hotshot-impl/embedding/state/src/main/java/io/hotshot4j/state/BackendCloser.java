@@ -4,7 +4,9 @@ import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.warmup.NodeLog;
 
-/** Closes a backend in bounded time, because it may wait for a callback that never returns. */
+/**
+ * Closes a backend on another thread and waits at most 5 s, because closing may wait for a callback that never returns.
+ */
 record BackendCloser(StateBackend backend) implements AutoCloseable {
   private static final NodeLog LOG = new NodeLog(BackendCloser.class);
   private static final long CLOSE_NANOS = 5_000_000_000L;

@@ -4,7 +4,9 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.NodeHome;
 import java.nio.file.Path;
 
-/** The directory of one node. {@link NodeHome} is the same, and offers more. */
+/**
+ * The home directory of one node. This is a thin wrapper of {@link NodeHome}, which has more methods.
+ */
 public final class Home {
   final NodeHome directory;
 

@@ -46,7 +46,9 @@ import java.util.stream.Stream;
 public final class LocalCluster<R> implements AutoCloseable {
   private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(1);
 
-  /** The blocks since the last snapshot stay on the heap, so snapshots are frequent. */
+  /**
+   * The number of blocks between snapshots. It is small because the blocks since the last snapshot stay on the heap.
+   */
   private static final long SNAPSHOT_BLOCKS = 250;
 
   private static final long RETAINED_BYTES = 16 << 20;
@@ -104,7 +106,7 @@ public final class LocalCluster<R> implements AutoCloseable {
     List<KeyPair> keys = Stream.generate(Ed25519::generate).limit(size).toList();
     LocalCluster<R> cluster = new LocalCluster<>(keys, machine.machineVersion(), hasMembers);
     try {
-      // Safe, because a new key has never signed.
+      // FOUNDING is safe here, because a new key has never signed.
       cluster.stored.forEach(
           it -> cluster.nodes.add(cluster.open(it, machine, StartMode.FOUNDING)));
     } finally {

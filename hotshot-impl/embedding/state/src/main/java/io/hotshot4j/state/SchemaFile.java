@@ -21,13 +21,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The types with which a node has last started. Old and new code must agree on every version of the
- * machine that both implement, or nodes would diverge.
+ * Stores the state machine's call and table types at each start, and compares them with those of the previous start. Old and new code must agree on every version of the machine that both implement, or nodes would diverge.
  */
 final class SchemaFile {
   private final int version;
 
-  /** By a name that stays the same when a type changes. */
+  /**
+   * The codecs of the calls and of each table's keys and values, by a name that stays the same when a type changes.
+   */
   private final Map<String, Codec<?>> codecs = new TreeMap<>();
 
   SchemaFile(StateMachine<?> machine, List<Table<?, ?>> tables) {
@@ -42,7 +43,7 @@ final class SchemaFile {
   }
 
   /**
-   * Compares the types with the file's, and then replaces those.
+   * Compares the current types with those in the file, and then writes the current ones to it.
    *
    * @param hasRun whether the node may have used the file's types
    * @throws HotShotException if they conflict
@@ -75,7 +76,8 @@ final class SchemaFile {
 
   private void compare(Json stored, Map<String, Json> types, Path file) throws IOException {
     long shared = Math.min(version, stored.field("version").integer());
-    // A table may be added to the list or left out, but both at once look like a new name.
+    // A table may be added to the list or left out, but both in the same machine version are
+    // treated as a rename and refused.
     Optional<String> renamed =
         stored.field("version").integer() != version
             ? Optional.empty()

@@ -52,7 +52,9 @@ public final class StateBuilder<R> {
   private static final Duration SHORTEST_LIFETIME = Duration.ofSeconds(1);
   private static final Duration LONGEST_LIFETIME = Request.MAX_LIFETIME.dividedBy(2);
 
-  /** Limits the heap for the index of the history, if blocks are nearly empty. */
+  /**
+   * The default number of past heights in the history. It limits the heap for the history's index if blocks are nearly empty.
+   */
   private static final long HISTORY_HEIGHTS = 50_000;
 
   private final StateMachine<R> machine;
@@ -76,7 +78,8 @@ public final class StateBuilder<R> {
     this.machine = Objects.requireNonNull(machine, "machine");
     this.backend = Objects.requireNonNull(backend, "backend");
     if (machine instanceof TypedMachine<?, ?> typed) {
-      // Otherwise an upgraded node would fail every call, and diverge.
+      // Fail now if the call type has no codec. Otherwise an upgraded node would fail every call,
+      // and diverge.
       Codec.of(typed.callType());
     }
     long retained = backend instanceof JdbcBackend ? 256 << 20 : 16 << 20;
@@ -104,7 +107,9 @@ public final class StateBuilder<R> {
     return home(own.directory);
   }
 
-  /** Sets the home, which the node locks unless the caller has. */
+  /**
+   * Sets the home, which the node locks unless the caller has locked it already.
+   */
   public StateBuilder<R> home(NodeHome own) {
     node.home(own);
     return this;
@@ -133,8 +138,7 @@ public final class StateBuilder<R> {
   }
 
   /**
-   * Sets the consensus storage, which the node closes, in place of the home's. This ends the disk
-   * watch. The storage cannot be opened again, so the node stops if its backend loses updates.
+   * Sets the consensus storage, which the node closes, in place of the home's. The home's free disk space is then no longer monitored by default. The storage cannot be opened again, so the node stops if its backend loses updates.
    */
   public StateBuilder<R> storage(ConsensusStorage consensus) {
     storage.set(Objects.requireNonNull(consensus, "consensus"));
@@ -152,7 +156,8 @@ public final class StateBuilder<R> {
   public StateBuilder<R> transport(Function<LocalNode, ? extends Transport> factory) {
     node.transport(
         run -> {
-          // First, so that an unusable backend fails before the node waits or stores its genesis.
+          // Open the backend first, so that an unusable one fails before the node waits for the
+          // network or stores its genesis.
           runs.open(
               run,
               machine,

@@ -203,7 +203,7 @@ final class StateNode<R> implements ReplicatedState<R>, Reads.Source {
   }
 
   /**
-   * The engine tolerates a small lag, but checks must see every call that this node has answered.
+   * Returns the engine's readiness, but CATCHING_UP until the state has reached the height that was decided at the start. The engine tolerates a small lag, but checks must see every call that this node has answered.
    */
   private NodeReadiness readinessOfEngine() {
     NodeReadiness engine = node.readiness();
@@ -275,7 +275,8 @@ final class StateNode<R> implements ReplicatedState<R>, Reads.Source {
   @Override
   public void close() {
     if (isClosed.getAndSet(true)) {
-      // This may be a callback that the first call waits for.
+      // A repeated call must not wait for the node: it may come from a callback that the first call
+      // waits for.
       engine().close();
     } else {
       subscriptions.stop(null);

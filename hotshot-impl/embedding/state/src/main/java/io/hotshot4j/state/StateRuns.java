@@ -70,7 +70,9 @@ final class StateRuns<R> implements NodeExtension {
 
   private static final long FIRST_BLOCK_MILLIS = 250;
 
-  /** A batch gets 2 microseconds for each unit of work, in a quarter of the view timeout. */
+  /**
+   * The view timeout that each unit of an L1 message's work limit requires: a full batch gets 2 microseconds per unit, and must fit in a quarter of the timeout.
+   */
   private static final long TIMEOUT_NANOS_PER_UNIT = L1Batch.MAX_MESSAGES * 2_000L * 4;
 
   /** The builder's settings, which apply to each run. */
@@ -92,7 +94,9 @@ final class StateRuns<R> implements NodeExtension {
       Duration lifetime,
       Waiter waiter) {}
 
-  /** The engine's {@code close} waits for its callbacks, so they must stop waiting before that. */
+  /**
+   * Tells backend calls how long to retry during an outage, and ends their wait when the run ends. The engine's {@code close} waits for its callbacks, so they must stop waiting before that.
+   */
   private static final class Waiter implements Outage.Waiter, AutoCloseable {
     private final Duration lifetime;
     private final Subscriptions subscriptions;
@@ -111,8 +115,7 @@ final class StateRuns<R> implements NodeExtension {
     }
 
     /**
-     * The thread that times the requests out and the readers of receipts must not wait, and a query
-     * must give up.
+     * Returns how long the current thread may wait for the backend: not at all for readers of receipts and the thread that times requests out, the request lifetime for the scheduler's other threads, which run queries, and otherwise without limit.
      */
     @Override
     public long timeoutNanos() {
@@ -131,7 +134,9 @@ final class StateRuns<R> implements NodeExtension {
     }
   }
 
-  /** The source that the builder has set, or that of the latest run. */
+  /**
+   * The source of L1 entries: the one that the builder has set, or that of the latest run.
+   */
   private volatile L1Source l1 = L1Source.NONE;
 
   private volatile boolean hasDurableLog = true;
@@ -139,7 +144,9 @@ final class StateRuns<R> implements NodeExtension {
   private final Outage outage;
   private final Subscriptions subscriptions;
 
-  /** Why this run's new home must not begin a chain. */
+  /**
+   * The reason why this run must not bootstrap a new chain in its new home; empty if there is none.
+   */
   private volatile Optional<String> notFounding = Optional.empty();
 
   private final BridgeAccess bridge = new BridgeReads(() -> latest().frontend().reads());
@@ -154,7 +161,9 @@ final class StateRuns<R> implements NodeExtension {
     this.subscriptions = subscriptions;
   }
 
-  /** Makes the node follow L1. Before the start. */
+  /**
+   * Makes the node follow L1. Must be called before the node starts.
+   */
   void follow(L1Source source) {
     l1 = source;
   }
@@ -172,7 +181,9 @@ final class StateRuns<R> implements NodeExtension {
     }
   }
 
-  /** A log on the heap ends with the process, so no start can need its blocks. Before the start. */
+  /**
+   * Records whether the consensus log is durable. An in-memory log ends with the process, so no later start can need its blocks. Must be called before the node starts.
+   */
   void keepLogIn(ConsensusStorage storage) {
     hasDurableLog = !(storage instanceof MemoryStorage);
   }
@@ -225,13 +236,15 @@ final class StateRuns<R> implements NodeExtension {
                     new NodeException("Cannot flush the state: " + failure.getMessage(), failure));
               }
             }));
-    // A founder must fail before it stores a wrong genesis. Any other node may find a snapshot.
+    // A member that may bootstrap the network computes the initial state now, so that it fails
+    // before it stores a wrong genesis. Any other node may get a snapshot instead.
     boolean mayFound =
         settings.startMode() == StartMode.FOUNDING || settings.startMode() == StartMode.JOINING;
     if (mayFound && !run.hasRun() && run.genesis().committee().indexOf(self).isPresent()) {
       application.initialize();
     } else if (application.decided().height().equals(BlockHeight.GENESIS)) {
-      // A new backend that takes no writes must fail the start, which would otherwise wait for it.
+      // Test a new backend with an empty write: if it rejects writes, the start must fail instead
+      // of waiting for it.
       Versions versions = application.decided().versions();
       versions.amend(versions.current().trie(), List.of());
     }
@@ -241,8 +254,10 @@ final class StateRuns<R> implements NodeExtension {
             .map(it -> it.open(run))
             .orElseGet(() -> threads(run, waiter));
     opened = new Opened<>(machine, application, scheduler, settings.lifetime(), waiter);
-    run.own(waiter); // Again, so that no query keeps the scheduler from closing.
-    // After the engine is closed, and while the scheduler can still fail the pending calls.
+    // Registered again to close before the scheduler, so that no waiting query blocks that.
+    run.own(waiter);
+    // Stops the frontend after the engine is closed, and while the scheduler can still fail the
+    // pending calls.
     run.own(() -> Optional.ofNullable(started).ifPresent(it -> it.frontend().stop()));
   }
 
@@ -253,10 +268,7 @@ final class StateRuns<R> implements NodeExtension {
   }
 
   /**
-   * A leader executes a whole batch while it builds, and cannot shorten it. The network can switch
-   * only to versions that this machine has, so their limits are known. Under earlier rules a
-   * message has the limit of a call. That counts only for the version in force, because a node that
-   * is catching up cannot know the rules of later ones.
+   * Throws if the view timeout is too short to execute a full L1 batch at the work limit of any machine version from the current one on. A leader executes a whole batch while it builds, and cannot shorten it. The network can switch only to versions that this machine has, so their limits are known. Before state rules version 3, a message has the limit of a call. That is considered only for the machine version in force, because a node that is catching up cannot know the rules of later ones.
    */
   private static void requireTimeForEntries(Opened<?> parts, Duration viewTimeout) {
     long max = viewTimeout.toNanos() / TIMEOUT_NANOS_PER_UNIT;
@@ -293,7 +305,9 @@ final class StateRuns<R> implements NodeExtension {
     node.engine(engine -> engine.discountInChanges(this::outdatedIn));
   }
 
-  /** An outdated node that keeps running votes for nothing, so no change may rely on it. */
+  /**
+   * Returns this node's key with a reason if the node is outdated and in the committee; otherwise an empty map. An outdated node that keeps running does not vote, so no change of members may rely on it for a quorum.
+   */
   private Map<PublicKey, String> outdatedIn(Committee committee) {
     PublicKey key = Objects.requireNonNull(self);
     return Objects.requireNonNull(opened)
@@ -315,7 +329,9 @@ final class StateRuns<R> implements NodeExtension {
         .findFirst();
   }
 
-  /** Adds what the application knows to the follower's status. */
+  /**
+   * Returns the L1 follower's status, combined with the application's L1 position and problems.
+   */
   L1Status l1Status() {
     L1Entries entries = latest().application().l1();
     L1Status read =
@@ -349,7 +365,7 @@ final class StateRuns<R> implements NodeExtension {
       throw new HotShotException(notFounding.get());
     }
     if (hasDurableLog) {
-      // A later extension may still change the options.
+      // Evaluate the condition lazily, because a later extension may still change the options.
       Versions versions = Objects.requireNonNull(opened).application().decided().versions();
       versions.syncIf(() -> prunesWithoutSnapshots(run.options()));
     }
@@ -385,7 +401,9 @@ final class StateRuns<R> implements NodeExtension {
     }
   }
 
-  /** Unless the genesis names the initial state, only a block shows that the members share it. */
+  /**
+   * Requests blocks repeatedly until the first one is decided. Unless the genesis names the initial state, only a decided block shows that the members have the same one.
+   */
   private static void requestFirstBlock(FrontendContext<?> node) {
     if (node.application().decided().height().equals(BlockHeight.GENESIS)) {
       node.engine().requestBlock();

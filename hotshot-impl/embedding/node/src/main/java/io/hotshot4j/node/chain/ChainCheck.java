@@ -38,11 +38,13 @@ final class ChainCheck {
   /** The parent of the next block, if it is known. */
   private @Nullable Leaf last;
 
-  /** The highest block that the proofs so far are about. */
+  /**
+   * The highest block that any commit proof so far makes final. It may be above the last block received.
+   */
   private @Nullable Leaf proven;
 
   /**
-   * Begins a check. The epochs must include the ends among the blocks.
+   * Begins a check. {@code epochs} must already contain every epoch end that occurs among the blocks to check.
    *
    * @param parent the block before the first one, if it is known to be in the chain
    */
@@ -113,7 +115,9 @@ final class ChainCheck {
         : Optional.of("its commit proof is about another block");
   }
 
-  /** If an end has more closing leaves than a proof can hold, its blocks have only the highest. */
+  /**
+   * Returns whether a proof holds only the highest closing leaves of an epoch end. The last blocks of an epoch have such a proof if the end has more closing leaves than a proof can hold.
+   */
   private static boolean isTopOfAnEnd(CommitProof proof) {
     return proof.quorumCertificate().isPresent()
         && proof.path().size() == CommitProof.MAX_PATH
@@ -164,7 +168,9 @@ final class ChainCheck {
     }
   }
 
-  /** Returns why a block cannot be the next one, if it cannot. */
+  /**
+   * Checks that a block continues the chain at this height, and advances to it. Returns the reason if the block is rejected.
+   */
   Optional<String> follow(long height, ChainBlock next) {
     Block block = next.block();
     if (block.height().value() != height) {
@@ -194,7 +200,9 @@ final class ChainCheck {
     return states.apply(block);
   }
 
-  /** Returns whether all blocks so far are final; the last ones may await a later block. */
+  /**
+   * Returns whether all blocks so far are proven final. False while the last ones rely on the proof of a later block that has not been received yet.
+   */
   boolean isProven() {
     Leaf awaited = proven;
     Leaf latest = last;

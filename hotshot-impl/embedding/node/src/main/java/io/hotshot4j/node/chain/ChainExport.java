@@ -20,8 +20,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * Writes the chain in a home to a stream. It applies the reader's rules to the headers and to one
- * payload, so that wrong settings show now and not when the file is needed.
+ * Writes the chain in a home to a stream. It checks the headers and one payload as an import would, so that wrong settings are detected now and not when the file is needed.
  */
 final class ChainExport {
   private final StoredState state;
@@ -83,10 +82,11 @@ final class ChainExport {
   }
 
   /**
-   * Throws if {@code key.pem} is not the node's key, because a restore would present it as such.
+   * Throws if {@code key.pem} is not the node's key, because a restore would install it as the node's key.
    */
   private void requireOwnKey() throws IOException {
-    // Another node may take over a restored backup.
+    // Ignore the key in a safety record that is marked as lost: another node may take over a
+    // restored backup.
     Optional<PublicKey> owner =
         StoredState.signed(state.storage).filter(it -> !it.lost()).flatMap(it -> it.key());
     Optional<PublicKey> stray =
@@ -110,7 +110,9 @@ final class ChainExport {
     }
   }
 
-  /** A missing or unreadable tree costs only the proofs of the blocks below the snapshot. */
+  /**
+   * Returns the home's block tree, or empty if it is missing or unreadable. Without it, only the proofs of the blocks below the snapshot are lost.
+   */
   private Optional<BlockTree> blockTree() {
     try {
       return HomeFiles.blockTree(state.home);
@@ -130,7 +132,8 @@ final class ChainExport {
     Optional<Snapshot> snapshot =
         state.snapshot.filter(any -> first == state.first() && last == state.last());
     if (snapshot.isPresent()) {
-      // Earlier releases use only the last record of this type, so they skip the tree.
+      // Write the tree as an additional SNAPSHOT record, before the real one. Earlier releases use
+      // only the last record of this type, so they skip the tree.
       Optional<BlockTree> tree = blockTree();
       if (tree.isPresent()) {
         file.record(ChainFile.SNAPSHOT, tree.get().encoded());

@@ -27,10 +27,14 @@ final class ChainFile {
   static final String END_SIGNATURES_FILE = "end-signatures";
   static final String BLOCK_TREE_FILE = "block-tree";
 
-  /** Room for a header, and for a commit proof with its leaves and signatures. */
+  /**
+   * The bytes that a block record may have besides its payload: a header, and a commit proof with its leaves and signatures.
+   */
   private static final int MAX_BESIDE_PAYLOAD = 2 << 20;
 
-  /** Room for the closing leaves of one end, or for the signatures on all ends. */
+  /**
+   * The bytes allowed for the closing leaves of one epoch end, or for the signatures on all epoch ends.
+   */
   private static final int MAX_ABOUT_ENDS = 64 << 20;
 
   enum Kind {

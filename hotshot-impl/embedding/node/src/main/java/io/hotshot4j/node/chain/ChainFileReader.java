@@ -61,12 +61,16 @@ final class ChainFileReader {
   private byte type;
   private Bytes data = Bytes.EMPTY;
 
-  /** Receives the copied files of a backup. It must write each content exactly once. */
+  /**
+   * Receives the home files that a backup contains. An implementation must call each content's {@code writeTo} exactly once.
+   */
   interface FileSink {
     void accept(String name, DurableFiles.Content content) throws IOException;
   }
 
-  /** Verifies the copied files, and discards them. */
+  /**
+   * Creates a reader that verifies the home files in a backup and discards them.
+   */
   ChainFileReader(String name, InputStream in, ChainFile.Kind kind, Settings settings) {
     this(
         name,
@@ -203,7 +207,9 @@ final class ChainFileReader {
     return Optional.ofNullable(member);
   }
 
-  /** Returns the unverified key file or snapshot record. */
+  /**
+   * Returns the unverified data of the {@code KEY} or {@code SNAPSHOT} record, if the file has one.
+   */
   Optional<Bytes> extra(byte wanted) {
     return Optional.ofNullable(extras.get(wanted));
   }

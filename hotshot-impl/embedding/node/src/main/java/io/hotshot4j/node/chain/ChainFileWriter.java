@@ -45,7 +45,9 @@ final class ChainFileWriter {
     record(ChainFile.BLOCK, all);
   }
 
-  /** Writes a file of the home with the length that it has now, unless it has just been deleted. */
+  /**
+   * Copies a file of the home into the backup, up to its current length. Does nothing if the file has just been deleted.
+   */
   void file(String name, Path source) throws IOException {
     if (!HomeTable.mayCopy(name)) {
       throw new NodeException(
@@ -65,11 +67,13 @@ final class ChainFileWriter {
         left -= piece.length;
       }
     } catch (NoSuchFileException e) {
-      // The node no longer needs it.
+      // The running node has deleted the file, so the backup does not need it.
     }
   }
 
-  /** Writes a record, unless a reader would refuse its size. */
+  /**
+   * Writes a record. Throws if it exceeds the size that a reader accepts.
+   */
   void record(byte type, Bytes data) throws IOException {
     long limit = ChainFile.limit(type, genesis, settings);
     if (data.length() > limit) {

@@ -44,10 +44,14 @@ final class ChainImport {
   /** The number of blocks that are verified in parallel. */
   private static final int AT_ONCE = 256;
 
-  /** Their total size, which the last one may exceed. */
+  /**
+   * The total size of the blocks that are verified in parallel. The last block of a batch may exceed it.
+   */
   private static final long BYTES_AT_ONCE = 8 << 20;
 
-  /** The maximum number of consecutive blocks that only a later one proves. */
+  /**
+   * The maximum number of consecutive blocks that may wait for a later block to prove them final.
+   */
   private static final int MAX_UNPROVEN = 1 << 16;
 
   private final Path place;
@@ -59,7 +63,9 @@ final class ChainImport {
   private final ChainCheck check;
   private final RecoveredState before;
 
-  /** The highest block that was stored before. */
+  /**
+   * The height of the highest block that was stored before this import, or 0.
+   */
   private final long present;
 
   /** The first epoch whose end is not in the storage. */
@@ -71,10 +77,14 @@ final class ChainImport {
   /** The snapshot that a node needs to begin with the file's first block, until it is stored. */
   private Optional<Snapshot> snapshot = Optional.empty();
 
-  /** Why the file ends early. It is thrown once the blocks before that are written. */
+  /**
+   * The error that stopped the reading of the file. It is thrown once the blocks read before it are written.
+   */
   private @Nullable NodeException early;
 
-  /** Writes the other files of a home whose chain is durable, before any node may start on it. */
+  /**
+   * A final step that writes the home's other files. It runs once the chain is durable, and before any node may start on the home.
+   */
   interface Completion {
     void run() throws IOException;
   }
@@ -156,7 +166,9 @@ final class ChainImport {
     }
   }
 
-  /** An import must never replace the safety record of a node that may have signed. */
+  /**
+   * Throws unless the storage is empty or holds only earlier imports. An import must never replace the safety record of a node that may have signed.
+   */
   private static void requireImported(NodeHome home, StorageView view) {
     boolean isImported =
         StoredState.signed(view)
@@ -193,7 +205,8 @@ final class ChainImport {
       CommitProof proof = stored(last).orElseThrow(() -> fault(last, "it is missing")).proof();
       append(CertifiedBlocks.toRestore(file.certified, proof, check), Durability.BUFFERED);
     }
-    // Again, because the record also says how much of the log is durable, which exposes damage.
+    // Write the safety record again: it also records how much of the log is durable, so that later
+    // damage is detected.
     append(recordLost, Durability.SYNCED);
     written.join();
     keepChunks();
@@ -204,7 +217,9 @@ final class ChainImport {
     return new BlockRange(file.first, height - 1 - unproven.size(), file.read());
   }
 
-  /** A former committee could sign a second end, so the file must agree with the directory. */
+  /**
+   * Adds the file's epoch ends to the known epochs, and throws if one conflicts with the stored blocks or ends. A former committee could sign a second, different end of its epoch.
+   */
   private void addEnds() {
     for (EpochEnd end : file.epochs.ends(Epoch.FIRST, Integer.MAX_VALUE)) {
       Block block = end.block();
@@ -218,7 +233,9 @@ final class ChainImport {
     }
   }
 
-  /** Each end is stored before its block, but not before a block of the file has reached it. */
+  /**
+   * Stores the ends of the epochs that end at or below this height. Each end is thus stored just before its block, and only once the import has reached that block.
+   */
   private void keepEnds(BlockHeight reached) throws IOException {
     while (epochs.at(reached.next()).epoch().compareTo(unended) > 0) {
       storage.keepEnd(epochs.end(unended).orElseThrow().encoded());
@@ -317,7 +334,9 @@ final class ChainImport {
     }
   }
 
-  /** Blocks that the same later one proves share their long proof, to save memory. */
+  /**
+   * Returns the previous unproven block's proof instance if it equals this proof, and otherwise this proof. Blocks that the same later block proves thus share one long proof in memory.
+   */
   private Bytes sameAsBefore(Bytes proof) {
     Bytes previous = unproven.isEmpty() ? proof : unproven.get(unproven.size() - 1).proof();
     return previous.equals(proof) ? previous : proof;
@@ -330,7 +349,9 @@ final class ChainImport {
     written = storage.append(batch, durability).toCompletableFuture();
   }
 
-  /** Reads the rest of the file, and stores the chunks of a streamed snapshot that is needed. */
+  /**
+   * Reads the rest of the file, and stores the chunks of its streamed snapshot if the node needs that snapshot.
+   */
   private void keepChunks() throws IOException {
     SnapshotStore store = storage.snapshotStore().orElseThrow();
     Optional<String> name = snapshot.flatMap(Snapshot::file).map(StoredRecords.Streamed::name);
@@ -345,7 +366,9 @@ final class ChainImport {
     }
   }
 
-  /** Stores the snapshot record if its block is among those below this height. */
+  /**
+   * Stores the snapshot record and the block tree, if the snapshot's block is among the file's blocks below this height.
+   */
   private void keepSnapshot(long reached) throws IOException {
     long height = snapshot.map(it -> it.block().height().value()).orElse(0L);
     if (snapshot.isPresent() && file.first <= height && height < reached) {

@@ -1,6 +1,8 @@
 package io.hotshot4j.node.chain;
 
-/** The blocks that a job has processed. */
+/**
+ * The range and size of the blocks that a chain tool, such as a backup or an import, has processed.
+ */
 public interface ChainReport {
   /** Returns the lowest height. */
   long first();

@@ -66,7 +66,9 @@ final class HomeCheck {
     return new BlockRange(first, last, bytes);
   }
 
-  /** A complete chain needs no snapshot, but its node serves it to others. */
+  /**
+   * Throws if a pruned chain lacks a required snapshot, or if the settlement tree in a complete chain's snapshot is not certified. A complete chain needs no snapshot, but its node serves the snapshot to others.
+   */
   private static void checkSnapshot(StoredState state, Settings settings) throws IOException {
     if (state.storage.snapshot().isEmpty() && state.first() > 1 && settings.needsSnapshot) {
       throw new IOException(
@@ -84,7 +86,9 @@ final class HomeCheck {
     }
   }
 
-  /** Returns the block or its error as a supplier, so that the lowest error is the one reported. */
+  /**
+   * Verifies one block. Returns a supplier that yields the block without its payload or throws its error, so that the caller reports the error at the lowest height.
+   */
   private static Supplier<ChainBlock> verify(StoredState state, ChainCheck check, long height) {
     try {
       ChainBlock block = state.block(height);

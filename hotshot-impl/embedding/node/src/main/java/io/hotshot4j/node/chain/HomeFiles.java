@@ -22,7 +22,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
-/** Reads and checks the files of a home that lie beside its chain. */
+/**
+ * Reads and checks the files of a home other than its chain: the key, the timing and the block tree.
+ */
 final class HomeFiles {
   private HomeFiles() {}
 
@@ -60,12 +62,14 @@ final class HomeFiles {
     }
   }
 
-  /** Throws at the first damaged file. The blocks must have been verified. */
+  /**
+   * Checks the key, timing and block tree files, and throws at the first damaged one. The blocks must have been verified.
+   */
   static void check(
       Optional<StoredRecords.Signed> signed, NodeHome home, LongFunction<Optional<Block>> blocks)
       throws IOException {
     Optional<PublicKey> key = Files.exists(home.keyFile()) ? key(home) : Optional.empty();
-    // Another node may take over a restored backup.
+    // Ignore a safety record that is marked as lost: another node may take over a restored backup.
     Optional<String> other =
         signed
             .filter(it -> !it.lost())
@@ -91,7 +95,9 @@ final class HomeFiles {
     }
   }
 
-  /** An empty block may repeat its parent's root, so the tree grows until a header decides. */
+  /**
+   * Checks the stored tree's root against the state commitment of the following block. An empty block may repeat its parent's root, so the tree is extended block by block until a header matches. Throws if a non-empty block does not match.
+   */
   private static void verify(BlockTree stored, LongFunction<Optional<Block>> blocks)
       throws DecodeException {
     BlockTree tree = stored;

@@ -15,8 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Accounts for every file of a home. It covers all kinds of node, so that the tools make a complete
- * backup without being told the kind.
+ * Classifies every file of a home by how it is backed up and restored. The table covers all kinds of node, so that the tools make a complete backup without being told the kind.
  */
 final class HomeTable {
   private static final String EXITS_MARK = "exits/copied";
@@ -25,7 +24,9 @@ final class HomeTable {
 
   /** How a restored node gets a file. A name that ends with a slash covers a whole directory. */
   enum Origin {
-    /** The backup has its content in records that a restore verifies. */
+    /**
+     * Files whose content is in the backup's chain records, which a restore verifies.
+     */
     CHAIN(
         "genesis.json",
         "block-tree",
@@ -35,9 +36,7 @@ final class HomeTable {
         "consensus/snapshot-*"),
 
     /**
-     * Copied unchanged, in this order, after the blocks have been chosen. A node writes proofs,
-     * then their mark, then the tree, and then prunes its log. Reading in the reverse order gives
-     * each copy all that it relies on.
+     * Files that are copied unchanged, in this order, after the range of blocks has been chosen. A node writes exit proofs, then their mark, then the tree, and then prunes its log. The backup reads them in the reverse order, so it contains everything that each copied file relies on.
      */
     COPIED(
         "executed-block-tree",
@@ -55,10 +54,14 @@ final class HomeTable {
     /** In the backup only on request. */
     KEY("key.pem"),
 
-    /** An old copy would let the node sign twice, or submit decided transactions again. */
+    /**
+     * Files that are never backed up. An old copy would let the node sign twice, or submit decided transactions again.
+     */
     NEVER("consensus/safety", "accepted.log", "accepted.size"),
 
-    /** The node rebuilds it, or does not need it. */
+    /**
+     * Files that are not backed up because the node rebuilds them or does not need them.
+     */
     REBUILT(
         "query/",
         "machine-state.db*",
@@ -92,7 +95,9 @@ final class HomeTable {
 
   private HomeTable() {}
 
-  /** Looks up a relative name whose parts are separated by slashes. */
+  /**
+   * Returns how the file with this slash-separated relative name is restored, or empty if the table does not list it.
+   */
   static Optional<Origin> origin(String name) {
     if (isScratch(name)) {
       return Optional.of(Origin.REBUILT);
@@ -102,7 +107,9 @@ final class HomeTable {
         .findFirst();
   }
 
-  /** Extensions choose their own names, so none of their files is taken for a draft. */
+  /**
+   * Returns whether a name is in {@code lost+found}, hidden (starts with a dot) or temporary (ends with {@code .new}). Extensions choose their own names, so their files never count as hidden or temporary.
+   */
   private static boolean isScratch(String name) {
     List<String> parts = List.of(name.split("/", -1));
     return parts.contains("lost+found")
@@ -116,7 +123,9 @@ final class HomeTable {
         : row.endsWith("/") ? (name + "/").startsWith(row) : name.equals(row);
   }
 
-  /** Returns whether a backup may hold this name, which then leaves the home on no file system. */
+  /**
+   * Returns whether a backup may contain a file with this name. The name must be listed as {@code COPIED}, and must not be able to point outside the home on any file system.
+   */
   static boolean mayCopy(String name) {
     return Stream.of(name.split("/", -1))
             .allMatch(part -> part.matches("[\\w.+=@-]{1,200}") && !part.matches("\\.+"))

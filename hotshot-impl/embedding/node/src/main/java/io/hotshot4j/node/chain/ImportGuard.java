@@ -17,10 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps nodes away from the blocks of an import with a checkpoint until it has succeeded. Blocks
- * are stored as they are read, and those that a former committee has forged show only at the
- * checkpoint. The directory is marked before the first write, so a killed import is covered too. A
- * restore is always guarded, because a part of a backup lacks blocks and proofs.
+ * Prevents a node from starting on the blocks of an import with a checkpoint until the import has succeeded. Blocks are stored as they are read, and a forgery by a former committee is detected only at the checkpoint. A marker file is created before the first write, so a killed import is covered too. A restore is always guarded, because a partly restored backup lacks blocks and proofs.
  */
 final class ImportGuard {
   private final NodeHome home;
@@ -32,13 +29,15 @@ final class ImportGuard {
   private final boolean hadChain;
   private final boolean hadGenesis;
 
-  /** An unused {@code consensus/}, such as a mount point, and its earlier contents. */
+  /**
+   * The {@code consensus/} directory and its entries, if it existed without a chain before this job, for example as a mount point. Undoing the job keeps them.
+   */
   private final List<Path> foreign;
 
   private boolean marked;
 
   /**
-   * Notes what the locked directory holds.
+   * Creates a guard, and records what the locked home contains before the job.
    *
    * @throws NodeException if it holds an unfinished import that this one would not confirm
    */
@@ -79,9 +78,7 @@ final class ImportGuard {
   }
 
   /**
-   * Former members can sign false ends and with them certify the real checkpoint. An end below the
-   * checkpoint is therefore real only if it is among the file's blocks. The others may describe the
-   * past, as for a node that fetches a snapshot, but must not name the members that it begins with.
+   * Throws unless the committee with which a node would start from the snapshot is linked to the checkpoint. Former members can sign false epoch ends and with them certify the real checkpoint, so an end below the checkpoint is trusted only if its block is in the file. Other ends may describe past epochs, as for a node that fetches a snapshot, but must not define that committee.
    */
   private static void requireLinked(
       ChainFileReader file, Checkpoint trusted, BlockHeight snapshot) {
@@ -101,7 +98,7 @@ final class ImportGuard {
       Checkpoint earlier = Checkpoint.parse(Files.readString(home.importMark()).strip());
       return checkpoint.filter(now -> !earlier.height().isAfter(now.height())).isPresent();
     } catch (IllegalArgumentException e) {
-      return false; // The mark is damaged, so only a new directory will do.
+      return false; // The mark is damaged, so the import needs a new directory.
     }
   }
 

@@ -19,15 +19,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Restores a backup. It has no safety record, because the node may have signed more afterwards. The
- * restored storage marks the record as lost, so a member rejoins before it signs.
+ * Restores a backup, and holds the result. A backup has no safety record, because the node may have signed more afterwards. The restored storage marks the record as lost, so a member rejoins before it signs.
  */
 record Restore(ChainReport chain, Membership present, Optional<PublicKey> member, boolean hasKey)
     implements Restored {
   private static final Set<String> HARMLESS =
       Set.of("key.pem", "genesis.json", "lost+found", "lock", "lock.jvm");
 
-  /** Verifies all checksums of a backup, then fills a home that has not run from it. */
+  /**
+   * Verifies all checksums of a backup, then restores it into a home in which no node has run.
+   */
   static Restored run(NodeHome home, Settings settings, Path file) throws IOException {
     requireNoState(home);
     boolean hadKey = Files.exists(home.keyFile());
@@ -59,7 +60,7 @@ record Restore(ChainReport chain, Membership present, Optional<PublicKey> member
                         .extra(ChainFile.SNAPSHOT)
                         .filter(any -> reader.first > 1)
                         .flatMap(it -> Snapshot.of(it).certifiedTree(reader.epochs)));
-                // Last, because a node that finds only its key behaves as a new one.
+                // Write the key last, because a node that finds only its key behaves as a new one.
                 if (key.isPresent() && !hadKey) {
                   NewFile.write(home.keyFile(), out -> out.write(key.get().toByteArray()));
                 }
@@ -69,7 +70,9 @@ record Restore(ChainReport chain, Membership present, Optional<PublicKey> member
     }
   }
 
-  /** The key and the genesis are what an operator keeps apart from the backups. */
+  /**
+   * Throws if the home contains node state. The key and the genesis are allowed, because an operator keeps them separately from the backups.
+   */
   private static void requireNoState(NodeHome home) throws IOException {
     if (home.isUnused()) {
       return;
@@ -90,7 +93,9 @@ record Restore(ChainReport chain, Membership present, Optional<PublicKey> member
     }
   }
 
-  /** An encrypted key can be compared only with its password, or with a copy in the backup. */
+  /**
+   * Throws if the home's key is not that of the node that was backed up. An encrypted key can be compared only if its password is known, or with a copy in the backup.
+   */
   private static void requireSameKey(NodeHome home, ChainFileReader backup) throws IOException {
     Optional<Bytes> copy = backup.extra(ChainFile.KEY);
     if (copy.isPresent() && copy.get().equals(Bytes.wrap(Files.readAllBytes(home.keyFile())))) {
@@ -116,8 +121,8 @@ record Restore(ChainReport chain, Membership present, Optional<PublicKey> member
         (name, content) -> {
           Path file = home.path().toAbsolutePath().resolve(RestoredTree.placeOf(name));
           DurableFiles.createDirectories(file.resolveSibling(""));
-          // One that was replaced during the backup may be listed twice. The draft needs a unique
-          // name, because an extension may have a file NAME.new.
+          // Overwrite, because a file that was replaced during the backup may be listed twice. The
+          // temporary file needs a unique name, because an extension may have a file NAME.new.
           DurableFiles.write(file, content, DurableFiles.ownerOnly(file));
         };
     try (InputStream in = Files.newInputStream(backup)) {

@@ -12,8 +12,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * A snapshot record. It contains the state, or names a file in which each chunk of the state
- * follows its length.
+ * A snapshot record. It contains the state, or names a file that holds the state as length-prefixed chunks.
  */
 record Snapshot(Bytes encoded, Block block, Optional<StoredRecords.Streamed> file) {
   interface Source {
@@ -63,7 +62,9 @@ record Snapshot(Bytes encoded, Block block, Optional<StoredRecords.Streamed> fil
     }
   }
 
-  /** Returns the settlement tree that follows the state, if any. Throws unless it is certified. */
+  /**
+   * Returns the settlement tree that is appended to the snapshot's state, if any. Throws unless the tree is certified.
+   */
   Optional<CertifiedTree> certifiedTree(EpochHistory epochs) {
     if (file.isPresent() || !epochs.at(block.height()).hasSettlementTree()) {
       return Optional.empty();

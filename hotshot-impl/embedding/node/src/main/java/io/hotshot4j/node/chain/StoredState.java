@@ -25,7 +25,9 @@ import java.util.stream.Stream;
 
 /** A read-only view of the chain in a home that may be in use. Any thread may read blocks. */
 final class StoredState implements Closeable {
-  /** A running node replaces its snapshot and prunes the blocks below it. */
+  /**
+   * The maximum number of attempts to open a matching log and snapshot. A running node may meanwhile replace its snapshot and prune the blocks below it.
+   */
   private static final int ATTEMPTS = 10;
 
   final NodeHome home;
@@ -38,7 +40,9 @@ final class StoredState implements Closeable {
   /** The snapshot, if the chain is pruned. A complete chain is enough to rebuild the state. */
   final Optional<Snapshot> snapshot;
 
-  /** Open from the start, because a running node deletes the file after its next snapshot. */
+  /**
+   * The chunk file of a streamed snapshot, or an empty stream. Opened in the constructor, because a running node deletes the file after its next snapshot.
+   */
   private final DataInputStream chunks;
 
   private StoredState(
@@ -85,7 +89,8 @@ final class StoredState implements Closeable {
         StorageView view = storage = view(home);
         Optional<Snapshot> latest =
             StoredEnds.first(view) > 1 ? view.snapshot().map(Snapshot::of) : Optional.empty();
-        // The latest one may be newer than the view, but the one before the view was opened is not.
+        // Pick a snapshot whose block is in this storage view. The latest may be newer than the
+        // view, but the one from the previous attempt is not.
         Optional<Snapshot> usable =
             Stream.concat(latest.stream(), earlier.stream())
                 .filter(it -> it.block().height().value() >= StoredEnds.first(view))
@@ -152,7 +157,9 @@ final class StoredState implements Closeable {
         settings, epochs, Optional.of(genesis.block()).filter(any -> first == 1), among);
   }
 
-  /** Returns a block, or throws with its height and file. */
+  /**
+   * Returns the block at a height. If it is missing or damaged, throws an exception that names the height and the file.
+   */
   ChainBlock block(long height) {
     try {
       return ChainBlock.of(
@@ -199,7 +206,9 @@ final class StoredState implements Closeable {
     }
   }
 
-  /** Throws if there is an objection to the block at a height. */
+  /**
+   * Throws if a rejection reason is given for the block at a height.
+   */
   void require(long height, Optional<String> objection) {
     if (objection.isPresent()) {
       throw fault(height, objection.get());

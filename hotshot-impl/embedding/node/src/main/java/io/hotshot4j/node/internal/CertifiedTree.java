@@ -28,7 +28,9 @@ public record CertifiedTree(BlockTree below, TreeCertificate certificate) {
     return below.size();
   }
 
-  /** Throws unless this is the tree up to a final block. */
+  /**
+   * Throws unless this is the tree up to the given decided block, with a valid certificate of that block's epoch.
+   */
   public void verify(Block at, EpochHistory epochs) throws DecodeException {
     if (height() != at.height().value()
         || height() != certificate.height()
@@ -47,7 +49,9 @@ public record CertifiedTree(BlockTree below, TreeCertificate certificate) {
     }
   }
 
-  /** Returns whether an entry is that of a block or of its stand-in. */
+  /**
+   * Returns whether a tree entry is the commitment of a block, or of the empty block that replaces it if its shares reconstruct no valid payload.
+   */
   public static boolean isEntryOf(Block block, Hash entry) {
     return entry.equals(block.commitment())
         || entry.equals(PayloadVerifier.standIn(block).commitment());

@@ -9,7 +9,9 @@ import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** What a node takes from its machine, apart from time. A simulator's extension replaces it. */
+/**
+ * The services that a node takes from its machine, apart from time: cryptography, storage and disk monitoring. A simulator's extension replaces them.
+ */
 public interface Platform {
   /** The real machine. */
   Platform SYSTEM = new Platform() {};
@@ -29,7 +31,9 @@ public interface Platform {
     return transport;
   }
 
-  /** Returns whether a thread watches the free space. */
+  /**
+   * Returns whether the node should monitor free disk space on a background thread.
+   */
   default boolean watchesDisk() {
     return true;
   }

@@ -34,7 +34,9 @@ public final class TreeFiles {
   private static final NodeLog LOG = new NodeLog(TreeFiles.class);
   private static final int SEGMENT_ENTRIES = 2_048;
 
-  /** A path needs up to two segments for each doubling of their number. */
+  /**
+   * The maximum number of cached segments. An audit path reads up to two segments for each doubling of the total number of segments.
+   */
   private static final int MAX_CACHED = 48;
 
   private final Optional<Path> directory;
@@ -79,7 +81,9 @@ public final class TreeFiles {
     return open.tree().size();
   }
 
-  /** Adds an entry, unless the height is not the next one any more. */
+  /**
+   * Appends an entry if the height is the next one, and otherwise does nothing.
+   */
   public synchronized void append(long height, Hash entry) {
     if (height == size()) {
       if (height % segmentEntries == 0 && height > open.start()) {
@@ -95,14 +99,18 @@ public final class TreeFiles {
     return read(height, () -> segment(height).entry(height));
   }
 
-  /** Returns the tree of the entries below a height from {@link #first} to {@link #size}. */
+  /**
+   * Returns the tree of the entries below a height, or empty unless that height is between {@link #first} and {@link #size}.
+   */
   public synchronized Optional<BlockTree> below(long height) {
     return height == size()
         ? Optional.of(open.tree())
         : read(height, () -> BlockTree.of(height, segment(height)));
   }
 
-  /** Returns the audit path of an entry in the tree below a greater height. */
+  /**
+   * Returns the audit path of the entry at {@code height} in the tree of the entries below {@code until}.
+   */
   public synchronized Optional<List<Hash>> path(long height, long until) {
     BlockTree.Nodes nodes =
         (level, index) ->
@@ -163,7 +171,9 @@ public final class TreeFiles {
     }
   }
 
-  /** Deletes from the top down, so that a crash leaves no gap. */
+  /**
+   * Reopens the last intact segment that starts below a height, and deletes all later segments. Deletes from the top down, so that a crash leaves no gap.
+   */
   private void reopenBelow(long height) {
     cached.clear();
     for (; !stored.isEmpty(); delete(stored.lastKey())) {

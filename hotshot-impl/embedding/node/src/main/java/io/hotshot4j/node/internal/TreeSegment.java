@@ -52,7 +52,9 @@ final class TreeSegment implements BlockTree.Nodes {
     return ((index + 1) << level) - 1;
   }
 
-  /** The subtree must end in this segment, or be a peak of the tree below it. */
+  /**
+   * Returns the root of the subtree at this level and index. The subtree must end in this segment, or be a peak of the tree that precedes the segment.
+   */
   @Override
   public Hash at(int level, long index) {
     long last = lastUnder(level, index);

@@ -12,11 +12,15 @@ import io.hotshot4j.api.types.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The signature of the current member with an index on a change. */
+/**
+ * A current member's signature on a change. {@code member} is the signer's index in the committee.
+ */
 record Approval(int member, Signature signature) {
   static final int SIGNATURE_BYTES = 64;
 
-  /** Verifies approvals in ascending order of their members, up to the first invalid one. */
+  /**
+   * Verifies the approvals, which are in ascending order of their members, and throws at the first invalid one.
+   */
   static void verify(
       List<Approval> approvals, Committee committee, Statement statement, Verifier verifier) {
     for (Approval approval : approvals) {

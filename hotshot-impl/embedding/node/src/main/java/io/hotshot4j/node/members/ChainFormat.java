@@ -13,29 +13,21 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * How a chain's headers and snapshots carry the state of changes. It is part of the rules for valid
- * blocks, so all nodes of a network need the same one.
+ * The layout in which a chain's headers and snapshots carry the state of membership changes. The format is part of the rules for valid blocks, so all nodes of a network need the same one.
  */
 public enum ChainFormat {
   /**
-   * For any application. Each header that it builds repeats the state of changes, followed by its
-   * own data.
+   * The format for any application. Each header that the application builds repeats the state of membership changes, followed by the application's own data.
    */
   GENERAL,
 
   /**
-   * That of the example sequencer, whose state commitment is the root of the block tree. Its
-   * snapshots are {@link TreeSnapshots}. Its transactions start with a namespace, and it can
-   * {@linkplain Members#followL1 follow L1}.
+   * The format of the example sequencer, whose state commitment is the root of the block tree. Its snapshots are {@link TreeSnapshots}. Its transactions start with a namespace, and it can {@linkplain Members#followL1 follow L1}.
    */
   BLOCK_TREE,
 
   /**
-   * That of the example EVM node, whose state commitment changes only with a payload. The
-   * application's snapshot must be an encoded block tree, or empty. Its data in a header is empty
-   * or an {@link L1Position#headerPrefix}, which comes first, and which the application validates.
-   * It shows that by accepting the block with the position as the {@code reference} of its state.
-   * Otherwise a header with a prefix is invalid.
+   * The format of the example EVM node, whose state commitment changes only in blocks with a payload. The application's snapshot must be an encoded block tree, or empty. The application's data in a header is empty or an {@link L1Position#headerPrefix}, which precedes the membership data. The application must validate that position, and confirm this by accepting the block with the position as the {@code reference} of its state. Otherwise a header with a prefix is invalid.
    */
   EXECUTED;
 
@@ -53,7 +45,9 @@ public enum ChainFormat {
     }
   }
 
-  /** Returns the application's part of a header with both kinds of data. */
+  /**
+   * Combines the membership data and the wrapped application's data into a header's application field.
+   */
   Bytes join(Bytes members, Bytes own) {
     if (this == GENERAL) {
       int length = members.length() + own.length() + Integer.BYTES;
@@ -68,7 +62,9 @@ public enum ChainFormat {
     return members;
   }
 
-  /** Throws if an application needs the start of headers, which this format does not give it. */
+  /**
+   * Throws if the application writes an L1 position at the start of headers, but this format does not allow that.
+   */
   @SuppressWarnings("deprecation")
   void requireSupport(Application inner) {
     if (this != EXECUTED && inner instanceof PositionWriter writer && writer.writesPosition()) {
@@ -84,21 +80,27 @@ public enum ChainFormat {
     return new CanonicalWriter(first.length() + second.length()).raw(first).raw(second).toBytes();
   }
 
-  /** Returns whether a header has nothing for the members: no data of changes, and no end. */
+  /**
+   * Returns whether a header has no membership data and does not end its epoch.
+   */
   boolean isSilent(BlockHeader header) {
     return this == GENERAL
         ? isBare(header)
         : header.end().isEmpty() && membersData(header).isEmpty();
   }
 
-  /** Returns whether a header has the mark of rule W3, which {@link L1Delivery} validates. */
+  /**
+   * Returns whether a header announces an L1 entry in its payload (rule W3). {@link L1Delivery} validates the announcement.
+   */
   boolean announcesEntry(BlockHeader header) {
     return this == BLOCK_TREE
         && header.end().isEmpty()
         && L1Position.announcesEntry(header.application());
   }
 
-  /** Returns the data of changes in a header. Contracts need an ending one to start with it. */
+  /**
+   * Returns the membership data in a header. In a header that ends an epoch, this data comes first, because contracts need it there.
+   */
   Bytes membersData(BlockHeader header) {
     Bytes all = header.application();
     if (announcesEntry(header)) {
@@ -131,7 +133,9 @@ public enum ChainFormat {
     return all.slice(end - length, length);
   }
 
-  /** Returns whether a header starts with an L1 position that nobody has validated. */
+  /**
+   * Returns whether a header starts with an L1 position that the application's accepted state does not confirm.
+   */
   boolean hasUncheckedPosition(BlockHeader header, StateRef accepted) {
     Bytes own = this == EXECUTED ? ownData(header) : Bytes.EMPTY;
     return !own.isEmpty()
@@ -139,7 +143,9 @@ public enum ChainFormat {
             && checked.headerPrefix().equals(own));
   }
 
-  /** Returns whether a block may be the engine's fallback, which the application has not built. */
+  /**
+   * Returns whether a block may be a fallback block: an empty one that the engine has built in place of the application.
+   */
   boolean isFallback(Block block, Hash parentState) {
     return this == BLOCK_TREE
         ? block.header().stateCommitment().equals(parentState)

@@ -22,9 +22,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** A proposed change of members and its approvals. An approval covers everything else in it. */
+/**
+ * A proposed change of members and its approvals. Each approval signs all of the change except the approvals.
+ */
 public final class Change {
-  /** More than the {@linkplain #encoded encoding} of any change takes. */
+  /**
+   * An upper bound on the length of any change's {@linkplain #encoded encoding}, in bytes.
+   */
   public static final int MAX_BYTES = 1 << 20;
 
   private final SigningDomain domain;
@@ -37,7 +41,7 @@ public final class Change {
   private final List<Approval> approvals;
 
   /**
-   * Creates a change without approvals. {@link Members#propose} finds the values for a node.
+   * Creates a change without approvals. {@link Members#propose} takes these arguments from a running node instead.
    *
    * @throws IllegalArgumentException if a header cannot hold the expiry
    */
@@ -70,7 +74,9 @@ public final class Change {
     this.approvals = approvals;
   }
 
-  /** Returns the network, with its protocol version in the epoch that the change ends. */
+  /**
+   * Returns the network's signing domain, with the protocol version of the epoch that the change ends.
+   */
   public SigningDomain domain() {
     return domain;
   }
@@ -80,7 +86,9 @@ public final class Change {
     return epoch;
   }
 
-  /** Returns the committee of that epoch. */
+  /**
+   * Returns the committee of the epoch that the change ends.
+   */
   public Committee current() {
     return current;
   }
@@ -164,9 +172,9 @@ public final class Change {
   }
 
   /**
-   * Returns the change with the approvals of a copy as well.
+   * Returns this change with the approvals of another copy of it added.
    *
-   * @throws ChangeException if that is another change
+   * @throws ChangeException if the argument is a different change
    */
   public Change merge(Change copy) {
     if (!isCopyOf(copy)) {
@@ -184,7 +192,9 @@ public final class Change {
     return new Change(this, List.copyOf(all.values()));
   }
 
-  /** Verifies the signatures of the approvals, however few. */
+  /**
+   * Verifies the signatures of the approvals, without requiring a quorum.
+   */
   void verifyApprovals(Verifier verifier) {
     Approval.verify(approvals, current, statement(), verifier);
   }
@@ -204,7 +214,9 @@ public final class Change {
     }
   }
 
-  /** Returns the form in which a node takes the change. */
+  /**
+   * Returns the binary encoding in which the change is submitted to a node.
+   */
   public Bytes encoded() {
     CanonicalWriter writer =
         new CanonicalWriter(1024)

@@ -262,7 +262,7 @@ public final class ChangeFile {
         return Instant.ofEpochMilli(millis);
       }
     } catch (DateTimeException | ArithmeticException e) {
-      // Said below.
+      // Reported below.
     }
     throw new IllegalArgumentException(
         "'expires' is '" + text + "', not a time with a zone such as 2030-01-31T12:00:00Z");

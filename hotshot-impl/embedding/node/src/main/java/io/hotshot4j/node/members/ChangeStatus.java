@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The members and the state of their change, after a node's latest applied block. {@link
- * io.hotshot4j.api.HotShotNode#epochStatus} tells who is not ready or unreachable, and whether the
- * node may leave.
+ * The members and the state of a membership change, after a node's latest applied block. {@link io.hotshot4j.api.HotShotNode#epochStatus} reports the members that are not ready or unreachable, and whether the node may leave.
  */
 public interface ChangeStatus {
   /**
@@ -34,13 +32,17 @@ public interface ChangeStatus {
   /** Returns the hash of the epoch's latest change that blocks have carried in full. */
   Optional<Hash> lastChange();
 
-  /** Returns the change that this node has taken and that no decided block has completed. */
+  /**
+   * Returns the change that was submitted to this node, until decided blocks have carried it in full.
+   */
   Optional<Change> held();
 
   /** Returns the members that may run a release that rejects headers with a change. */
   List<PublicKey> notUpgraded();
 
-  /** Returns whether a quorum would vote for a header with a change. */
+  /**
+   * Returns whether a quorum of members is known to run a release that accepts headers with a change.
+   */
   boolean isUnderstood();
 
   /** Returns the members that take over once they are ready, if a change is due. */

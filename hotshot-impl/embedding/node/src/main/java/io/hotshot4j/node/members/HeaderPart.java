@@ -11,7 +11,9 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.L1Position;
 import java.util.Optional;
 
-/** The data of changes in a header, unless that is empty. */
+/**
+ * The membership data in a block header. A header whose membership data is empty has no such part.
+ */
 sealed interface HeaderPart {
   int SUMMARY = 1;
   int ENDING = 2;
@@ -20,15 +22,14 @@ sealed interface HeaderPart {
   long number();
 
   /**
-   * Returns the height of the latest lower block that has an installment or ends an epoch, or 0. A
-   * node that starts follows these links instead of reading every block.
+   * Returns the height of the latest earlier block that carries an installment (a part of a change) or ends an epoch, or 0. A node that starts follows these links instead of reading every block.
    */
   long link();
 
   Bytes encoded();
 
   /**
-   * Repeats the state, from the first installment of an epoch to the end of the epoch.
+   * The part of a header that does not end its epoch. It repeats the state of membership changes, in the headers from an epoch's first installment to its end.
    *
    * @param change the hash of the epoch's latest complete change, or zero
    * @param transfer the hash of the incomplete changes, or zero
@@ -46,7 +47,7 @@ sealed interface HeaderPart {
   }
 
   /**
-   * Names the addresses of the next epoch's members.
+   * The part of a header that ends its epoch. It names the Ethereum addresses of the next epoch's members.
    *
    * @param ethereum the hash by which contracts know the committee
    * @param hash the hash of the roster
@@ -78,7 +79,9 @@ sealed interface HeaderPart {
       return new Ending(ethereum, number, link, hash, roster, other);
     }
 
-    /** Returns the part of a block that ends its epoch. */
+    /**
+     * Decodes the membership data of a header that ends its epoch.
+     */
     static Ending of(ChainFormat format, BlockHeader header) throws DecodeException {
       CanonicalReader reader = new CanonicalReader(format.membersData(header));
       if (reader.u8() != ENDING) {
@@ -132,7 +135,7 @@ sealed interface HeaderPart {
   }
 
   /**
-   * Returns the part of a block that does not end its epoch.
+   * Decodes the membership data of a block that does not end its epoch; empty if it has none.
    *
    * @param members the size of the block's committee
    */

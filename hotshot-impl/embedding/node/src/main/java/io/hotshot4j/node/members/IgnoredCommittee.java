@@ -11,8 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reports a committee that the application names, because {@link Members} overrides it. This
- * affects no block.
+ * Warns when the application names a committee, which has no effect because {@link Members} overrides it. The check affects no block.
  */
 final class IgnoredCommittee {
   private static final NodeLog LOG = new NodeLog(IgnoredCommittee.class);
@@ -23,14 +22,15 @@ final class IgnoredCommittee {
   private Optional<Committee> named = Optional.empty();
   private Epoch checkedIn = Epoch.FIRST;
 
-  /** Any thread. */
+  /**
+   * Returns the current warning about an ignored committee, if any. Thread-safe.
+   */
   Optional<String> problem() {
     return problem;
   }
 
   /**
-   * Checks the applied state. A state keeps naming a committee after it has served, so a later
-   * change of members does not raise the problem again.
+   * Sets or clears the warning, depending on whether the applied state names another committee than the current one. A state keeps naming a committee after that has served, so a later change of members does not raise the warning again.
    */
   void check(Application application, StateRef state, Membership current, EpochHistory epochs) {
     Optional<Committee> now;
@@ -41,7 +41,8 @@ final class IgnoredCommittee {
       LOG.get().debug("the application failed to name a committee", e);
       return;
     }
-    // After a start, a restore or catching up, it may have been named in an earlier epoch.
+    // After a start, a restore or catching up, the committee may be one that was named in an
+    // earlier epoch.
     boolean isNewEpoch = !current.epoch().equals(checkedIn);
     if (now.isEmpty()
         || now.get().equals(current.committee())

@@ -28,10 +28,14 @@ record L1Content(List<Transaction> transactions) {
 
   static final int MAX_TRANSACTIONS = 1 + L1Batch.MAX_MESSAGES;
 
-  /** The count of a payload, and the length of each transaction in it. */
+  /**
+   * The size in bytes of a payload's transaction count, and of each transaction's length prefix.
+   */
   private static final int FRAMING = Integer.BYTES;
 
-  /** A copy in the reserved namespace would be a second entry, so there is none. */
+  /**
+   * Returns the entry's transaction and a copy of each of its messages. Messages to the reserved namespace are not copied, because such a copy would be a second entry.
+   */
   static L1Content of(L1Entry entry) {
     Stream<Transaction> copies =
         entry.batch().messages().stream()
@@ -40,7 +44,9 @@ record L1Content(List<Transaction> transactions) {
     return new L1Content(Stream.concat(Stream.of(entry.toTransaction()), copies).toList());
   }
 
-  /** Returns the length of the largest payload that has nothing else. */
+  /**
+   * Returns the largest length of a payload that holds only L1 content, for a committee of this size.
+   */
   static int maxBytes(int members) {
     int copy = NamespacedTransaction.PREFIX_LENGTH + L1Message.MAX_DATA_BYTES;
     return FRAMING * (1 + MAX_TRANSACTIONS)
@@ -53,14 +59,15 @@ record L1Content(List<Transaction> transactions) {
   }
 
   /**
-   * Returns the context for the rest of a block. A pending transaction that equals a copy is left
-   * out, because the copy decides it.
+   * Returns the context in which the application builds the rest of a block, with the limits reduced by this content. A pending transaction that equals a copied L1 message is left out, because deciding the copy decides it too.
    */
   BuildContext rest(BuildContext block) {
     return rest(block, block.maxTransactions() - transactions.size());
   }
 
-  /** Returns the context for a rest of at most so many transactions. */
+  /**
+   * Returns the context for building the rest of a block, with at most {@code count} transactions.
+   */
   BuildContext rest(BuildContext block, int count) {
     int bytes = block.maxPayloadBytes() - bytes();
     List<Transaction> pending = new ArrayList<>();
@@ -79,7 +86,9 @@ record L1Content(List<Transaction> transactions) {
         block.view(), block.parent(), block.parentState(), pending, count, bytes, block.timeLeft());
   }
 
-  /** Returns the whole payload, given the rest. The sort is stable, so copies come first. */
+  /**
+   * Returns these transactions merged with the rest of the payload, sorted by namespace. The sort is stable, so the copies of L1 messages come first in their namespaces.
+   */
   Payload addedTo(Payload rest) {
     if (transactions.isEmpty()) {
       return rest;

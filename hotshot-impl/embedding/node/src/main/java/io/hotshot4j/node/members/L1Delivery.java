@@ -22,10 +22,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds and validates what blocks of {@link ChainFormat#BLOCK_TREE} have from L1, as
- * doc/spec/l1.md#l1-in-the-sequencer describes. In the other formats there is no position and no
- * source, so this changes nothing. Only the objections to transactions may be used off the
- * application thread.
+ * Builds and validates the L1 entries and positions in blocks of {@link ChainFormat#BLOCK_TREE}, as doc/spec/l1.md#l1-in-the-sequencer describes. In the other formats there is no position and no source, so this class changes nothing. Only {@code objectionToSubmitted} and {@code objectionToPending} may be called off the application thread.
  */
 final class L1Delivery {
   private static final NodeLog LOG = new NodeLog(L1Delivery.class);
@@ -48,7 +45,9 @@ final class L1Delivery {
     this.rules = new L1Rules(genesis, Ed25519.verifier());
   }
 
-  /** Throws if this node reads L1, and some batch would fit in no block of this committee. */
+  /**
+   * Throws if this node reads L1, and the largest possible batch with this committee's signatures would not fit in a block.
+   */
   void requireCapacity(Committee committee) {
     if (source.isPresent()) {
       var largest =
@@ -72,15 +71,17 @@ final class L1Delivery {
         : objectionToPending(transaction);
   }
 
-  /** Until the first batch is decided, a transaction that is pending may still be included. */
+  /**
+   * Returns a rejection reason for a pending transaction in the reserved L1 namespace. Until the first batch is decided, such a transaction may still be included.
+   */
   Optional<String> objectionToPending(Transaction transaction) {
     return decided.isPresent() && L1Entry.isIn(transaction) ? RESERVED : Optional.empty();
   }
 
   /**
-   * What a leader adds to its application's draft.
+   * The L1 content and the header prefix that a leader adds to its application's draft.
    *
-   * @param rest the context for that draft
+   * @param rest the context in which the application builds that draft
    */
   record Plan(BuildContext rest, L1Content content, Bytes prefix) {
     BlockDraft complete(BlockDraft draft) {
@@ -93,7 +94,9 @@ final class L1Delivery {
     }
   }
 
-  /** Plans a block. One that ends its epoch has no entry, and its position is in the ending. */
+  /**
+   * Chooses the L1 content and the header prefix for a new block. A block that ends its epoch gets neither; its L1 position is in {@code HeaderPart.Ending}.
+   */
   Plan plan(BuildContext context, MembersState parent, boolean ends) {
     boolean mayHaveEntry =
         context.maxTransactions() > 0 && parent.membership().supportsSettlement();
@@ -105,7 +108,7 @@ final class L1Delivery {
       content = L1Content.NONE;
     }
     if (entry.isPresent() && genesis.availability().isDispersed()) {
-      // Every member fetches this payload before it votes, so it has nothing else.
+      // Every member fetches this payload before it votes, so it holds only the L1 content.
       return new Plan(
           content.rest(context, 0), content, entry.get().batch().position().announcingPrefix());
     }
@@ -120,7 +123,9 @@ final class L1Delivery {
     return new L1Step(parent.position(), parent.membership().committee(), ends);
   }
 
-  /** Only a committee that has grown since the start can make this fail. */
+  /**
+   * Returns whether the entry's content fits in the block, and warns once if not. It can fail to fit only if the committee has grown since the node's start.
+   */
   private boolean fits(L1Entry entry, L1Content content, BuildContext context) {
     boolean fits = L1Step.Size.of(content.transactions()).fits(context);
     if (!fits && !hasWarned) {

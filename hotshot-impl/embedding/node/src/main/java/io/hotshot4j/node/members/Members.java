@@ -111,9 +111,7 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Puts a source's entries into this node's blocks, and refuses submissions to their namespace.
-   * Call it before the node starts. The default is {@link NodeRun#l1Source}. A node without a
-   * source still validates entries.
+   * Puts an L1 source's entries into this node's blocks, and refuses submissions to their namespace. Call it before the node starts. The default source is {@link NodeRun#l1Source}. A node without a source still validates entries.
    *
    * @throws IllegalStateException unless the format is {@link ChainFormat#BLOCK_TREE}
    */
@@ -125,10 +123,7 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Makes this node neither propose, take nor vote for a change with a member that has no Ethereum
-   * address, while the condition holds and all current members have one. A chain with a bridge
-   * needs that: such a member cannot sign the end of its epoch, without which the funds stay
-   * locked.
+   * Makes this node refuse to propose, accept or vote for a change that includes a member without an Ethereum address. This applies while the condition holds and all current members have an address. A chain with a bridge needs it: such a member cannot sign the end of its epoch, without which the funds stay locked.
    */
   public void keepAddresses(BooleanSupplier condition) {
     keepsAddresses = Objects.requireNonNull(condition, "condition");
@@ -167,7 +162,8 @@ public final class Members implements NodeExtension {
       Optional<L1Source> ofRun) {
     self = key;
     if (genesis.availability().isDispersed() && !(inner instanceof DispersedApplication)) {
-      return inner; // The engine refuses it, and explains why.
+      // The engine refuses an application that does not support dispersal, and explains why.
+      return inner;
     }
     StoredMembers stored = new StoredMembers(format, storage, copies);
     var host =
@@ -239,8 +235,7 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Returns the {@linkplain io.hotshot4j.api.app.BlockDraft#header data that the application has
-   * put} into the header of a block that it is given. The header also has that of changes.
+   * Returns the {@linkplain io.hotshot4j.api.app.BlockDraft#header data that the application has put} into a block's header, without the membership data that this extension adds.
    */
   public Bytes applicationData(BlockHeader header) {
     return format.ownData(header);
@@ -252,8 +247,7 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Returns a warning while the application names other members, which has no effect. It ends when
-   * those members take over, or the application names the current ones.
+   * Returns a warning while the application names a committee other than the current one, which this extension ignores. The warning ends when those members take over, or the application names the current ones.
    */
   public Optional<String> ignoredCommittee() {
     return ignored.problem();
@@ -355,9 +349,7 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Takes an approved change on a current member. One that this node holds, or that is due, is
-   * accepted again; submit it again if the process restarts before it is due. The cheap checks come
-   * first, so that a caller without approvals costs one signature verification.
+   * Submits an approved change to this node, which must be a current member. A change that this node holds, or that is due, is accepted again; submit it again if the process restarts before it is due. The cheap checks come first, so that a caller without approvals costs one signature verification.
    *
    * @return false if the node has not started
    * @throws ChangeException if the change is refused
@@ -426,7 +418,9 @@ public final class Members implements NodeExtension {
     return Math.max(clock.millis(), now.timeMillis());
   }
 
-  /** Works towards a block with the change that this node holds, if any. Does not block. */
+  /**
+   * Requests a block for the change that this node holds, once a quorum is known to support changes; until then, polls the members for their support. Drops the change if headers can no longer carry it. Does not block.
+   */
   void advance() {
     Change change = held.get();
     Applied now = applied;
@@ -451,7 +445,9 @@ public final class Members implements NodeExtension {
     }
   }
 
-  /** Returns whether a quorum would vote for a header with a change. */
+  /**
+   * Returns whether a quorum of members is known to run a release that accepts headers with a change.
+   */
   private boolean isUnderstood(MembersState state) {
     Committee committee = state.membership().committee();
     Set<PublicKey> known = upgraded;
@@ -463,7 +459,9 @@ public final class Members implements NodeExtension {
             >= committee.quorum();
   }
 
-  /** Returns the application's part of a header that does not end the epoch. */
+  /**
+   * Returns the membership data for a new header that does not end the epoch: the next installment of the held change if possible, and otherwise the unchanged state.
+   */
   private Bytes partAfter(MembersState parent, BlockStamp stamp) {
     Change change = held.get();
     if (change != null

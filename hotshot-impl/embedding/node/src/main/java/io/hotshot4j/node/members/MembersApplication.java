@@ -41,9 +41,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds changes of members to an application. That one validates payloads and state commitments, and
- * this one the data of changes in headers and, through {@link L1Delivery}, what comes from L1. The
- * engine uses the methods for dispersed payloads only in a network that has them.
+ * Wraps an application to add changes of members. The wrapped application validates payloads and state commitments. This wrapper validates the membership data in headers and, through {@link L1Delivery}, the L1 content. The engine uses the methods for dispersed payloads only in a network that has them.
  */
 class MembersApplication extends ForwardingApplication implements DispersedApplication {
   private static final NodeLog LOG = new NodeLog(MembersApplication.class);
@@ -76,12 +74,16 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
   private final L1Delivery l1;
   private EpochHistory epochs;
 
-  /** It is ahead of the applied blocks while those below a snapshot are replayed. */
+  /**
+   * The members' state after the latest decided block that was processed. It is ahead of the applied blocks while those below a snapshot are replayed.
+   */
   private volatile StoredMembers.At decided;
 
   private volatile boolean isRestored;
 
-  /** False behind a wrapper that hides {@link #needsPayload} from the engine. */
+  /**
+   * Whether {@link #needsPayload} has been called. Stays false if an outer wrapper does not forward the engine's calls.
+   */
   private volatile boolean isAskedForNeeds;
 
   private long decidedAtStart;
@@ -189,14 +191,14 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
   }
 
   /**
-   * Keeps rule W1 for an application that ignores the limit of 0 transactions. The engine's own
-   * substitute would lack the next addresses, so the epoch could never end.
+   * Returns the draft without its transactions. This enforces rule W1 if the application ignores the limit of 0 transactions in a block that ends an epoch. The engine's own substitute block would lack the next members' addresses, so the epoch could never end.
    */
   private BlockDraft emptied(BlockDraft draft, BuildContext context) {
     if (draft.payload().transactions().isEmpty()) {
       return draft;
     }
-    // The block tree does not depend on the payload. The engine corrects a repeated state.
+    // A block tree's root does not depend on the payload, so keep it. Otherwise repeat the parent's
+    // state commitment, which the engine corrects.
     Hash state =
         host.format() == ChainFormat.BLOCK_TREE
             ? draft.stateCommitment()
@@ -251,7 +253,9 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
         || inner instanceof DispersedApplication && dispersed().needsPayload(header);
   }
 
-  /** The members come first, because the application's stage may end on another thread. */
+  /**
+   * Validates a block's membership data and L1 content, then lets the application validate the block. The membership checks come first, because the application's stage may complete on another thread.
+   */
   private CompletionStage<Verdict> validate(
       Block block,
       @Nullable Payload payload,
@@ -275,7 +279,8 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
       try {
         host.requireSupported().accept(parent.roster(), after.due().get().roster());
       } catch (ChangeException e) {
-        // No verdict: the block is valid if others certify it.
+        // Fail instead of rejecting: this node does not vote for the block, but it is valid if
+        // others certify it.
         return CompletableFuture.failedStage(e);
       }
     }

@@ -22,9 +22,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of changes and the L1 position after a block: a function of the headers up to it. Most
- * blocks leave it unchanged. Methods throw a {@link ChangeException} for anything that voters must
- * reject.
+ * The state of membership changes and the L1 position after a block: a function of the headers up to it. Most blocks leave it unchanged. Methods throw a {@link ChangeException} for anything that voters must reject.
  */
 final class MembersState {
   /** How far a sequence number may jump, so that a mistake cannot use up the numbers. */
@@ -34,7 +32,7 @@ final class MembersState {
   record Complete(Terms terms, Roster roster) {}
 
   /**
-   * What is fixed during an epoch.
+   * The part of the state that is fixed during an epoch.
    *
    * @param first the roster of the genesis, computed on demand because its proofs take long to
    *     verify
@@ -108,7 +106,9 @@ final class MembersState {
     return latest;
   }
 
-  /** Returns the change that is due. */
+  /**
+   * Returns the epoch's latest complete change, if it names a committee other than the current one.
+   */
   Optional<Complete> due() {
     return latest.filter(found -> !found.roster().committee().equals(membership().committee()));
   }
@@ -122,7 +122,9 @@ final class MembersState {
     return transfer;
   }
 
-  /** Returns the L1 position; empty before the first batch, or unless the format has a tree. */
+  /**
+   * Returns the L1 position; empty before the first batch, and in formats other than {@code BLOCK_TREE}.
+   */
   Optional<L1Position> position() {
     return position;
   }
@@ -146,7 +148,9 @@ final class MembersState {
     return link == membership().root().height().value();
   }
 
-  /** Returns whether every header so far is one that releases without epochs accept. */
+  /**
+   * Returns whether every header so far is also valid for releases that do not support epochs.
+   */
   boolean isAsReleased() {
     return link == 0 && base.format() != ChainFormat.GENERAL;
   }
@@ -233,7 +237,9 @@ final class MembersState {
     return after(block, null).at(block);
   }
 
-  /** Without a verifier, keys and signatures are trusted. */
+  /**
+   * Returns the state after a block. If the verifier is null, keys and signatures are not verified.
+   */
   private MembersState after(Block block, @Nullable Verifier verifier) {
     BlockHeader header = block.header();
     if (header.end().isPresent()) {
@@ -353,7 +359,8 @@ final class MembersState {
     }
     Roster next = new Roster(arriving.seats());
     requirePossible(membership(), roster(), next);
-    // Here a withdrawal leaves nothing that a snapshot would have to hold.
+    // In the GENERAL format, drop a withdrawal (a change to the current members), so that snapshots
+    // need not store it.
     boolean isDropped = base.format() == ChainFormat.GENERAL && next.equals(roster());
     return new MembersState(
         base,

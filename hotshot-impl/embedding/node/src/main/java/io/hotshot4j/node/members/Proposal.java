@@ -32,7 +32,9 @@ public final class Proposal {
     this(genesis, current, UnaryOperator.identity());
   }
 
-  /** Converts each given key to the form that the network's scheme uses. */
+  /**
+   * Starts with the current members. {@code convert} converts each key that the caller gives to the form that the network's signature scheme uses.
+   */
   Proposal(Genesis genesis, Roster current, UnaryOperator<PublicKey> convert) {
     this.convert = convert;
     this.genesis = genesis;
@@ -86,7 +88,9 @@ public final class Proposal {
     return new Member(convert.apply(member.key()), member.stake());
   }
 
-  /** Returns the next members, unless the network would refuse them. */
+  /**
+   * Returns the next members. Throws if the network would refuse them.
+   */
   public Roster roster() {
     if (next.isEmpty()) {
       throw ChangeException.invalid("the next committee would be empty: keep a member, or add one");
@@ -123,7 +127,9 @@ public final class Proposal {
         : Math.max(last, held) + 1;
   }
 
-  /** Returns what the members should know before they approve. */
+  /**
+   * Returns warnings about the risks of this next roster, for the members to read before they approve.
+   */
   public List<String> warnings(Roster roster) {
     List<String> warnings = new ArrayList<>();
     int before = current.toleratedFaults();

@@ -55,7 +55,9 @@ public final class Roster {
     }
   }
 
-  /** Returns a network's first members. If its addresses are not valid, they have none. */
+  /**
+   * Returns the members of a network's genesis. If the Ethereum addresses in the genesis are invalid, no member gets an address.
+   */
   public static Roster of(Genesis genesis) {
     List<Optional<MemberAddress>> addresses;
     try {
@@ -132,7 +134,9 @@ public final class Roster {
     return hash;
   }
 
-  /** Verifies those of some seats that this roster does not have with the same address. */
+  /**
+   * Verifies the key and the address proof of each given seat, unless this roster already has that key with the same address.
+   */
   void verifyNew(List<Seat> others, Verifier keys) {
     for (Seat seat : others) {
       OptionalInt index = committee.indexOf(seat.key());

@@ -26,7 +26,9 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
     return MembersSnapshot.isPossibleAt(format, at) && inner.canSnapshot(at);
   }
 
-  /** Fails at the engine's fallback block, which does not commit to the members. */
+  /**
+   * Returns the application's snapshot with the members' state added. Fails at the engine's fallback block, which does not commit to the members.
+   */
   @Override
   public CompletionStage<Bytes> snapshot(DecidedBlock at) {
     return inner.snapshot(innerOf(at)).thenApply(own -> completed(at.block(), own));

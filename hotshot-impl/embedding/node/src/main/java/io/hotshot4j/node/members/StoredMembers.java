@@ -23,8 +23,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
- * Derives the members' state from what a node stores anyway: headers, the ends of epochs and its
- * snapshot. There is no file that a crash, a restore or an import could leave out of step.
+ * Derives the members' state from what a node stores anyway: headers, the ends of epochs and its snapshot. There is thus no separate file that a crash, a restore or an import could leave inconsistent with the chain.
  */
 final class StoredMembers {
   private final ChainFormat format;
@@ -47,7 +46,7 @@ final class StoredMembers {
   record At(long height, MembersState state) {}
 
   /**
-   * Returns an epoch's roster, if the genesis or the previous end lists it, or it is among these.
+   * Returns an epoch's roster, from the genesis, from the header that ended the previous epoch, or from {@code unlisted} by the hash in that header.
    */
   static Optional<Roster> roster(ChainFormat format, Membership membership, List<Roster> unlisted) {
     if (membership.epoch().equals(Epoch.FIRST)) {
@@ -89,7 +88,9 @@ final class StoredMembers {
           from = new At(end.block().height().value(), afterEnd(from, end.block()));
         }
       }
-      // Fallback blocks have no summary. Any other block without one shows an untouched epoch.
+      // Search downwards for the latest header with application data, skipping fallback blocks,
+      // which have no summary. Any other block without a summary shows that the epoch has had no
+      // installment.
       for (long at = height; at > from.height(); at--) {
         BlockHeader header = block(at).header();
         if (!header.application().isEmpty()) {
@@ -119,7 +120,9 @@ final class StoredMembers {
         : replay(from, ending.link()).apply(block);
   }
 
-  /** Applies the block at a height of the same epoch, and those that it links to. */
+  /**
+   * Returns the state after the block at height {@code last}, which is in the epoch of {@code from}. Follows the headers' links back to {@code from}, and applies those blocks in ascending order.
+   */
   private MembersState replay(At from, long last) throws DecodeException {
     int members = from.state().membership().committee().size();
     Deque<Long> heights = new ArrayDeque<>();
@@ -160,7 +163,8 @@ final class StoredMembers {
       MembersState state = MembersSnapshot.split(format, at, own, epochs).state();
       return Optional.of(new At(at.height().value(), state));
     } catch (IOException | DecodeException e) {
-      return Optional.empty(); // The engine reports it, and the blocks may be enough.
+      // The engine reports an unreadable snapshot, and the blocks alone may be enough.
+      return Optional.empty();
     }
   }
 

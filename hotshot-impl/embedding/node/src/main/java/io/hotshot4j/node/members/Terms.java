@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.NextEpoch;
 import java.time.Instant;
 
 /**
- * What identifies a change within its epoch.
+ * The fields that identify a change of members within its epoch.
  *
  * @param number the sequence number
  * @param expiresMillis the latest timestamp of a block that may carry the change

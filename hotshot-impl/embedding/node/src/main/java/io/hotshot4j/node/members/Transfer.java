@@ -13,9 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What headers have carried of changes that are not complete. Its size is bounded by that of a
- * committee: each proposer has one tally, and only one change, which a quorum has approved, has
- * members here. No proposer can displace another's tally or add a member that was not approved.
+ * The parts of incomplete changes of members that headers have carried so far. The size is bounded by that of a committee: each proposer has one tally of approvals, and only one change, which a quorum has approved, has members here. No proposer can displace another's tally or add a member that was not approved.
  *
  * @param tallies the approvals that are not a quorum yet, by the index of their proposer
  * @param arriving the approved change whose members are arriving
@@ -28,9 +26,13 @@ record Transfer(SortedMap<Integer, Tally> tallies, Optional<Arriving> arriving) 
   /** The members whose approvals of a change have been verified. */
   record Tally(Terms terms, SignerSet signers) {}
 
-  /** The first members of a change, and the hash of the others. */
+  /**
+   * An approved change whose member list is still arriving: the seats received so far, and the hash of the remaining ones.
+   */
   record Arriving(Terms terms, List<Seat> seats, Hash rest) {
-    /** Returns the state after an installment's seats, which must be the approved ones. */
+    /**
+     * Returns a copy with an installment's seats appended. Throws unless they are the approved ones.
+     */
     Arriving with(Installment more) {
       List<Seat> all = new ArrayList<>(seats);
       all.addAll(more.seats());
@@ -82,7 +84,9 @@ record Transfer(SortedMap<Integer, Tally> tallies, Optional<Arriving> arriving) 
     return writer;
   }
 
-  /** Reads a value that the caller has to check against a header. */
+  /**
+   * Decodes a transfer without verifying it. The caller has to check it against a header.
+   */
   static Transfer read(CanonicalReader reader, int members) throws DecodeException {
     SortedMap<Integer, Tally> tallies = new TreeMap<>();
     for (int i = reader.count(members, "number of tallies"); i > 0; i--) {

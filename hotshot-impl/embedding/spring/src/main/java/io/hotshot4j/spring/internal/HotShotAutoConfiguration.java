@@ -29,14 +29,18 @@ import org.springframework.context.annotation.Lazy;
 @ConditionalOnBean(StateMachine.class)
 @EnableConfigurationProperties(HotShotProperties.class)
 public final class HotShotAutoConfiguration {
-  /** The node closes it. */
+  /**
+   * Creates the JDBC backend. Spring must not close it, because the node does.
+   */
   @Bean(destroyMethod = "")
   @ConditionalOnMissingBean({StateBackend.class, ReplicatedState.class})
   StateBackend hotshotBackend(DataSource source) {
     return Backend.jdbc(source);
   }
 
-  /** Never lazy: a member must vote before its first request. */
+  /**
+   * Starts the node. The bean is never lazy, because a member must vote even before it gets a request.
+   */
   @Bean
   @Lazy(false)
   @ConditionalOnMissingBean(ReplicatedState.class)

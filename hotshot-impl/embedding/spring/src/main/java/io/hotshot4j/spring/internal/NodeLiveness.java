@@ -14,7 +14,8 @@ record NodeLiveness(ReplicatedState<?> node, ApplicationEventPublisher events)
     implements ApplicationListener<ApplicationEvent> {
   @Override
   public void onApplicationEvent(ApplicationEvent event) {
-    // Between these two, Spring Boot declares the application live, whatever was reported before.
+    // Subscribe on both events: between them, Spring Boot declares the application live, which
+    // overrides an earlier report.
     if (event instanceof ContextRefreshedEvent || event instanceof ApplicationReadyEvent) {
       node.ended()
           .exceptionally(

@@ -17,7 +17,8 @@ final class RequestFailures {
           case NOT_RETAINED -> 410;
           default -> 503;
         };
-    // Clients and proxies may repeat a request after a 503, which could then run twice.
+    // Answer 500 instead of 503 if the request may have run: clients and proxies may repeat a
+    // request after a 503, which could then run twice.
     ProblemDetail problem =
         ProblemDetail.forStatus(status == 503 && failure.isInDoubt() ? 500 : status);
     problem.setDetail(failure.getMessage());

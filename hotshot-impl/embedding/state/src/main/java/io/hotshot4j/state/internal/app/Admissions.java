@@ -30,17 +30,22 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Asks {@link StateMachine#check} about requests, on the decided state. No answer affects the
- * validity of a block. Any thread except the replica's.
+ * Runs {@link StateMachine#check} on requests against the decided state, to admit and prioritize them. No result affects the validity of a block. May be called on any thread except the replica thread.
  */
 public final class Admissions implements Screening, TimedBuilder {
-  /** A sender that limits its delay has no copy wait this long. */
+  /**
+   * The time after which a waiting request that another node has forwarded is stale, and ranks behind new requests. A sender that limits its queueing delay never has one wait this long.
+   */
   private static final long STALE_NANOS = 30_000_000_000L;
 
-  /** After this time, a request of this node's callers overtakes the copies of its priority. */
+  /**
+   * The time after which a waiting request of this node's own callers overtakes forwarded requests of the same priority.
+   */
   private static final long LATE_NANOS = 15_000_000_000L;
 
-  /** A full draft says nothing about later blocks than these, as the node may no longer lead. */
+  /**
+   * The number of heights for which an observation of a full block, or of this node's own draft, stays valid. After that, the node may no longer be the leader.
+   */
   private static final int FULL_BLOCKS = 256;
 
   private final StateMachine<?> machine;
@@ -55,7 +60,9 @@ public final class Admissions implements Screening, TimedBuilder {
   /** The height below which blocks are taken to be full. */
   private volatile long fullBelow;
 
-  /** The height below which this node goes by its own last draft. */
+  /**
+   * The height below which only this node's own last draft determines whether blocks count as full.
+   */
   private long leadsBelow;
 
   private volatile Recipients recipients = Recipients.WITHOUT_L1;
@@ -70,10 +77,14 @@ public final class Admissions implements Screening, TimedBuilder {
     /** Whether another node has forwarded it. */
     private volatile boolean isCopy;
 
-    /** When this node first had it to choose from as a leader, or 0. */
+    /**
+     * The time at which this node, as a leader, first ranked the request for a block; 0 if it has not.
+     */
     private long offeredNanos;
 
-    /** The last round of key changes after which it could still run, or 0. */
+    /**
+     * The {@code KeyChanges} round in which the request was last found able to run, or 0.
+     */
     private int pendingRound;
 
     Standing(Envelope request) {
@@ -138,35 +149,47 @@ public final class Admissions implements Screening, TimedBuilder {
     return isChecking;
   }
 
-  /** Notes that this node has chosen the calls of a block. */
+  /**
+   * Records whether the block that this node has just drafted is full.
+   */
   void onDrafted(BlockHeight height, boolean isFull) {
     leadsBelow = height.value() + FULL_BLOCKS;
     fullBelow = isFull ? leadsBelow : 0;
   }
 
-  /** Notes another leader's block with calls, which counts only for a node that does not lead. */
+  /**
+   * Records whether another leader's block with calls seemed full. Ignored if this node has drafted a block recently.
+   */
   void onExecuted(BlockHeight height, boolean seemsFull) {
     if (height.value() >= leadsBelow) {
       fullBelow = seemsFull ? height.value() + FULL_BLOCKS : 0;
     }
   }
 
-  /** Returns whether the last block that counts was full, and is recent. */
+  /**
+   * Returns whether blocks are currently considered full: the last recorded block was full, and is fewer than {@code FULL_BLOCKS} heights old.
+   */
   public boolean areBlocksFull(BlockHeight applied) {
     return applied.value() < fullBelow;
   }
 
-  /** Returns whether this leader keeps a client's requests out of the blocks of others. */
+  /**
+   * Returns whether a client's calls have recently taken so long that this node, as a leader, proposes them separately from those of other clients.
+   */
   public boolean isHeavy(PublicKey client) {
     return heavyClients.test(client);
   }
 
-  /** Returns the answer for each call. Throws if the backend fails. */
+  /**
+   * Returns the result of the machine's check for each call. Throws if the backend fails.
+   */
   public List<Admission> check(PublicKey client, List<Transaction> calls) {
     return check(client, calls, changes.newReadSet());
   }
 
-  /** Also notes what the answers depend on. */
+  /**
+   * Returns the result of the machine's check for each call, and records the keys that the checks read in {@code reads}.
+   */
   public List<Admission> check(
       PublicKey client, List<Transaction> calls, KeyChanges.ReadSet reads) {
     if (isChecking) {
@@ -186,7 +209,9 @@ public final class Admissions implements Screening, TimedBuilder {
     return Collections.nCopies(calls.size(), Admission.accept());
   }
 
-  /** Returns the priority of a request, which is that of its lowest call. */
+  /**
+   * Returns the priority of a request: the lowest priority among its calls.
+   */
   public static long priority(List<Admission> answers) {
     return answers.stream().mapToLong(Admission::priority).min().orElse(Long.MAX_VALUE);
   }
@@ -202,7 +227,9 @@ public final class Admissions implements Screening, TimedBuilder {
     return !answers.isEmpty() && answers.stream().noneMatch(Admission::isAccepted);
   }
 
-  /** Sets the place of a verified request in this node's blocks. */
+  /**
+   * Sets the priority with which this node includes a verified request in its blocks.
+   */
   public void prioritize(Envelope request, long priority) {
     Standing standing =
         isChecking && !request.calls().isEmpty() ? signatures.standing(request.encoded()) : null;
@@ -211,7 +238,9 @@ public final class Admissions implements Screening, TimedBuilder {
     }
   }
 
-  /** Checks before it verifies the signatures, so that a refusal costs little. */
+  /**
+   * Returns the forwarded requests that pass the machine's check and have a valid signature. The check runs first, so that a refusal costs little.
+   */
   @Override
   public List<Transaction> admitted(List<Transaction> forwarded) {
     List<Checked> accepted =
@@ -246,7 +275,8 @@ public final class Admissions implements Screening, TimedBuilder {
 
   @Override
   public List<Runnable> prepare(Payload payload) {
-    // A larger block is a faulty leader's, or one of release 3. A voter's budget covers its rest.
+    // Verify signatures ahead only up to MAX_WEIGHT. A larger block comes from a faulty leader or
+    // from release 3, and the rest of it is verified within the voter's budget.
     List<Transaction> all = EntryForm.requests(payload.transactions());
     int count = 0;
     for (int weight = 0; count < all.size() && weight < BlockAssembler.MAX_WEIGHT; count++) {
@@ -256,8 +286,7 @@ public final class Admissions implements Screening, TimedBuilder {
   }
 
   /**
-   * Returns new requests, then postponed ones and stale copies, each by last known priority and
-   * age. Those with a refused call come last, because a request that skips a call ends its block.
+   * Sorts pending requests for a block: new requests first, then postponed and stale forwarded ones, each group by last known priority and age. Those with a refused call come last, because a request that skips a call ends its block.
    */
   List<Transaction> inOrder(
       List<Transaction> pending, long nowNanos, Predicate<Transaction> isNew) {
@@ -273,8 +302,7 @@ public final class Admissions implements Screening, TimedBuilder {
   }
 
   /**
-   * The pool asks about its whole backlog after each block, so most answers need no look-up. On the
-   * application thread.
+   * Returns why a pending request can no longer run, or empty. Skips {@code lookUp} if the request has not expired and cannot have run since the last look-up, because the pool asks about its whole backlog after each block. Runs on the application thread.
    */
   public Optional<String> objectionToPending(
       Transaction pending, Supplier<Optional<String>> lookUp) {
@@ -292,7 +320,9 @@ public final class Admissions implements Screening, TimedBuilder {
     return objection;
   }
 
-  /** A peer that forwards more than the network can run must not make all other calls late. */
+  /**
+   * Computes a request's sort key for {@code inOrder}. Stale forwarded requests are demoted and long-waiting local ones promoted, so that a peer that forwards more than the network can run does not delay all other calls.
+   */
   private Ranked rank(Transaction pending, long nowNanos, boolean isNew) {
     Standing standing = signatures.standing(pending);
     if (standing == null) {
@@ -309,7 +339,9 @@ public final class Admissions implements Screening, TimedBuilder {
         pending, group, priority, group == 0 && !standing.isCopy && waited > LATE_NANOS);
   }
 
-  /** Returns whether a leader must skip a call, because it is refused by now. */
+  /**
+   * Checks a call again and returns whether the machine now refuses it, in which case a leader must skip it. Also updates the request's priority.
+   */
   boolean refuses(Envelope request, int call) {
     if (!isChecking) {
       return false;

@@ -33,16 +33,24 @@ import java.util.stream.Stream;
 
 /** Chooses the requests and calls of this node's blocks. */
 final class BlockAssembler<R> {
-  /** A block begins with up to so many requests without calls, which cannot make it fail. */
+  /**
+   * The maximum number of barriers (requests without calls) in a block. They come first, and cannot make the block fail.
+   */
   static final int MAX_BARRIERS = 256;
 
-  /** Bounds the time to verify a block's signatures, which precedes a voter's budget. */
+  /**
+   * The maximum total weight of a block's requests. It limits the time to verify their signatures, which a voter spends before its budget for the block begins.
+   */
   static final int MAX_WEIGHT = Quarantine.MAX_REQUESTS + MAX_BARRIERS;
 
-  /** A leader begins no further call after this time. */
+  /**
+   * The time after which a leader that builds a block starts no further call.
+   */
   private static final long BUILD_NANOS = 200_000_000;
 
-  /** A call is interrupted when the block is late, but not for a mere pause of the JVM. */
+  /**
+   * The minimum time that a call may run before it is interrupted. A call is interrupted when the block is late, but not because of a mere JVM pause.
+   */
   private static final long MIN_CALL_NANOS = 5_000_000_000L;
 
   private final Signatures signatures;
@@ -75,9 +83,9 @@ final class BlockAssembler<R> {
   }
 
   /**
-   * Executes pending requests of one group until the block is full or the time is up.
+   * Builds a block: executes the pending requests of one quarantine group until the block is full or the time is up.
    *
-   * @param begin starts the block anew, with the condition that interrupts it
+   * @param begin starts the block's execution from scratch, given the condition that interrupts it
    * @param entries offers the block's entry from L1
    */
   Draft<R> draft(
@@ -115,8 +123,7 @@ final class BlockAssembler<R> {
   }
 
   /**
-   * Estimates whether another leader had to leave calls out, from the time that its calls took
-   * here.
+   * Estimates whether another leader's block was full, from its size and the time that its calls took on this node, and reports that to {@code admissions}.
    */
   void onExecuted(Slot slot, BlockRun<R> run, List<Envelope> requests, long nanos) {
     if (requests.stream().anyMatch(request -> !request.calls().isEmpty())) {
@@ -130,7 +137,9 @@ final class BlockAssembler<R> {
     }
   }
 
-  /** The engine offers only what fits, so a block of half the size may lack space for more. */
+  /**
+   * Returns whether the requests reach the count limit or exceed half of the byte limit. The engine offers only requests that fit, so a block of half the size may already lack space for more.
+   */
   private static boolean isLarge(List<Envelope> requests, int maxTransactions, int maxBytes) {
     return requests.size() >= Math.min(maxTransactions - 1, Quarantine.MAX_REQUESTS)
         || requests.stream().mapToLong(it -> Payload.encodedLength(it.encoded())).sum()
@@ -158,7 +167,9 @@ final class BlockAssembler<R> {
     Optional<L1Entry> entry;
     BlockRun<R> run;
 
-    /** The engine offers requests for a whole block, of which the entry takes a part. */
+    /**
+     * The number of requests that still fit. The engine offers requests for a whole block, but the L1 entry takes a part of it.
+     */
     int transactionsLeft;
 
     long bytesLeft;
@@ -192,13 +203,15 @@ final class BlockAssembler<R> {
                       (long) context.maxPayloadBytes() - Integer.BYTES - Payload.encodedLength(it))
               .orElse(Long.MAX_VALUE);
       long nanosLeft = context.timeLeft().toNanos();
-      // A slow hook must not take the time of the calls. The rest of the time is for the
-      // commitment.
+      // Set the deadline only now, so that a slow hook does not use up the time for calls. The rest
+      // of the time is for computing the commitment.
       this.deadlineNanos = nanoTime.getAsLong() + Math.min(BUILD_NANOS, nanosLeft / 4);
       this.callNanos = Math.max(MIN_CALL_NANOS, nanosLeft);
     }
 
-    /** Delivers an entry, or leaves the block as it is without one. */
+    /**
+     * Executes an L1 entry and returns whether that succeeded. If not, the block continues as if it had no entry.
+     */
     private boolean delivers(L1Entry offered) {
       try {
         Optional<String> objection = run.deliver(offered);
@@ -219,7 +232,9 @@ final class BlockAssembler<R> {
           && run.hasRoomFor(request);
     }
 
-    /** Takes up to so many of the requests that can run, and returns their number. */
+    /**
+     * Adds up to {@code limit} of the requests that fit and can run to the block, and returns their number.
+     */
     int take(List<Envelope> requests, int limit) {
       int count = 0;
       for (int i = 0; i < requests.size() && count < limit && !isFull(); i++) {
@@ -230,7 +245,9 @@ final class BlockAssembler<R> {
       return count;
     }
 
-    /** Only the last request can skip calls. */
+    /**
+     * Returns whether the block takes no more requests: its work limit or time is used up, or a request has skipped a call, which only the last request may do.
+     */
     boolean isFull() {
       return !skipped.isEmpty() || run.isOverLimit() || isTimeUp(nanoTime.getAsLong());
     }
@@ -270,7 +287,7 @@ final class BlockAssembler<R> {
     }
 
     /**
-     * A call that this node fails on is skipped, and comes back in a request without the others.
+     * Executes a request and returns whether it is included in the block. If a call fails on this node, the block is executed again with that call skipped; the call comes back later in a request of its own.
      */
     private boolean execute(Envelope request) {
       for (boolean isFirst = true; ; isFirst = false) {
@@ -288,7 +305,8 @@ final class BlockAssembler<R> {
         } finally {
           running = -1;
         }
-        run = begin.apply(this::interrupts); // The failure may have interrupted a write.
+        // Start over: the failure may have interrupted a write.
+        run = begin.apply(this::interrupts);
         entry.ifPresent(run::deliver);
         taken.forEach(each -> run.add(each, call -> false));
         if (skipped.cardinality() == request.calls().size()

@@ -5,8 +5,7 @@ import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.store.Versions;
 
 /**
- * The regime of the decided state. It is named before the state advances, so the two change
- * together, whatever fails before or after.
+ * Tracks the regime (state rules and machine version) of the decided state. The next regime is registered before the state advances, so the two change together, whatever fails before or after.
  */
 final class CurrentRegime {
   private record Step(Regime before, BlockHeight height, Regime after) {}
@@ -19,14 +18,19 @@ final class CurrentRegime {
     step = new Step(initial, versions.current().height(), initial);
   }
 
-  /** Any thread. */
+  /**
+   * Returns the regime of the latest decided state. Thread-safe.
+   */
   Regime get() {
-    BlockHeight height = versions.current().height(); // First, so that the step is not older.
+    // Read the height first, so that the step is at least as recent.
+    BlockHeight height = versions.current().height();
     Step last = step;
     return height.equals(last.height()) ? last.after() : last.before();
   }
 
-  /** Names the regime of the state that is about to be committed or restored. */
+  /**
+   * Registers the regime of the state that is about to be committed or restored.
+   */
   void expect(BlockHeight height, Regime next) {
     step = new Step(get(), height, next);
   }

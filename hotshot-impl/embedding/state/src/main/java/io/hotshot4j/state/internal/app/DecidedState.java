@@ -21,13 +21,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Answers questions about the applied blocks. Any thread. */
+/**
+ * Gives read access to the state and the request outcomes of the applied blocks. Thread-safe.
+ */
 public final class DecidedState<R> {
   private static final int REMEMBERED_RESULTS = 16_384;
 
   private final Versions versions;
 
-  /** For retries. The size of a result is unknown, so it must not be able to fill the heap. */
+  /**
+   * Recent results by request id, to answer retries. The references are soft, because results have an unknown size and must not fill the heap.
+   */
   private final Lru<Hash, SoftReference<Executed<R>>> results =
       new Lru<>(REMEMBERED_RESULTS, any -> 1);
 
@@ -54,12 +58,16 @@ public final class DecidedState<R> {
     return versions.current().millis();
   }
 
-  /** Returns the latest version, whose entries must not be read. */
+  /**
+   * Returns the latest version of the state. It is not pinned, so its entries must not be read.
+   */
   public Version version() {
     return versions.current();
   }
 
-  /** Returns the store, for the code that writes its flushes. */
+  /**
+   * Returns the store of the state's versions, for the code that flushes them to the backend.
+   */
   public Versions versions() {
     return versions;
   }
@@ -68,7 +76,9 @@ public final class DecidedState<R> {
     decidedAtStart = lastDecided;
   }
 
-  /** Raises a height to the last that a read may have seen before this start. */
+  /**
+   * Returns the given height or the height that was decided when this node started, whichever is greater. A read before the restart may have seen the latter.
+   */
   public BlockHeight notBeforeStart(BlockHeight height) {
     return decidedAtStart.isAfter(height) ? decidedAtStart : height;
   }
@@ -83,19 +93,25 @@ public final class DecidedState<R> {
     return read(Optional.empty(), query);
   }
 
-  /** Runs a query on the version at an applied height, or else on the latest. */
+  /**
+   * Runs a query on the version at the given applied height, or on the latest version if the height is empty.
+   */
   public <T> T read(Optional<BlockHeight> height, Function<StateView, T> query) {
     try (Versions.Pin pin = versions.pin(height)) {
       return Reading.run(pin.version().trie(), pin.version().height(), query);
     }
   }
 
-  /** Pins the version at an applied height, or else the latest. */
+  /**
+   * Pins the version at the given applied height, or the latest version if the height is empty.
+   */
   public Versions.Pin pin(Optional<BlockHeight> height) {
     return versions.pin(height);
   }
 
-  /** Looks a request up. */
+  /**
+   * Returns whether and how a request has been executed in the latest state, and whether it has expired.
+   */
   public Trace<R> trace(Envelope request) {
     try (Versions.Pin pin = versions.pin()) {
       Optional<Executed<R>> executed =
@@ -107,7 +123,9 @@ public final class DecidedState<R> {
     }
   }
 
-  /** Only a request with one call can be retried. */
+  /**
+   * Caches the results of the requests that have exactly one call, because only those can be retried.
+   */
   void remember(List<Executed<R>> executed) {
     for (Executed<R> each : executed) {
       if (each.results().size() == 1) {

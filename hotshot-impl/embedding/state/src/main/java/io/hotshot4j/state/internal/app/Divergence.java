@@ -13,7 +13,9 @@ final class Divergence {
 
   private Divergence() {}
 
-  /** Returns the state after a block, or throws unless its header commits to that. */
+  /**
+   * Executes a decided block and returns the resulting state. Throws a {@code DivergenceException} if this node rejects the block or computes another commitment than the header's.
+   */
   static <R> Layer<R> check(Block block, LargeStack.Execution<Layer<R>> execution) {
     Layer<R> layer;
     try {

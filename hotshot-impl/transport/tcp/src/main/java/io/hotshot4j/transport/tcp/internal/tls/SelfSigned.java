@@ -62,7 +62,9 @@ final class SelfSigned {
     return der(tag, text.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Encodes a value of less than 64 KiB. */
+  /**
+   * Returns the DER encoding of the concatenated parts under this tag. Their total length must be less than 64 KiB.
+   */
   private static byte[] der(int tag, byte[]... parts) {
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     for (byte[] part : parts) {

@@ -14,15 +14,20 @@ import java.util.List;
 
 /** Creates the sockets of one event loop, which share its buffers. */
 public final class Sockets {
-  /** The most that a socket reads at once, or writes before the others have their turn. */
+  /**
+   * The most bytes that a socket reads at once, or writes before the event loop serves other sockets.
+   */
   private static final int TURN_BYTES = 160 << 10;
 
-  // Arrays, because the JDK's ciphers are fastest on them. Each read or write overwrites them.
+  // Buffers that all sockets share; each read or write overwrites them. They are backed by arrays,
+  // because the JDK's ciphers are fastest on those.
   private final ByteBuffer scratch = ByteBuffer.allocate(TURN_BYTES);
   private final byte[] received = new byte[TURN_BYTES];
   final byte[] decrypted = new byte[TlsReader.RECORD_BYTES + TURN_BYTES];
 
-  /** All other buffers are small, and cheaper to allocate than to pool. */
+  /**
+   * Returns the shared array for socket reads, and unpooled buffers otherwise: those are small, and cheaper to allocate than to pool.
+   */
   private final ByteBufAllocator allocator =
       new AbstractByteBufAllocator(false) {
         @Override

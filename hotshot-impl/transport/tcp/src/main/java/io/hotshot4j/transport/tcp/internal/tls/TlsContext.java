@@ -22,8 +22,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TLS key of one process. TLS proves only that the peer holds the key in its certificate; the
- * first frame proves whose key that is. Any thread.
+ * The TLS key of one process. TLS proves only that the peer holds the key in its certificate; the peer's first frame proves which node that key belongs to. Thread-safe.
  */
 public final class TlsContext {
   private final SSLContext context;
@@ -134,7 +133,9 @@ public final class TlsContext {
     }
   }
 
-  /** No authority vouches for a certificate: the node's key signs its fingerprint instead. */
+  /**
+   * Accepts every certificate. Instead of a certificate authority, the peer's node key signs the certificate's fingerprint.
+   */
   private static final class AnyCertificate extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}

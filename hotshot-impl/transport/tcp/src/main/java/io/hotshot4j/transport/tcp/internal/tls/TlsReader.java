@@ -25,10 +25,14 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
   /** Fired once, when the handshake is complete, with the hash of the peer's TLS key. */
   public record Established(Hash fingerprint) {}
 
-  /** The most that may wait during a handshake. An honest peer sends about 1 KiB. */
+  /**
+   * The most bytes that may be buffered during a handshake. An honest peer sends about 1 KiB.
+   */
   private static final int HANDSHAKE_BYTES = 32 << 10;
 
-  /** Key updates and tickets cost time that no other limit counts. So many, and one a second. */
+  /**
+   * The number of records without application data that a peer may send, plus one per second of the connection's age. Key updates and session tickets cost time that no other limit covers.
+   */
   private static final int EMPTY_RECORDS = 16;
 
   static final int RECORD_HEADER_BYTES = 5;
@@ -43,10 +47,14 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
   private final boolean isClient;
   private final Executor handshakes;
 
-  /** Created with the first byte, so that a silent connection holds next to nothing. */
+  /**
+   * The TLS engine. Created with the first byte, so that a silent connection uses almost no memory.
+   */
   private @Nullable SSLEngine engine;
 
-  /** The start of a record, or whatever has arrived while the handshake computes. */
+  /**
+   * Received bytes that are not processed yet: an incomplete record, or whatever has arrived while a handshake task runs.
+   */
   private ByteBuf waiting = Unpooled.EMPTY_BUFFER;
 
   private final long createdNanos = System.nanoTime();
@@ -54,7 +62,9 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
   private boolean isComputing;
   private boolean isEstablished;
 
-  /** The decoder must be the next handler. */
+  /**
+   * Creates a reader for the socket. The decoder must be the next handler in the pipeline.
+   */
   public TlsReader(
       Sockets sockets,
       TlsSocket socket,
@@ -178,8 +188,8 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
           } catch (RejectedExecutionException e) {
             // The transport is closing.
           } catch (SSLException | RuntimeException e) {
-            // Failure policy: whatever the engine makes of a peer's bytes ends only this
-            // connection.
+            // Failure policy: any exception that a peer's bytes cause in the TLS engine closes only
+            // this connection.
             context.fireExceptionCaught(
                 new SSLException("the handshake failed: " + e.getMessage(), e));
           }
@@ -196,8 +206,7 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Decrypts whole records where they are, and copies only one that spans two reads. The plain text
-   * goes straight into the frame under way for as long as that has room.
+   * Decrypts complete records directly from the input, and copies only a record that spans two reads. The plain text goes straight into the decoder's partially received frame while that has space, and the rest is passed down the pipeline.
    */
   private void decrypt(ChannelHandlerContext context, ByteBuf input) throws IOException {
     while (waiting.isReadable() && missing(waiting) > 0 && input.isReadable()) {
@@ -213,7 +222,8 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
       ByteBuf plain = Unpooled.wrappedBuffer(decrypted).writerIndex(output.position());
       context.fireChannelRead(plain.retain());
       if (!plain.release()) {
-        // The decoder keeps it for later. A smaller capacity moves it to an array of its own.
+        // The decoder has retained the buffer. Shrinking it copies the bytes out of the shared
+        // array.
         plain.capacity(output.position());
       }
     }
@@ -233,7 +243,9 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
     return missing(records) <= 0 && length(records) <= output.remaining();
   }
 
-  /** Returns how many bytes the next record lacks, or else its header; at most 0 if it is whole. */
+  /**
+   * Returns how many bytes are missing from the next record, or from its header if that is incomplete. The result is at most 0 if the record is complete.
+   */
   private static int missing(ByteBuf records) {
     int held = records.readableBytes();
     return (held < RECORD_HEADER_BYTES ? RECORD_HEADER_BYTES : length(records)) - held;
@@ -255,7 +267,9 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Takes one record, or says that it has not arrived whole. */
+  /**
+   * Passes one record to the TLS engine. Returns false if the record is incomplete.
+   */
   private boolean unwrap(ByteBuf input, ByteBuffer output) throws IOException {
     SSLEngineResult result = engine().unwrap(input.nioBuffer(), output);
     input.skipBytes(result.bytesConsumed());

@@ -18,16 +18,18 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A socket that encrypts what is written to it. It does so at the moment of writing and under one
- * lock, so records stay in order although a sender's own thread may write a small frame, and a peer
- * that does not read costs no encryption. {@link TlsReader} is the other direction.
+ * A socket that encrypts what is written to it. Encryption happens at the moment of the socket write and under one lock, so records stay in order although a sender's own thread may write a small frame, and nothing is encrypted for a peer that does not read. {@link TlsReader} decrypts incoming data.
  */
 public final class TlsSocket extends NioSocketChannel
     implements SendQueue.Shortcut, SendQueue.Copying {
-  /** Room for a message about new keys, which the engine may put in front of a record. */
+  /**
+   * Buffer space for a TLS KeyUpdate message, which the engine may put in front of a record.
+   */
   private static final int KEY_UPDATE_BYTES = 512;
 
-  /** A peer that asks for new keys and does not read would otherwise fill the memory. */
+  /**
+   * The limit on encrypted bytes that wait to be written. Without it, a peer that requests key updates and does not read would exhaust the memory.
+   */
   private static final int MAX_UNWRITTEN_BYTES = 512 << 10;
 
   private static final int MAX_BUFFERS = 64;
@@ -40,7 +42,9 @@ public final class TlsSocket extends NioSocketChannel
   private int packetBytes;
   private ByteBuffer unwritten = ByteBuffer.allocate(0);
 
-  /** How much of Netty's queue is in {@link #unwritten}. It stays there until that is written. */
+  /**
+   * The number of plain-text bytes of Netty's outbound queue whose ciphertext is in {@link #unwritten}. They stay in the queue until the ciphertext is written.
+   */
   private long encryptedBytes;
 
   /** The failure of a sender's write. The event loop throws it, which closes the socket. */
@@ -70,7 +74,9 @@ public final class TlsSocket extends NioSocketChannel
     }
   }
 
-  /** Lets senders write frames of up to so many bytes, which must fit into one record. */
+  /**
+   * Lets senders write frames of up to {@code longestFrame} bytes on their own threads, bypassing the event loop. Such a frame must fit into one TLS record.
+   */
   public void openShortcut(int longestFrame) {
     writing.lock();
     try {
@@ -108,12 +114,15 @@ public final class TlsSocket extends NioSocketChannel
     } finally {
       writing.unlock();
     }
-    // Netty tries to write for as long as it has something, be it empty.
+    // Queue an empty buffer, so that the event loop calls doWrite, which writes the rest or throws
+    // the failure.
     writeAndFlush(Unpooled.EMPTY_BUFFER);
     return true;
   }
 
-  /** Sends a message of TLS itself, if the engine still has one. Event loop only. */
+  /**
+   * Sends the engine's pending TLS protocol messages (handshake or key update), if any. Runs on the event loop.
+   */
   void writeProtocolMessages() throws IOException {
     boolean isWritten;
     writing.lock();
@@ -152,7 +161,8 @@ public final class TlsSocket extends NioSocketChannel
         loopIsWriting = !flushed.isEmpty();
       }
       if (loopIsWriting) {
-        setOpWrite(); // Also if the socket takes more, so that other connections are read first.
+        // Yields even if the socket accepts more, so that other connections are read first.
+        setOpWrite();
       } else {
         clearOpWrite();
       }
@@ -161,7 +171,9 @@ public final class TlsSocket extends NioSocketChannel
     }
   }
 
-  /** Fills the scratch buffer, and returns how many bytes of plain text went into it. */
+  /**
+   * Encrypts queued data into the scratch buffer, and returns the number of plain-text bytes consumed.
+   */
   private long encrypt(ChannelOutboundBuffer flushed) throws SSLException {
     ByteBuffer[] plain = flushed.nioBuffers(MAX_BUFFERS, Integer.MAX_VALUE);
     long consumed = 0;
@@ -183,7 +195,9 @@ public final class TlsSocket extends NioSocketChannel
     return result.bytesConsumed();
   }
 
-  /** Writes what the socket takes, keeps a copy of the rest, and says whether there is none. */
+  /**
+   * Writes as much as the socket accepts, and appends the rest to {@code unwritten}. Returns whether nothing is left to write.
+   */
   private boolean send(ByteBuffer encrypted) throws IOException {
     if (!unwritten.hasRemaining() && encrypted.hasRemaining()) {
       javaChannel().write(encrypted);

@@ -12,11 +12,10 @@ import java.util.Optional;
 /**
  * The first frame in each direction.
  *
- * @param version the highest that the sender speaks
+ * @param version the highest protocol version that the sender supports
  * @param signature of the sender's key over the {@linkplain #subject subject} of its TLS key
- * @param expected whom the sender wants to reach, if it knows
- * @param epoch the latest that the sender knows, or 0. The dialing end always states it, unless it
- *     is of an earlier release. The other end states it only if the connection is a visit.
+ * @param expected the peer that the sender wants to reach, if known
+ * @param epoch the latest epoch that the sender knows, or 0. The dialing end always states it, unless it runs an earlier release. The accepting end states it only if the connection is a visit: one that only exchanges epoch ends before it is refused.
  */
 public record Hello(
     int version,
@@ -55,7 +54,9 @@ public record Hello(
     return (epoch == 0 ? writer : writer.i64(epoch)).toBytes();
   }
 
-  /** Later versions may append fields. Both ends speak the lower of their versions. */
+  /**
+   * Decodes a hello and ignores trailing bytes, because later versions may append fields. Both ends use the lower of their versions.
+   */
   public static Hello decode(Bytes body) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(body);
     int version = reader.i32();

@@ -29,7 +29,9 @@ public final class Wire {
   public static final int RELAY = 11;
   public static final int RELAYED = 12;
 
-  /** The length and the type. */
+  /**
+   * The size of a frame's header: the length field and the type.
+   */
   public static final int HEADER_BYTES = 5;
 
   /** The limit of the length field before the peer is identified. */
@@ -41,7 +43,9 @@ public final class Wire {
   /** The bytes that the length field may count in addition to a payload. */
   public static final int PREFIX_BYTES = 128;
 
-  /** Covers the header and the certificates of the largest committee. */
+  /**
+   * The bytes that a payload may have in addition to a block's content: enough for the header and the certificates of the largest committee.
+   */
   private static final int ENVELOPE_BYTES = 4 << 20;
 
   private Wire() {}
