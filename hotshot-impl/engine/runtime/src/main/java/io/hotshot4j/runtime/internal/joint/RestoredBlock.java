@@ -37,7 +37,9 @@ public final class RestoredBlock {
   private @Nullable VoteCollector votes;
   private Optional<Vote> own = Optional.empty();
 
-  /** Takes the inventory if payloads are dispersed. */
+  /**
+   * Creates the check. {@code inventory} is present if payloads are dispersed.
+   */
   public RestoredBlock(
       NodeContext node,
       ReplicaLoop loop,
@@ -107,7 +109,9 @@ public final class RestoredBlock {
     }
   }
 
-  /** Signs the vote of this member's reset, unless it has done so or needs none. */
+  /**
+   * Signs the vote for the restored block that this member's reset safety record contains. Does nothing if the vote is already signed, or if the block is the epoch's root, which needs no vote.
+   */
   void sign(Consumer<Throwable> onFailure) {
     if (own.isEmpty() && !isRoot(loop.status().decided())) {
       attestations

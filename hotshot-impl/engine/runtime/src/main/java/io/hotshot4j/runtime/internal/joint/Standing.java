@@ -5,19 +5,21 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
 
 /**
- * A participant's summary of its safety record.
+ * A participant's summary of its safety record, exchanged during a joint recovery.
  *
- * @param start identifies the participant's present start
+ * @param start identifies the participant's current run, and changes when it restarts
  * @param reached the highest view in the record
- * @param closed the view up to which it casts no more votes
- * @param awaited the view up to which it cannot help to end a view
- * @param highQc the view of its highest quorum certificate
+ * @param closed the view up to which the participant casts no more votes
+ * @param awaited the view up to which the participant cannot help to end a view
+ * @param highQc the view of the participant's highest quorum certificate
  */
 record Standing(Kind kind, Hash start, View reached, View closed, View awaited, View highQc) {
   /** The state of the record. The codes are on the wire. */
   enum Kind {
     LOST(1),
-    /** It has a floor, but may lack the lock of a vote from before its loss. */
+    /**
+     * The record has a signing floor, but may lack the lock of a vote cast before the record was lost.
+     */
     FLOOR_ONLY(2),
     INTACT(3);
 
@@ -28,7 +30,9 @@ record Standing(Kind kind, Hash start, View reached, View closed, View awaited, 
     }
   }
 
-  /** Summarizes a record, which is a placeholder with certificates if it is lost. */
+  /**
+   * Summarizes a safety record. If {@code isLost}, the record is a placeholder that holds certificates.
+   */
   static Standing of(SafetyRecord record, boolean isLost, Hash start) {
     View floor = record.floor();
     View highQc = record.highQc().view();

@@ -25,7 +25,9 @@ public final class InOrder {
     }
   }
 
-  /** A failed stage is reported at once, and nothing that was added after it is continued. */
+  /**
+   * Creates an empty sequence. A failed stage is reported to {@code onFailure} at once, and no continuation that was added after it runs.
+   */
   public InOrder(Executor executor, Consumer<Throwable> onFailure) {
     this.executor = executor;
     this.onFailure = onFailure;

@@ -8,7 +8,9 @@ import java.util.function.Function;
 
 /** A loop on a thread of its own, parked while there is nothing to do. */
 final class LoopThread implements Loop, SpinWait.Waiter {
-  /** Closing waits until the current turn has taken this long, but at least for the grace. */
+  /**
+   * How long {@link #close} lets the current turn run, counted from the start of the turn. It always waits for at least {@code GRACE_MILLIS}.
+   */
   private static final long TURN_MILLIS = 5_000;
 
   private static final long GRACE_MILLIS = 1_000;
@@ -43,8 +45,8 @@ final class LoopThread implements Loop, SpinWait.Waiter {
 
   @Override
   public void wake() {
-    // Set before reading parked, which is set before signalled is read: one of the two sides sees
-    // the other.
+    // This thread sets signalled and then reads parked; the loop sets parked and then reads
+    // signalled. At least one sees the other's write, so no wake-up is lost.
     if (!signalled.getAndSet(true) && parked) {
       LockSupport.unpark(thread);
     }
@@ -58,7 +60,8 @@ final class LoopThread implements Loop, SpinWait.Waiter {
         long nanos = turn.run();
         if (nanos > 0) {
           waiting.await(nanos);
-          // An interrupt does not end the loop, and left pending it would keep it from parking.
+          // Clears the interrupt flag. An interrupt does not end the loop, and a pending one would
+          // prevent parking.
           Thread.interrupted();
         }
       }

@@ -13,8 +13,7 @@ public interface Scheduling {
   }
 
   /**
-   * Nanoseconds since some moment before the node began: never negative, never going back, and with
-   * no overflow while the node runs, so that times can be compared as they are.
+   * Returns monotonic nanoseconds since some moment before the node started. The value is never negative and does not overflow while the node runs, so times can be compared directly.
    */
   long nanoTime();
 
@@ -37,7 +36,9 @@ public interface Scheduling {
    */
   Loop loop(String name, Turn turn, Consumer<Throwable> onFailure);
 
-  /** Like {@link #loop}, for the loop that every message waits for. It may spin between turns. */
+  /**
+   * Like {@link #loop}, for the latency-critical loop that processes every message. The loop may spin between turns.
+   */
   default Loop urgentLoop(String name, Turn turn, Consumer<Throwable> onFailure) {
     return loop(name, turn, onFailure);
   }
@@ -55,7 +56,9 @@ public interface Scheduling {
   /** Runs a task once, on a thread that ends with it. */
   void detach(String name, Runnable task);
 
-  /** Returns whether closing has stopped waiting for the current thread. */
+  /**
+   * Returns whether the current thread has been abandoned: the node's shutdown has stopped waiting for it.
+   */
   default boolean isAbandoned() {
     return false;
   }

@@ -5,7 +5,9 @@ package io.hotshot4j.runtime.internal.lane;
  * virtual machine it can take milliseconds to wake up. One thread.
  */
 final class SpinWait {
-  /** So many short waits in a row begin the spinning; a long one counts against as many. */
+  /**
+   * The number of consecutive short waits after which spinning begins. One long wait cancels this many short ones.
+   */
   static final int SHORT_WAITS = 8;
 
   /** The thread that waits. */
@@ -18,30 +20,38 @@ final class SpinWait {
     /** Lets other threads have the processor, if any want it. */
     void giveWay();
 
-    /** Sleeps until woken, at most so long; {@link Turn#IDLE} for no limit. */
+    /**
+     * Sleeps until woken, for at most {@code nanos}; {@link Turn#IDLE} means no limit.
+     */
     void park(long nanos);
   }
 
   private final long limitNanos;
   private final Waiter waiter;
 
-  /** From 0 to twice {@link #SHORT_WAITS}, so that one long wait among short ones ends nothing. */
+  /**
+   * A score that rises with short waits and falls with long ones; the thread spins while it is at least {@link #SHORT_WAITS}. It ranges from 0 to twice that, so that one long wait among short ones does not stop the spinning.
+   */
   private int credit;
 
-  /** Spins for at most this long per wait. With 0, the thread always parks. */
+  /**
+   * Creates a waiting strategy that spins for at most {@code limitNanos} per wait. With 0, the thread always parks.
+   */
   SpinWait(long limitNanos, Waiter waiter) {
     this.limitNanos = limitNanos;
     this.waiter = waiter;
   }
 
-  /** Returns when woken, or after so long. */
+  /**
+   * Waits until the waiter is woken or {@code nanos} have passed.
+   */
   void await(long nanos) {
     if (limitNanos == 0) {
       waiter.park(nanos);
       return;
     }
     if (waiter.isWoken()) {
-      return; // No wait, and so no sign that waits are short.
+      return; // The credit stays unchanged: there was no wait to measure.
     }
     long began = waiter.nanoTime();
     long spun = credit >= SHORT_WAITS ? spin(began, Math.min(nanos, limitNanos)) : 0;

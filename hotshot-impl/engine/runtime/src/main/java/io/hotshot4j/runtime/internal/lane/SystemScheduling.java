@@ -15,25 +15,33 @@ public final class SystemScheduling implements Scheduling {
   /** How long one step of closing may take. It exceeds the wait for a loop's turn. */
   private static final long STEP_NANOS = 10_000_000_000L;
 
-  /** The last thread runs the host's termination callbacks, which may wait for close to return. */
+  /**
+   * How long {@code awaitThreads} waits for the node's threads to end. The wait is limited because the last thread runs the host's termination callbacks, which may wait for close to return.
+   */
   private static final long CALLBACK_NANOS = 1_000_000_000L;
 
   private final String node;
   private final long spinNanos;
 
-  /** The JVM's clock may begin anywhere, and overflow while the node runs. */
+  /**
+   * The zero point of {@code nanoTime()}. The JVM's clock may start at any value, and overflow while the node runs.
+   */
   private final long originNanos = System.nanoTime();
 
   private final DaemonThreads threads = new DaemonThreads();
 
   private final Set<Thread> abandoned = ConcurrentHashMap.newKeySet();
 
-  /** For a node whose threads are called {@code hotshot-<lane>-<node>}. */
+  /**
+   * Creates the scheduling for a node whose threads are named {@code hotshot-<lane>-<node>}.
+   */
   public SystemScheduling(String node) {
     this(node, Duration.ZERO);
   }
 
-  /** Also sets how long an urgent loop may spin before it parks. */
+  /**
+   * Creates the scheduling for a node whose urgent loop may spin for up to {@code spinWait} before it parks.
+   */
   public SystemScheduling(String node, Duration spinWait) {
     this.node = node;
     this.spinNanos = spinWait.toNanos();

@@ -43,7 +43,9 @@ final class ForwardCopies {
   private final BiConsumer<PeerId, TransactionForward> network;
   private final LongSupplier nanoTime;
 
-  /** Forwarded and not yet copied: at most one frame. */
+  /**
+   * The transactions that have been forwarded but not yet copied. They fit in one frame.
+   */
   private final List<Transaction> batch = new ArrayList<>();
 
   private int batchBytes;
@@ -78,7 +80,9 @@ final class ForwardCopies {
   /** Adds forwarded transactions to the next batch, as far as they fit. */
   void add(PeerId sentTo, List<Transaction> forwarded) {
     if (membership.genesis().availability().isDispersed()) {
-      return; // A leader that has not seen the previous payloads would propose them again.
+      // No copies with dispersed payloads: a leader that has not seen the previous payloads would
+      // propose their transactions again.
+      return;
     }
     holder = batch.isEmpty() || Objects.equals(sentTo, holder) ? sentTo : null;
     for (Transaction each : forwarded) {
@@ -122,7 +126,9 @@ final class ForwardCopies {
     }
   }
 
-  /** The leaders that lack the batch, up to this node's own turn, in which it proposes the rest. */
+  /**
+   * Returns the leaders of view {@code open} and the next two views that lack the batch. The list stops at this node's own turn, in which it proposes the remaining transactions itself.
+   */
   private List<Proposer> recipients(View open) {
     List<Proposer> recipients = new ArrayList<>();
     for (int later = 0; later <= LATER_VIEWS; later++) {

@@ -57,8 +57,8 @@ public final class Forwarder {
    * Creates the forwarder of a node.
    *
    * @param network sends to a peer
-   * @param minTransactions how many are enough to propose
-   * @param isSpaced whether the replica has to know of a large block, which is not spaced
+   * @param minTransactions the number of transactions that is enough to propose a block
+   * @param isSpaced whether the replica limits its rate of blocks. Large blocks are exempt, so the replica is then also told when the pool holds enough for a large block
    * @param repeated called at most once a second, when transactions are forwarded again
    */
   public Forwarder(
@@ -86,7 +86,9 @@ public final class Forwarder {
             .anyMatch(each -> each.key().toPeerId().equals(self)));
   }
 
-  /** Returns the limit on this leader's blocks, which needs the outcome of its payloads. */
+  /**
+   * Returns the window that limits the size of this leader's blocks. The caller must report the outcome of this leader's payloads to it.
+   */
   public PayloadWindow window() {
     return pool.window();
   }
@@ -102,10 +104,13 @@ public final class Forwarder {
   /** The views from {@code first} until {@code next} have failed. On the replica thread. */
   public void onViewsFailed(View first, View next) {
     pool.onViewFailed(first);
-    pool.onViewFailed(new View(next.value() - 1)); // This node has no block of those between.
+    // Only the first and last views are reported: this node has no block of the views between them.
+    pool.onViewFailed(new View(next.value() - 1));
   }
 
-  /** The replica of another epoch takes over, and knows nothing of the pool. On its thread. */
+  /**
+   * Switches to a new epoch, and resets the announced transaction count, because the new replica has not been told about the pool. Runs on the replica thread.
+   */
   public void onEpoch(EpochParts next) {
     copies.onEpoch(next.membership());
     pool.onEpoch(next.membership(), next.custody().storesPayloads());
@@ -119,7 +124,9 @@ public final class Forwarder {
     requestedHeight = Math.max(requestedHeight, height);
   }
 
-  /** Records the decided height, which ends a request. On the replica thread. */
+  /**
+   * Ends the request made with {@code requestUpTo} once its height is decided, and keeps it active until then. Runs on the replica thread.
+   */
   public void onDecided(BlockHeight height) {
     if (requesting != (height.value() < requestedHeight)) {
       requesting = !requesting;
@@ -127,19 +134,19 @@ public final class Forwarder {
   }
 
   /**
-   * Stops this member from demanding blocks that could go on without end.
+   * Limits this member's demand for blocks, which could otherwise cause new blocks endlessly.
    *
-   * @param canBuildNow if false, it demands none for its own pool, so that its application catches
-   *     up
-   * @param canLeadSoon if false, it demands none at all, because it would never learn that leaders
-   *     skip one of its transactions
+   * @param canBuildNow if false, the member demands no blocks for the application's own pool, so that the application catches up
+   * @param canLeadSoon if false, the member demands no blocks at all, because it would never learn that leaders skip one of its transactions
    */
   public void setAbility(boolean canBuildNow, boolean canLeadSoon) {
     canBuild = canBuildNow;
     canLead = canLeadSoon;
   }
 
-  /** A block without transactions is known. On the replica thread. */
+  /**
+   * Tells the pool that the block of a view has no transactions. Runs on the replica thread.
+   */
   public void onEmptyBlock(View view) {
     pool.onEmptyBlock(view);
   }
@@ -151,7 +158,9 @@ public final class Forwarder {
         || enough() != announced;
   }
 
-  /** The count is rounded, because the replica only asks whether it is enough, or even large. */
+  /**
+   * Returns the transaction count to announce to the replica: capped at {@code minTransactions}, or {@code Integer.MAX_VALUE} if there is enough for a large block. The replica needs no more precise count.
+   */
   private int enough() {
     if (!canLead) {
       return 0;
@@ -163,7 +172,9 @@ public final class Forwarder {
     return requesting ? minTransactions : Math.min(count, minTransactions);
   }
 
-  /** Takes the transactions to be of the pool's average length, if their number is not enough. */
+  /**
+   * Returns whether {@code count} transactions make a large block, by number or by size. The size is estimated from the pool's average transaction length.
+   */
   private boolean isLarge(int count) {
     return Pacing.isLarge(genesis, count, 0)
         || Pacing.isLarge(genesis, 0, pool.bytes() * count / Math.max(count, pool.size()));
@@ -191,7 +202,9 @@ public final class Forwarder {
     copies.flush(open, timers);
   }
 
-  /** The timer needs no flush of its own: every turn of the replica's loop ends with one. */
+  /**
+   * Holds back further forwards for {@code GATHER_NANOS}, so that they are batched. The timer need not flush, because every turn of the replica's loop ends with a flush.
+   */
   private void gather(Timers timers) {
     if (gathered != null) {
       timers.cancel(gathered);
@@ -200,7 +213,9 @@ public final class Forwarder {
     gathered = timers.set(nanoTime.getAsLong() + GATHER_NANOS, () -> gathering = false);
   }
 
-  /** An idle view can last half a minute: a transaction that was lost must not wait for its end. */
+  /**
+   * Schedules pending transactions to be forwarded again in a second, unless that is already scheduled. An idle view can last half a minute, and a lost transaction must not wait for its end.
+   */
   private void repeatLater(Timers timers) {
     if (!repeating) {
       repeating = true;

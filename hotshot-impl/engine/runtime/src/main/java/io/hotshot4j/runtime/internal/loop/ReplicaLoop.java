@@ -88,7 +88,9 @@ public final class ReplicaLoop implements Executor {
     var unused = node.lifecycle().halted().thenRun(this::halt);
   }
 
-  /** The current replica gets no more inputs. Not within a step. */
+  /**
+   * Stops passing inputs to the current replica, and cancels its timers. Must not be called within a step.
+   */
   public void retire() {
     retired = true;
     timers.cancelAllKinds();
@@ -107,19 +109,25 @@ public final class ReplicaLoop implements Executor {
     return previous;
   }
 
-  /** Holds this replica and the later ones. Before the start. */
+  /**
+   * Forbids this replica and its successors to sign until {@link #release}. Must be called before the loop starts.
+   */
   public void hold() {
     isHeld = true;
     replica.hold();
     publish();
   }
 
-  /** On the replica thread. */
+  /**
+   * Returns whether {@link #hold} currently forbids the replica to sign. Runs on the replica thread.
+   */
   public boolean isHeld() {
     return isHeld;
   }
 
-  /** Ends the hold. Not within a step. */
+  /**
+   * Ends the {@link #hold}, so that the replica may sign again. Must not be called within a step.
+   */
   public void release() {
     isHeld = false;
     call(Replica::release);
@@ -140,7 +148,9 @@ public final class ReplicaLoop implements Executor {
     return Objects.requireNonNull(handler, "The loop has not started");
   }
 
-  /** Runs a completion on the replica thread. Never dropped; bounded by what is outstanding. */
+  /**
+   * Queues a task to run on the replica thread. Tasks are never dropped; the queue is bounded by the number of outstanding operations.
+   */
   @Override
   public void execute(Runnable completion) {
     completions.add(completion);
@@ -167,12 +177,16 @@ public final class ReplicaLoop implements Executor {
     timers.set(scheduling.nanoTime() + delayNanos, action);
   }
 
-  /** There is something new in the inbox, the pool or the peer table. Any thread. */
+  /**
+   * Wakes the loop because there is something new in the inbox, the pool or the peer table. Thread-safe.
+   */
   public void wake() {
     loop.wake();
   }
 
-  /** Nothing is handed to the replica any more. Any thread. */
+  /**
+   * Permanently stops passing inputs to the replica. Thread-safe.
+   */
   private void halt() {
     halted = true;
     loop.wake();
@@ -270,8 +284,7 @@ public final class ReplicaLoop implements Executor {
   }
 
   /**
-   * Steps with an input that comes with payloads or shares, which are put into memory first. Never
-   * within a step, because the replica relies on that memory staying the same.
+   * Stores the payloads or shares that came with an input in memory, and then passes the input to the replica. Must not be called within a step, because the replica relies on that memory staying unchanged.
    */
   public void take(Arrival arrival) {
     if (stepping) {

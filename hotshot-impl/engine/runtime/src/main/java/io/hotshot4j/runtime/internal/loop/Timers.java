@@ -13,7 +13,9 @@ public final class Timers {
   private final Map<TimerKind, Timer> byKind = new EnumMap<>(TimerKind.class);
   private long sequence;
 
-  /** One setting of a timer. */
+  /**
+   * A scheduled action and the time at which it is due.
+   */
   public record Timer(long atNanos, long sequence, Runnable action) implements Comparable<Timer> {
     void fire() {
       action.run();
@@ -21,7 +23,7 @@ public final class Timers {
 
     @Override
     public int compareTo(Timer other) {
-      // The clock may wrap around; differences do not.
+      // Compares by difference, which stays correct if the clock wraps around.
       int order = Long.signum(atNanos - other.atNanos);
       return order != 0 ? order : Long.compare(sequence, other.sequence);
     }

@@ -38,7 +38,9 @@ public final class VoteDelay {
 
   private record Withheld(Input verdict, long untilHeight, Timers.Timer timer) {}
 
-  /** No vote waits for an application that has spent a quarter of the view timeout on one block. */
+  /**
+   * Creates the delay. A vote stops waiting once the application has spent a quarter of {@code viewTimeout} on one block.
+   */
   public VoteDelay(
       ReplicaLoop loop, LongSupplier nanoTime, Duration viewTimeout, BlockHeight applied) {
     this.loop = loop;
@@ -71,7 +73,9 @@ public final class VoteDelay {
     proposal = block;
   }
 
-  /** A view begins. */
+  /**
+   * Releases any withheld verdict and forgets the proposal, because a new view begins.
+   */
   public void onViewEntered() {
     release();
     proposal = null;

@@ -115,8 +115,7 @@ public final class AnswerBuilder {
   }
 
   /**
-   * A block that came in a range has no certificate for its parent. This node may be the only
-   * holder of its payload, so the root certificate stands in.
+   * Returns the certificate of a block's parent, to send with the block. A block that was received in a range has none. With dispersed payloads the epoch's root certificate is then used instead, because this node may be the only holder of the payload.
    */
   private Optional<QuorumCertificate> justify(BlockRecord record) {
     return record.justify().isPresent() || !dispersed
@@ -130,7 +129,8 @@ public final class AnswerBuilder {
     if (record.isEmpty()) {
       return Optional.empty();
     }
-    // Computing the shares costs more than sending the payload.
+    // Charged as twice the payload length, because computing the shares costs more than sending the
+    // payload.
     long work = record.get().hasPayload() ? 2L * record.get().block().header().payloadLength() : 0;
     return custody
         .apply(record.get().block().leaf().epoch())
@@ -138,7 +138,9 @@ public final class AnswerBuilder {
         .map(share -> new Answer(share, share.share().length(), work));
   }
 
-  /** Ranges include payloads only if they are not dispersed. */
+  /**
+   * Returns the payload to include in a range, which is empty if payloads are dispersed.
+   */
   private Bytes payloadOf(BlockRecord record) {
     return dispersed ? Bytes.EMPTY : record.payload();
   }
@@ -190,7 +192,7 @@ public final class AnswerBuilder {
         proven = entries.size();
       }
       if (record.block().header().end().isPresent()) {
-        break; // One committee verifies a range.
+        break; // A range ends with its epoch, so that a single committee verifies it.
       }
       height = height.next();
     }

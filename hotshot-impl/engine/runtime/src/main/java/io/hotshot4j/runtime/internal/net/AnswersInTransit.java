@@ -14,7 +14,9 @@ import java.util.function.LongSupplier;
  * and a second answer would only queue behind the first. Any thread.
  */
 final class AnswersInTransit {
-  /** A shorter answer is cheap to repeat, and may have changed, like an empty range. */
+  /**
+   * The minimum length of a tracked answer. A shorter one is cheap to repeat, and may have changed, as an empty range may.
+   */
   static final int MIN_BYTES = 8 << 10;
 
   /** Beyond this many peers, or answers for one peer, the oldest is forgotten. */
@@ -39,7 +41,8 @@ final class AnswersInTransit {
 
   /** Records an answer, which arrives after the earlier ones for that peer. */
   synchronized void add(PeerId peer, Message request, int bytes) {
-    // A download repeats only the chunks that it has found to be lost, and has a single source.
+    // Snapshot answers are not tracked: a download requests again only the chunks that it has found
+    // to be lost, and has a single source.
     if (bytes < MIN_BYTES || request instanceof SnapshotRequest) {
       return;
     }

@@ -25,19 +25,27 @@ import java.util.function.Supplier;
  * share is overdrawn by more than one account. Any thread.
  */
 public final class ForwardAdmission {
-  /** More than an honest node forwards in a view, even if all its transactions are short. */
+  /**
+   * The budget of one share per view, in bytes of work. It exceeds what an honest node forwards in a view, even if all its transactions are short.
+   */
   static final long WORK_OF_A_VIEW = 2 << 20;
 
   /** The fixed cost of a transaction, as the number of bytes that take as long to hash. */
   private static final int WORK_OF_A_TRANSACTION = 256;
 
-  /** A view may last long; peers forward again every second. */
+  /**
+   * The time after which the budgets are refilled although the view has not changed. A view may last long, and peers forward again every second.
+   */
   private static final long MAX_NANOS = 500_000_000L;
 
-  /** More views without a forward are not counted, so that no product can overflow. */
+  /**
+   * The maximum number of elapsed views that one forward adds to the turn counter, so that the refill calculation cannot overflow.
+   */
   private static final long MAX_TURNS = 4096;
 
-  /** An account that has been silent for so long has no portion. */
+  /**
+   * The period of silence after which a non-member account loses its portion of the common budget.
+   */
   private static final long ACTIVE_NANOS = 10_000_000_000L;
 
   private final NonMemberLimits nonMembers;
@@ -49,10 +57,14 @@ public final class ForwardAdmission {
   private final Share ofNonMembers = new Share();
   private final Map<PeerId, Share> ofAccounts = new LinkedHashMap<>(16, 0.75f, true);
 
-  /** The portion that is overdrawn the most. */
+  /**
+   * The budget of the non-member account that is overdrawn the most.
+   */
   private Share overdrawn = new Share();
 
-  /** The work that was admitted within portions in this turn. */
+  /**
+   * The work admitted in this turn from non-member accounts that stayed within their portions of the common budget.
+   */
   private long withinPortions;
 
   private View view = View.GENESIS;

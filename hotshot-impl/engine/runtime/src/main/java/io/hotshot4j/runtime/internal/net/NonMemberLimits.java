@@ -21,7 +21,9 @@ public final class NonMemberLimits {
   static final long BYTES_PER_SECOND = 1 << 20;
   static final long BURST_BYTES = 1 << 20;
 
-  /** A larger overdraft is a loan. Snapshot chunks and ranges of small blocks cost less. */
+  /**
+   * The overdraft above which an answer is booked as a loan to the requesting account, instead of against the common budget. Snapshot chunks and ranges of small blocks cost less.
+   */
   private static final long LOAN_BYTES = BURST_BYTES / 2;
 
   /** The budget grows by one byte for this many bytes of decided payloads. */
@@ -31,7 +33,9 @@ public final class NonMemberLimits {
 
   private static final long MIN_WAIT_NANOS = 1_000_000L;
 
-  /** Longer intervals are not counted, so that the product cannot overflow. */
+  /**
+   * The longest interval that one refill credits, so that multiplying it by the rate cannot overflow.
+   */
   private static final long MAX_NANOS = 3_600 * SECOND_NANOS;
 
   private volatile Set<PeerId> members;
@@ -78,7 +82,9 @@ public final class NonMemberLimits {
     return owed <= 0 ? 0 : owed * SECOND_NANOS / BYTES_PER_SECOND + MIN_WAIT_NANOS;
   }
 
-  /** An answer cost so many bytes, including work that takes as long as sending them. */
+  /**
+   * Charges the budget for an answer to an account. {@code bytes} includes other work, counted as the bytes that take as long to send.
+   */
   synchronized void onAnswered(PeerId account, long bytes) {
     refill();
     long overdraft = bytes - Math.max(0, balance);
@@ -102,7 +108,9 @@ public final class NonMemberLimits {
     balance -= bytes;
   }
 
-  /** A block was decided whose payload has so many bytes. */
+  /**
+   * Adds a fraction of a decided block's payload size to the budget.
+   */
   public synchronized void onDecided(long payloadBytes) {
     credit(payloadBytes / BLOCK_BYTES);
   }

@@ -136,7 +136,8 @@ public final class Outbound {
     if (frame.remaining() <= Math.min(codec.limits().frameBytes(), transport.maxFrameLength())) {
       return true;
     }
-    // Only an answer to a peer can get that long, and the peer has others to ask.
+    // Dropping is safe: only an answer to a peer can be this long, and the peer can ask other
+    // nodes.
     LOG.get()
         .warn(
             "Dropped an oversized {} of {} bytes instead of sending it. Please report this bug",
@@ -150,7 +151,9 @@ public final class Outbound {
     return closed ? SendResult.CLOSED : transport.broadcast(KEEPERS, codec.frame(message));
   }
 
-  /** Returns whether the host has closed the transport. A frame for this node goes nowhere. */
+  /**
+   * Returns whether the host has closed the transport. Finds out by sending a frame to this node itself, which is never delivered.
+   */
   public boolean isTransportClosed() {
     var probe = new RangeRequest(BlockHeight.GENESIS.next());
     return transport.send(self, codec.frame(probe)) == SendResult.CLOSED;

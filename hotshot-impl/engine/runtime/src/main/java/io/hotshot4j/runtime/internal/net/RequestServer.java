@@ -29,7 +29,9 @@ public final class RequestServer {
 
   private static final long MEMBER_BURST_BYTES = 16L << 20;
 
-  /** Kept small, because a new payload waits behind an answer. A single block may exceed it. */
+  /**
+   * The maximum bytes of blocks in one range for a member, unless a single block is larger. It is small because a new payload has to wait behind an answer.
+   */
   static final int MEMBER_RANGE_BYTES = 1 << 20;
 
   static final int NON_MEMBER_RANGE_BYTES = 256 << 10;
@@ -37,7 +39,9 @@ public final class RequestServer {
   /** The part of the members' rate that non-members may use for ranges and large snapshots. */
   static final long STREAM_BYTES_PER_SECOND = MEMBER_BYTES_PER_SECOND / 8;
 
-  /** A smaller snapshot arrives soon enough at the usual rate for non-members. */
+  /**
+   * The snapshot length above which non-members are served from the members' spare rate. A smaller snapshot arrives soon enough at the usual rate for non-members.
+   */
   private static final long LARGE_STREAM_BYTES = 16L << 20;
 
   /** The fixed cost of a request, in bytes. */
@@ -62,7 +66,9 @@ public final class RequestServer {
   private final RangeWindow window;
   private final Loop loop;
 
-  /** Whether the last answer at the higher rate was a piece of a snapshot. */
+  /**
+   * Whether the last answer from the members' spare rate was a snapshot chunk, so that chunks and ranges alternate.
+   */
   private boolean wasStream;
 
   /** Starts the loop. */
@@ -127,7 +133,8 @@ public final class RequestServer {
     }
     long untilMembers = ofMembers.nanosUntilNext(member -> memberLimit.nanosUntilOpen());
     if (untilMembers != Turn.IDLE && window.nanosUntilOpen() == 0) {
-      // While members leave nothing to spare, ranges still get the non-members' own rate.
+      // While members use the whole rate, acknowledged ranges are still served at the non-members'
+      // own rate.
       ofRanges
           .next(nonMembers::nanosUntilAnswer)
           .ifPresent(
@@ -199,7 +206,8 @@ public final class RequestServer {
 
   private void answer(FairRequestQueue.Request request, int rangeBytes) {
     PeerId peer = request.from();
-    if (isInWindow(peer, request.message())) { // The peer's announcement has arrived since.
+    // The peer announced that it acknowledges ranges after this request was queued.
+    if (isInWindow(peer, request.message())) {
       ofRanges.add(request);
       return;
     }

@@ -10,7 +10,9 @@ final class ForwardOrder {
   private @Nullable Pending first;
   private @Nullable Pending last;
 
-  /** The last of those at the front that have overtaken the others. */
+  /**
+   * The last transaction that {@link #addEarly} placed at the front, ahead of older ones; null if there is none.
+   */
   private @Nullable Pending lastEarly;
 
   @Nullable Pending first() {

@@ -28,12 +28,13 @@ import org.jspecify.annotations.Nullable;
 final class ForwardQueue {
   static final int BUDGET_BYTES = WireLimits.FORWARD_BYTES - 4;
 
-  /** Limits immediate resends, which would otherwise cause empty blocks at full speed. */
+  /**
+   * The number of missed blocks after which a transaction is no longer resent immediately. Unlimited resends would cause empty blocks at full speed.
+   */
   private static final int MAX_MISSES = 2;
 
   /**
-   * A node that does not get payloads with their blocks learns late what is in them. For this many
-   * views it forwards a transaction again only to the DA committee.
+   * The number of views for which a node that does not receive payloads with their blocks resends a transaction only to the DA committee. Such a node learns late which transactions a block contains.
    */
   private static final int VIEWS_UNTIL_RETRIEVED = 8;
 
@@ -41,8 +42,7 @@ final class ForwardQueue {
   private static final int SPARE_FORWARDS = 16;
 
   /**
-   * With more bytes than this at other leaders, a node sends no copies, and a member outside the DA
-   * committee forwards nothing new.
+   * The limit on the bytes of forwarded, undecided transactions. Above it, a node sends no copies, and a member outside the DA committee forwards no new transactions.
    */
   private static final int MAX_SHARED_BYTES = 4 * BUDGET_BYTES;
 
@@ -96,10 +96,14 @@ final class ForwardQueue {
   private boolean forwarding;
   private int budget;
 
-  /** The last view that failed, or took too long. What was sent up to it is due again. */
+  /**
+   * The last view that failed or took too long. Transactions sent for this view or an earlier one are due to be sent again.
+   */
   private long lastFailed;
 
-  /** Nothing was forwarded for a later view, so catching up need not look through the pool. */
+  /**
+   * The highest view for which a transaction was forwarded or copied. Blocks of later views need no scan of the pool, which speeds up catching up.
+   */
   private long lastForwarded;
 
   /** The last view for which this node selected transactions itself. */
@@ -110,7 +114,9 @@ final class ForwardQueue {
 
   private volatile boolean hasBatch;
 
-  /** Whether a transaction has found a lagging proposer's window full since the last repetition. */
+  /**
+   * Whether a transaction has been held back since the last {@link #onRepeat}, because the next proposer lags and its forwarding limit is reached.
+   */
   private volatile boolean withholds;
 
   /** Whether new transactions overtake those that have been sent several times. */
@@ -175,7 +181,7 @@ final class ForwardQueue {
    * still expected to include it, or while it has a copy.
    */
   private boolean isDue(Pending pending) {
-    // A failed view can take the blocks before it along.
+    // A failed view can also cause the blocks of earlier views to be abandoned.
     return pending.state() == State.WAITING
         || pending.view() <= lastFailed
         || view.value() > Math.max(pending.view() + viewsToWait(pending), pending.copiedUpTo);
@@ -185,7 +191,9 @@ final class ForwardQueue {
     return seesPayloads ? 1 : VIEWS_UNTIL_RETRIEVED;
   }
 
-  /** Returns how many more views pass before this node would have seen it in a block. */
+  /**
+   * Returns the number of views to wait before resending a transaction, which is how long this node would need to see it in a block.
+   */
   private int viewsToWait(Pending pending) {
     return switch (pending.state()) {
       case WAITING -> 0;
@@ -215,7 +223,9 @@ final class ForwardQueue {
     return true;
   }
 
-  /** Counts a copy for a member, or returns false if that member lags and has had enough. */
+  /**
+   * Charges a copy of this length to a member. Returns false, without charging, if the member lags and has reached its forwarding limit.
+   */
   boolean admitCopy(int member, int bytes) {
     if (!hasRoom(member, 0)) {
       return false;
@@ -256,8 +266,7 @@ final class ForwardQueue {
   }
 
   /**
-   * The block of a view is known, so the transactions that were sent for it and are still here have
-   * missed it. They are sent again at once, because the network may be idle now.
+   * Resends the transactions that were sent for view {@code made} but are not in its block, which is now known. They are resent at once, because the network may be idle now.
    */
   void onMissed(View made) {
     if (made.value() > lastForwarded || view.value() - made.value() > viewsUntilSeen()) {
@@ -282,8 +291,7 @@ final class ForwardQueue {
   }
 
   /**
-   * Copies stop at this node's own turn. If its application then builds an empty block, the next
-   * leader has nothing, so that miss is allowed once beyond the limit.
+   * Returns whether a transaction that missed the block of view {@code made} may be resent at once, which {@code MAX_MISSES} limits. One extra miss is allowed if this node's own application built an empty block: copies stop at this node's turn, so the next leader has none.
    */
   private boolean mayMiss(Pending pending, View made) {
     return pending.state() == State.PROPOSED
@@ -352,8 +360,7 @@ final class ForwardQueue {
   }
 
   /**
-   * A member that lacks payloads cannot propose what it has forwarded. So it forwards no more than
-   * a leader keeps, and proposes the rest of a backlog itself.
+   * Returns whether a transaction may be forwarded. A member that leads without seeing payloads cannot propose what it has forwarded, so it forwards no more than a leader keeps, and proposes the rest of a backlog itself.
    */
   private boolean mayForward(Pending pending) {
     return !leadsBlind
@@ -363,9 +370,7 @@ final class ForwardQueue {
   }
 
   /**
-   * Leaders outside the DA committee propose no forwards while they lack payloads, and more
-   * forwards would only delay those. A DA member needs no such leader, because it has turns of its
-   * own. A single transaction still goes to each, because the network may be idle.
+   * Returns whether a large, repeatedly forwarded transaction is withheld from the next proposer because that is outside the DA committee. Such leaders propose no forwarded transactions while they lack payloads, and more forwards would only delay the payloads. A DA member does not need them, because it has turns of its own. A lone transaction still goes to every leader, because the network may be idle.
    */
   private boolean staysInDaCommittee(Pending pending) {
     return !toKeeper
@@ -381,8 +386,7 @@ final class ForwardQueue {
   }
 
   /**
-   * Returns whether this leader proposes a forwarded transaction at the risk of a duplicate. The
-   * other leaders may refuse it. One turn is left for finding it in older payloads.
+   * Returns whether this leader stops waiting for other leaders, which may be refusing an overdue transaction, and proposes it itself at the risk of a duplicate. Each call counts one of this leader's turns; the first overdue turn returns false, to leave time to find the transaction in older payloads.
    */
   boolean givesUpOn(Pending pending) {
     if (pending.forwards >= overdueForwards() && pending.overdueTurns < 2) {
@@ -438,7 +442,9 @@ final class ForwardQueue {
         || isLarge(pending) && isRepeating();
   }
 
-  /** Repetitions that become due together would fill the link again, so they take turns. */
+  /**
+   * Returns whether the last large transaction that was resent to the same member may still be in transit. Such resends go one at a time, because together they would fill the link again.
+   */
   private boolean isRepeating() {
     return repeated != null
         && repeated.inBlocks == 0
@@ -446,13 +452,12 @@ final class ForwardQueue {
   }
 
   /**
-   * Returns whether this leader leaves one of its clients' transactions to forwarding, which costs
-   * its link one copy instead of one for each member. It does so for a few forwards if the
-   * transaction exceeds its window, and for the first one if it is a large part of a backlog.
+   * Returns whether this leader omits one of its clients' transactions from its own block and relies on forwarding it, which costs its link one copy instead of one per member. It does so for the first few forwards if the transaction exceeds the payload window, and during the first forward if the transaction is large and there is a backlog.
    */
   boolean leavesToForwarding(Pending pending, View own, int window) {
     if (pending.length() > window) {
-      // A member that leads the next view too may have few occasions to forward.
+      // A member that also leads the next view proposes the transaction itself, because it may have
+      // few occasions to forward.
       return pending.forwards < FORWARDS_BEYOND_WINDOW
           && membership.leader(own).index() != membership.leader(own.next()).index();
     }

@@ -46,7 +46,9 @@ final class ForwardQuotas {
     return members.getOrDefault(peer, nonMembers);
   }
 
-  /** Returns the sender that a peer counts as within its quota. */
+  /**
+   * Returns the sender id under which a peer is counted within its quota: 0 for a member, which has a quota to itself.
+   */
   long sender(PeerId peer) {
     return members.containsKey(peer) ? 0 : SenderQuotas.of(peer);
   }

@@ -12,12 +12,16 @@ import java.util.stream.Stream;
  * forwards meanwhile, and needs its link to catch up. Guarded by the pool.
  */
 final class LaggingLeaders {
-  /** The forwards of all members together take one of so many shares of a slow link. */
+  /**
+   * The forwards of all members to one lagging member may together use {@code 1 / SHARES} of a slow link.
+   */
   private static final int SHARES = 4;
 
   private final Membership membership;
 
-  /** By member: its last view that failed, and its last one with transactions. */
+  /**
+   * By member index: the last view led by the member that failed, and the last in which it proposed transactions.
+   */
   private final long[] failed;
 
   private final long[] proposed;
@@ -57,8 +61,7 @@ final class LaggingLeaders {
   }
 
   /**
-   * Returns whether a lagging member's window has room behind so many queued bytes. Any room admits
-   * a transaction of any length, so that none is kept from a member for good.
+   * Returns whether more may be forwarded to a lagging member, given the bytes in transit and {@code queuedBytes}. The next transaction's length is ignored, so that a long one is not withheld forever.
    */
   boolean hasRoom(int member, int queuedBytes, long nowNanos) {
     return sent[member].at(nowNanos) + queuedBytes <= Transit.PROMPT_BYTES;

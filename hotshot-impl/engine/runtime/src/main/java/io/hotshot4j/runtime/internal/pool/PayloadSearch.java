@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Walks back through the decided blocks to find overdue transactions. Leaders ignore a transaction
- * that they remember as decided, so no later block shows that it is. A pass therefore ends at the
- * first block, or once it has seen as many transactions as a pool remembers. Not thread-safe.
+ * Searches the payloads of decided blocks, newest first, for overdue transactions: those forwarded many times without being seen in a block. Leaders ignore a transaction that they remember as decided, so no later block would reveal it. A pass ends at the first block, or once it has seen as many transactions as a pool remembers. Not thread-safe.
  */
 final class PayloadSearch {
   /** The most payloads that are awaited at a time, so that new ones do not queue behind many. */
@@ -34,12 +32,16 @@ final class PayloadSearch {
     this.depth = depth;
   }
 
-  /** A transaction has become overdue. The current pass may have missed it, so another follows. */
+  /**
+   * Schedules another pass because a transaction has become overdue. The current pass may have missed it.
+   */
   void onOverdue() {
     passDue = true;
   }
 
-  /** No overdue transaction is left. */
+  /**
+   * Ends the search. Called when no overdue transaction is left.
+   */
   void stop() {
     passDue = false;
     next = 0;

@@ -22,7 +22,9 @@ public final class PayloadWindow {
   private int bytes;
   private int minTransactions = 1;
 
-  /** By how much the last block that this node built was shorter than its selection. */
+  /**
+   * The bytes of selected transactions that the application left out of the last block this node built.
+   */
   private long skippedBytes;
 
   PayloadWindow(int maxBlockBytes) {
@@ -39,7 +41,9 @@ public final class PayloadWindow {
     return minTransactions;
   }
 
-  /** The application has built a block that is so many bytes shorter than its selection. */
+  /**
+   * Records how many bytes of the selected transactions the application left out of the block it built.
+   */
   synchronized void onBuilt(long skipped) {
     skippedBytes = Math.max(0, skipped);
   }
@@ -49,20 +53,24 @@ public final class PayloadWindow {
     sent.put(view, payloadBytes);
   }
 
-  /** A view begins, with a quorum certificate of the previous one or after a timeout. */
+  /**
+   * Adjusts the window by the outcome of this leader's payloads in the views before the one now entered. {@code byQc} is true if the previous view ended with a quorum certificate, false after a timeout.
+   */
   public synchronized void onViewEntered(View view, boolean byQc) {
     while (!sent.isEmpty() && view.isAfter(sent.firstKey())) {
       Map.Entry<View, Integer> ended = sent.pollFirstEntry();
       int length = ended.getValue();
       if (byQc && view.follows(ended.getKey())) {
         bytes = Math.max(2 * length, Math.min(bytes, initialBytes));
-      } else if (!byQc && length > MIN_BYTES) { // A smaller payload was not the cause.
+      } else if (!byQc && length > MIN_BYTES) { // A smaller payload cannot have caused the timeout.
         bytes = Math.max(length / 4, MIN_BYTES);
       }
     }
   }
 
-  /** An epoch begins, which reuses the views above its root. */
+  /**
+   * Forgets the payloads in flight when an epoch begins, because it reuses the view numbers above its root.
+   */
   synchronized void onEpoch() {
     sent.clear();
   }
@@ -71,7 +79,9 @@ public final class PayloadWindow {
     return bytes;
   }
 
-  /** Returns the bytes to select. Skipped transactions are not sent, so they do not count. */
+  /**
+   * Returns how many bytes of transactions to select for the next block: the window, plus an allowance for those that the application skips, which are not sent.
+   */
   public synchronized long wantedBytes() {
     return bytes + 2 * skippedBytes;
   }

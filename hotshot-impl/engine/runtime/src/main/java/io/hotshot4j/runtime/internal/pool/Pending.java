@@ -8,15 +8,25 @@ import org.jspecify.annotations.Nullable;
 
 /** A transaction in the pool, and its progress towards a block. Guarded by the pool. */
 final class Pending {
-  /** The leader that is expected to put the transaction into a block. */
+  /**
+   * Says which leader, if any, is expected to put the transaction into a block.
+   */
   enum State {
-    /** Nobody. Entered by {@link #release}. */
+    /**
+     * No leader is expected to include the transaction. Entered by {@link #release}.
+     */
     WAITING,
-    /** This node, whose application was offered it. Entered by {@link #propose}. */
+    /**
+     * This node, as leader, has offered the transaction to its application. Entered by {@link #propose}.
+     */
     PROPOSED,
-    /** A leader that stores payloads. Entered by {@link #send}. */
+    /**
+     * Forwarded to a leader that stores payloads. Entered by {@link #send}.
+     */
     SENT,
-    /** A leader that lacks payloads, and may have to leave it out. Entered by {@link #send}. */
+    /**
+     * Forwarded to a leader that lacks payloads, and so may have to leave the transaction out. Entered by {@link #send}.
+     */
     SENT_TO_BLIND
   }
 
@@ -39,10 +49,14 @@ final class Pending {
   /** The time until which its last forward may be in transit. */
   private long inTransitUntilNanos;
 
-  /** The members that were sent it, as bits at their indices modulo 64. */
+  /**
+   * The members that the transaction was forwarded to, as one bit per member index modulo 64.
+   */
   private long recipients;
 
-  /** How often it was sent to one of them again, behind a backlog. */
+  /**
+   * How often the transaction was forwarded again to a member that already had it, while the link had a backlog.
+   */
   private int repetitions;
 
   /** How many leaders that could have included it have made a block without it. */
@@ -71,7 +85,9 @@ final class Pending {
   /** The number of undecided blocks that contain it. */
   int inBlocks;
 
-  /** Whether an empty block was made although it was offered, and it has been in none since. */
+  /**
+   * Whether the transaction does not count as proposable, because it was offered for a block that stayed empty or is being skipped, and has been in no block since.
+   */
   boolean inVain;
 
   private boolean hasWaited;
@@ -82,7 +98,9 @@ final class Pending {
   /** How often the application has left it out of a block that had room. */
   private int skips;
 
-  /** For how many more sorts it comes last. On the application lane. */
+  /**
+   * The number of further priority sorts that rank this transaction last, because it was skipped. Used on the application lane.
+   */
   private int restingTurns;
 
   Pending(Transaction transaction, Quota quota) {
@@ -94,7 +112,9 @@ final class Pending {
     return transaction.bytes().length();
   }
 
-  /** Doubles the penalty, so that only repeatedly skipped transactions wait long. */
+  /**
+   * Records that the application skipped the transaction, and ranks it last for a number of sorts. The number doubles with each skip, so that only repeatedly skipped transactions wait long.
+   */
   void onSkipped() {
     restingTurns = 1 << Math.min(skips++, 16);
   }
@@ -125,19 +145,25 @@ final class Pending {
     return view;
   }
 
-  /** This node offers it to its application for the block of a view. */
+  /**
+   * Records that this node offers the transaction to its application for the block of view {@code own}.
+   */
   void propose(View own) {
     state = State.PROPOSED;
     view = own.value();
   }
 
-  /** This node forwards it to the leader of a view. */
+  /**
+   * Records that this node forwards the transaction to the leader of view {@code next}.
+   */
   void send(View next, boolean leaderStoresPayloads) {
     state = leaderStoresPayloads ? State.SENT : State.SENT_TO_BLIND;
     view = next.value();
   }
 
-  /** Records a forward, which may wait behind so many bytes. */
+  /**
+   * Records a forward to a recipient, and estimates how long it stays in transit behind {@code backlogBytes} of earlier data.
+   */
   void onTransit(long recipient, long nowNanos, long backlogBytes) {
     repetitions += wasSentTo(recipient) && Transit.nanos(backlogBytes) > 0 ? 1 : 0;
     recipients |= recipient;
@@ -152,12 +178,16 @@ final class Pending {
     return recipients != 0 && nanos - inTransitUntilNanos < 0;
   }
 
-  /** The block of its view lacks it. */
+  /**
+   * Returns the transaction to the waiting state, because the block it was meant for does not contain it.
+   */
   void release() {
     state = State.WAITING;
   }
 
-  /** An epoch begins, and reuses the views above its root for other blocks and other leaders. */
+  /**
+   * Forgets copies of the transaction, and any assignment to a view above the root of a new epoch. The epoch reuses those views for other blocks and other leaders.
+   */
   void releaseAbove(long root) {
     copiedUpTo = 0;
     if (view > root) {

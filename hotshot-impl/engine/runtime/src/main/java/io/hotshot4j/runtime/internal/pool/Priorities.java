@@ -9,7 +9,9 @@ import java.util.Map;
 
 /** Ranks pending transactions by the application's priorities. */
 final class Priorities {
-  /** How many transactions of one sender can have the highest priority, which may cost nothing. */
+  /**
+   * The maximum number of one sender's transactions that get the highest priority, which a sender may be able to claim at no cost. Further ones get priority 0.
+   */
   private static final int MAX_URGENT = 256;
 
   private record Sender(Quota quota, long sender) {}
@@ -23,8 +25,7 @@ final class Priorities {
   private Priorities() {}
 
   /**
-   * Transactions that this leader has lately skipped come last and keep taking turns, whatever
-   * their priority. On the application lane.
+   * Returns the transactions sorted by descending priority. Those that this leader has recently skipped come last and keep their order, whatever their priority. Runs on the application lane.
    */
   static List<Pending> sorted(List<Pending> all, Screening screening) {
     List<Ranked> ranked = new ArrayList<>(all.size());

@@ -19,7 +19,9 @@ final class Quota {
   private int transactions;
   private long bytes;
 
-  /** Arrival order, for making room; holds hashes of transactions that have left as well. */
+  /**
+   * The hashes in arrival order, for evicting the oldest. May include transactions that have already left the pool.
+   */
   private final ArrayDeque<Hash> arrivals = new ArrayDeque<>();
 
   /** The transactions of each non-member that are here, in arrival order. */

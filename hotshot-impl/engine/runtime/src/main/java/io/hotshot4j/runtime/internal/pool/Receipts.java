@@ -26,11 +26,12 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The callers that wait for their transactions to be applied. Decisions and rejections reach the
- * pool first. Any thread; no future is completed under the lock.
+ * Tracks the callers that wait for their transactions to be applied, and completes their receipts. Decisions and rejections are reported to the pool before they are reported here. Thread-safe; no future is completed under the lock.
  */
 public final class Receipts {
-  /** Limits the memory that a client's retries can take. */
+  /**
+   * The maximum number of callers waiting for one transaction, which limits the memory that a client's retries can take.
+   */
   private static final int MAX_PER_TRANSACTION = 64;
 
   private record Decided(BlockHeight height, CompletableFuture<BlockHeight> waiter) {}
@@ -45,7 +46,8 @@ public final class Receipts {
   public CompletionStage<Receipt> submit(TransactionPool pool, Transaction transaction) {
     Hash hash = transaction.hash();
     CompletableFuture<BlockHeight> waiter = new CompletableFuture<>();
-    boolean hasRoom = add(hash, waiter); // First, or its decision could be missed.
+    // Registers before submitting, or the decision could be missed.
+    boolean hasRoom = add(hash, waiter);
     CompletableFuture<Receipt> receipt =
         Stages.called(
                 () ->
@@ -54,7 +56,8 @@ public final class Receipts {
                         pool.isDecided(hash),
                         waiter))
             .toCompletableFuture();
-    receipt.whenComplete((any, failure) -> remove(hash, waiter)); // Also if it is cancelled.
+    // Also removes the waiter if the receipt is cancelled.
+    receipt.whenComplete((any, failure) -> remove(hash, waiter));
     return receipt;
   }
 
@@ -83,7 +86,9 @@ public final class Receipts {
     return Objects.requireNonNullElse(undecided.remove(transaction), List.of());
   }
 
-  /** These transactions are final at a height. */
+  /**
+   * Records the height at which a payload's transactions were decided. Their receipts complete once that height is applied.
+   */
   public synchronized void onDecided(BlockHeight height, Payload payload) {
     if (!undecided.isEmpty()) {
       for (Transaction transaction : payload.transactions()) {
@@ -92,7 +97,9 @@ public final class Receipts {
     }
   }
 
-  /** Blocks up to this height are applied. */
+  /**
+   * Completes the receipts of transactions decided up to this height, which is now applied.
+   */
   public void onApplied(BlockHeight height) {
     for (Decided next = poll(height); next != null; next = poll(height)) {
       next.waiter().complete(next.height());
@@ -105,13 +112,17 @@ public final class Receipts {
         : unapplied.remove();
   }
 
-  /** A transaction has left the pool because it can never be valid. */
+  /**
+   * Fails the receipts of a transaction that has left the pool because it can never be valid.
+   */
   public void onObjection(Transaction transaction, String reason) {
     take(transaction.hash())
         .forEach(waiter -> waiter.completeExceptionally(new TransactionRefusedException(reason)));
   }
 
-  /** This node has no way left to get a transaction decided. */
+  /**
+   * Fails the receipts of a transaction that this node can no longer get decided.
+   */
   public void fail(Hash transaction, RuntimeException cause) {
     take(transaction).forEach(waiter -> waiter.completeExceptionally(cause));
   }

@@ -21,15 +21,16 @@ final class RecentHashes {
 
   private final int capacity;
 
-  /** Secret, so that an attacker cannot choose transactions that cluster in a table. */
+  /**
+   * The random multiplier that maps a hash to a table position. It is secret, so that an attacker cannot choose transactions that cluster in a table.
+   */
   private final long multiplier = ThreadLocalRandom.current().nextLong() | 1;
 
   /** Two longs for each slot. */
   private long[] ring;
 
   /**
-   * Less than half full. An entry is a slot plus one, and above that bits of the hash, which avoid
-   * most reads of the ring.
+   * The hash table for the current lap of the ring, always less than half full. An entry's low bits hold the slot number plus one. Its high bits hold bits of the hash, which avoid most reads of the ring.
    */
   private int[] thisLap;
 
@@ -126,7 +127,9 @@ final class RecentHashes {
     thisLap[at] = ((int) ring[2 * slot + 1] & ~mask) | (slot + 1);
   }
 
-  /** Only in the first lap. */
+  /**
+   * Doubles the ring, up to the capacity, and rebuilds the table. Happens only in the first lap.
+   */
   private void grow() {
     int slots = (int) Math.min(capacity, 2L * next);
     ring = Arrays.copyOf(ring, 2 * slots);

@@ -15,10 +15,14 @@ import java.util.TreeMap;
 final class RetrievalHold {
   static final int MAX_SLOW_ROUNDS = 8;
 
-  /** A link that has just come back may be jammed, so a few failures are no lack of progress. */
+  /**
+   * The number of consecutive failed retrievals at which the leader stops holding transactions back. A few are tolerated, because a link that has just recovered may be congested.
+   */
   static final int MAX_FAILURES = 12;
 
-  /** A round counts again after this many turns before which only other payloads have arrived. */
+  /**
+   * The number of turns in which only payloads outside the round arrive, after which the round counts as one more slow round.
+   */
   private static final int MAX_OVERTAKEN_TURNS = 32;
 
   /** A round of this many payloads counts as slow from its beginning. */
@@ -31,7 +35,9 @@ final class RetrievalHold {
 
   private static final long NO_ROUND = -1;
 
-  /** By height, whether the payload has been requested. If not, its block is not applied yet. */
+  /**
+   * The heights of the awaited payloads, each mapped to whether it has been requested. If it has not, its block is not applied yet.
+   */
   private final TreeMap<Long, Boolean> awaited = new TreeMap<>();
 
   private long decided;
@@ -50,7 +56,9 @@ final class RetrievalHold {
   /** Whether a payload outside the round has arrived since the last turn, and none in it after. */
   private boolean isOvertaken;
 
-  /** The number of such turns since the retrieval of a payload in the round has last ended. */
+  /**
+   * The number of turns in which only payloads outside the round arrived, since a retrieval within the round last ended.
+   */
   private int overtakenTurns;
 
   void onDecided(long height, boolean held) {
@@ -60,7 +68,9 @@ final class RetrievalHold {
     }
   }
 
-  /** The payload of a block is being retrieved, whether or not it was awaited before. */
+  /**
+   * Adds the payload at a height to the awaited ones, or updates whether it has been requested.
+   */
   void await(long height, boolean requested) {
     awaited.put(height, requested);
     if (awaited.size() > MAX_AWAITED) {
@@ -72,7 +82,9 @@ final class RetrievalHold {
     awaited.replace(height, true);
   }
 
-  /** A payload that was not requested when its block was applied will not arrive. */
+  /**
+   * Stops awaiting the payloads up to the applied height that have not been requested, because they will not arrive.
+   */
   void onApplied(long height) {
     if (height > applied) {
       awaited.subMap(applied, false, height, true).values().removeIf(requested -> !requested);
@@ -95,7 +107,9 @@ final class RetrievalHold {
     awaited.headMap(height, true).clear();
   }
 
-  /** A new node does not wait for the history that was decided before it had any transaction. */
+  /**
+   * Stops awaiting all but the latest payloads if this node has not led a view yet. A new node need not wait for history that was decided before it had any transaction.
+   */
   void onPoolEmpty() {
     if (!hasLed) {
       forgetUpTo(decided - LATE_FORWARD_BLOCKS);
@@ -107,9 +121,9 @@ final class RetrievalHold {
   }
 
   /**
-   * Counts one of this node's turns, and returns whether it holds transactions back.
+   * Counts one of this node's turns as leader, and returns whether the node holds transactions back in it.
    *
-   * @param atRisk whether it has any that it might otherwise propose without all payloads
+   * @param atRisk whether the node has transactions that it might otherwise propose without having seen all payloads
    */
   boolean onTurn(boolean atRisk) {
     hasLed = true;
@@ -140,7 +154,9 @@ final class RetrievalHold {
     return isSlow;
   }
 
-  /** The last turn has withheld nothing. If it needed no round either, the limit starts again. */
+  /**
+   * Resets the count of slow rounds after a turn that withheld no transactions, provided no round is in progress.
+   */
   void onNothingWithheld() {
     if (roundEnd == NO_ROUND) {
       slowRounds = 0;

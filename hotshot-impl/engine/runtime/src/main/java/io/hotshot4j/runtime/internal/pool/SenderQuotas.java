@@ -20,7 +20,9 @@ final class SenderQuotas {
 
   private final Map<Long, Held> held = new HashMap<>();
 
-  /** Returns a number other than 0 for a peer. To match another's, it must try about 2^63 keys. */
+  /**
+   * Returns a non-zero sender id, hashed from a peer's key. Matching another peer's id takes about 2^63 attempts.
+   */
   static long of(PeerId peer) {
     long folded = 0;
     for (byte each : peer.toByteArray()) {

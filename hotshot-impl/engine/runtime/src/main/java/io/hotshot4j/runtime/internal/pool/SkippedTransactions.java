@@ -14,21 +14,29 @@ import java.util.function.LongSupplier;
  * each with the time of its next trial. It also covers an application's own pool. Thread-safe.
  */
 public final class SkippedTransactions {
-  /** The oldest entry is evicted beyond this size, which costs only the drafts to find it again. */
+  /**
+   * The maximum number of entries. Beyond it the oldest is evicted, which costs only the block drafts needed to identify that transaction again.
+   */
   static final int CAPACITY = 100_000;
 
   private static final long FIRST_PAUSE_NANOS = 1_000_000_000L;
   private static final long MAX_PAUSE_NANOS = 3_600 * FIRST_PAUSE_NANOS;
 
-  /** A pause is at least this many times as long as the draft that has failed. */
+  /**
+   * The minimum pause before a transaction's next trial, as a multiple of the duration of the block draft that failed.
+   */
   private static final int PAUSE_PER_DRAFT = 8;
 
-  /** The pause is 0 until the transaction has failed a trial. */
+  /**
+   * A skipped transaction, the time of its next trial and its current pause, which is 0 until it has failed a trial.
+   */
   private record Entry(Hash hash, long dueNanos, long pauseNanos, long number) {}
 
   private final LongSupplier nanoTime;
 
-  /** Includes released transactions, so that their pauses keep growing if they fail again. */
+  /**
+   * All entries by hash. Includes released transactions, so that their pauses keep growing if they fail again.
+   */
   private final Map<Hash, Entry> entries = new LinkedHashMap<>();
 
   private final TreeSet<Entry> skipped =
@@ -51,12 +59,16 @@ public final class SkippedTransactions {
     }
   }
 
-  /** Leaves a transaction out until its trial, which comes before all others. */
+  /**
+   * Leaves a suspected transaction out of blocks until it has been tried alone, and puts that trial ahead of all others.
+   */
   public synchronized void suspect(Hash transaction) {
     put(transaction, Long.MIN_VALUE, pauseNanos(transaction));
   }
 
-  /** Doubles the pause of a transaction that has failed alone, and returns whether that is new. */
+  /**
+   * Doubles the pause of a transaction that has failed when tried alone, and returns whether this was its first such failure.
+   */
   public synchronized boolean onFailed(Hash transaction, long draftNanos) {
     long before = pauseNanos(transaction);
     long least = Math.max(FIRST_PAUSE_NANOS, PAUSE_PER_DRAFT * draftNanos);

@@ -44,10 +44,14 @@ public final class TransactionPool {
   private static final NodeLog LOG = new NodeLog(TransactionPool.class);
   private static final int RECENT_PER_TRANSACTION = 2;
 
-  /** A copy is dropped after this many turns as leader, in case its sender has withdrawn it. */
+  /**
+   * The number of times this leader skips a forwarded transaction before dropping it, in case its sender has withdrawn it.
+   */
   private static final int MAX_SKIPS = 8;
 
-  /** A copy stops demanding blocks after one to two times this many empty ones in a row. */
+  /**
+   * The interval, in consecutive empty blocks, of the check for stale forwarded transactions. One that is still waiting at its second check no longer counts as proposable, and so stops causing blocks.
+   */
   private static final int PATIENCE_BLOCKS = 16;
 
   private final int maxLength;
@@ -129,8 +133,7 @@ public final class TransactionPool {
   }
 
   /**
-   * Sets whether the engine has kept a transaction of the application's own pool out of the latest
-   * draft. Blocks then keep coming until this member leads again.
+   * Sets whether the engine has kept a transaction of the application's own pool out of the latest block draft. If so, this member keeps requesting blocks until it leads again.
    */
   public void setOwnPoolWaiting(boolean isWaiting) {
     isOwnPoolWaiting = isWaiting;
@@ -145,7 +148,9 @@ public final class TransactionPool {
     forwarding.setMembers(peers);
   }
 
-  /** Forwards to the leaders of an epoch, in which this node does or does not receive payloads. */
+  /**
+   * Switches forwarding to the leaders of a new epoch. {@code sees} says whether this node receives payloads with their blocks in that epoch.
+   */
   public synchronized void onEpoch(Membership membership, boolean sees) {
     seesPayloads = sees;
     setOwnPoolWaiting(false);
@@ -178,7 +183,8 @@ public final class TransactionPool {
       return submit(transaction, transaction.hash(), sender);
     }
     if (isOwnOrDecided(transaction.hash())) {
-      return SubmitResult.DUPLICATE; // It may be rejected because it is already decided.
+      // The application may be rejecting the transaction because it is already decided.
+      return SubmitResult.DUPLICATE;
     }
     throw new TransactionRefusedException(objection.get());
   }
@@ -269,7 +275,9 @@ public final class TransactionPool {
     return forwarded.stream().filter(each -> passes(check, each)).toList();
   }
 
-  /** Catches exceptions, so that a forwarded transaction cannot stop this node. */
+  /**
+   * Returns whether a transaction passes a check; false if the check throws, so that a forwarded transaction cannot stop this node.
+   */
   private static boolean passes(Predicate<Transaction> check, Transaction transaction) {
     try {
       return check.test(transaction);
@@ -281,7 +289,7 @@ public final class TransactionPool {
   }
 
   /**
-   * Returns the transactions that the application needs to check, which it does outside the lock.
+   * Returns the transactions that are within the length limit and neither pending nor recently decided. The application then checks these outside the lock.
    */
   private List<Transaction> unknown(List<Transaction> transactions) {
     List<Transaction> unknown = new ArrayList<>(transactions);
@@ -315,7 +323,8 @@ public final class TransactionPool {
             remove(oldest);
           }
         }
-        // Detached, because its frame may be far longer than it.
+        // Copies the transaction out of its frame, which may be far longer and would otherwise stay
+        // in memory.
         add(transaction.detached(), quota, sender).forwards = 1;
       }
     }
@@ -366,7 +375,9 @@ public final class TransactionPool {
     }
   }
 
-  /** Under load, undecided blocks alone exceed the window, but they take no room in it. */
+  /**
+   * Returns whether the whole pool fits in the next block and in the payload window. Transactions in undecided blocks do not count against the window; under load they alone would exceed it.
+   */
   private synchronized boolean fitsNextBlock(int maxCount, int maxPayloadBytes) {
     long encoded = bytes + 4L * (pending.size() + 1);
     if (pending.size() > maxCount || encoded > maxPayloadBytes) {
@@ -391,10 +402,7 @@ public final class TransactionPool {
   }
 
   /**
-   * Selects the oldest transactions that fit in a block and are not in its undecided ancestors. A
-   * leader that lacks a payload of that chain selects only those that no other leader can have had,
-   * and its own that they have not taken. The selection ends with the transaction that fills the
-   * {@linkplain PayloadWindow window}.
+   * Selects the oldest transactions that fit in a block and are not in its undecided ancestors. A leader that lacks a payload of that chain selects only transactions that no other leader can have received, and overdue ones of its own clients that other leaders have not included. The selection ends with the transaction that fills the {@linkplain PayloadWindow window}.
    */
   public synchronized List<Transaction> select(
       View view, Hash parent, int maxCount, int maxPayloadBytes) {
@@ -541,7 +549,9 @@ public final class TransactionPool {
     known.inVain = false;
   }
 
-  /** An undecided block is known that may be extended; its payload is null if it is not held. */
+  /**
+   * Records an undecided block that may be extended, so that its transactions are not proposed again. {@code payload} is null if this node does not have it.
+   */
   public synchronized void onAccepted(Block block, @Nullable Payload payload) {
     count(undecided.add(block, payload == null ? null : payload.transactions()));
     if (block.header().transactionCount() > 0) {
@@ -564,7 +574,9 @@ public final class TransactionPool {
     }
   }
 
-  /** Blocks up to this view are decided or abandoned; these transactions are final. */
+  /**
+   * Removes the transactions of a decided payload from the pool, and stops tracking the blocks up to its view, which are now decided or abandoned.
+   */
   public synchronized void onDecided(View view, Payload decided) {
     List<UndecidedChain.Node> over = undecided.removeUpTo(view);
     if (offeredInVain > 0 && !decided.transactions().isEmpty()) {
@@ -589,7 +601,8 @@ public final class TransactionPool {
       forwards.onMissed(view);
       emptyBlocks = 0;
     } else if (++emptyBlocks % PATIENCE_BLOCKS == 0) {
-      // A member whose turns fail never finds out that leaders skip a copy. Its sender does.
+      // Stops counting long-waiting forwarded transactions as proposable. A member whose own views
+      // fail never learns that leaders skip them, whereas their sender does.
       pending.values().stream()
           .filter(each -> each.quota != own && each.hasWaitedBefore())
           .forEach(this::markInVain);
@@ -607,7 +620,9 @@ public final class TransactionPool {
     return unseen.request(applied, forwards, seesPayloads && !pending.isEmpty());
   }
 
-  /** Returns the pending transactions of an old payload. The rest must not evict newer hashes. */
+  /**
+   * Returns the transactions of an old payload that are still pending. The others are left out so that they do not evict newer hashes from the set of recently decided ones.
+   */
   public synchronized Payload pendingIn(Payload old) {
     return Payload.of(old.transactions().stream().filter(each -> contains(each.hash())).toList());
   }
@@ -642,12 +657,16 @@ public final class TransactionPool {
     proposable = pending.size() - inBlocks - offeredInVain;
   }
 
-  /** Counts the transactions that are in no undecided block and have not led to an empty one. */
+  /**
+   * Returns the number of transactions that are in no undecided block and have not been offered for a block that stayed empty.
+   */
   public int proposable() {
     return proposable;
   }
 
-  /** Counts the transactions that await a decision: those that have not led to an empty block. */
+  /**
+   * Returns the number of transactions that await a decision, excluding those that were offered for a block that stayed empty.
+   */
   public synchronized int waiting() {
     return pending.size() - offeredInVain;
   }
@@ -687,7 +706,9 @@ public final class TransactionPool {
     return bytes;
   }
 
-  /** From now on new submissions go to another proposer, or to none. */
+  /**
+   * Directs forwards to the leader of this view from now on, or stops forwarding if {@code forward} is false.
+   */
   public synchronized void onNextProposer(View view, boolean forward) {
     forwards.onNextProposer(view, forward);
   }
@@ -712,7 +733,9 @@ public final class TransactionPool {
     return forwards.withholds();
   }
 
-  /** Counts a copy for a member, or returns false if that member lags and has had enough. */
+  /**
+   * Charges a copy of this length to a member. Returns false, without charging, if the member lags and has reached its forwarding limit.
+   */
   public synchronized boolean admitCopy(int member, int bytes) {
     return forwards.admitCopy(member, bytes);
   }

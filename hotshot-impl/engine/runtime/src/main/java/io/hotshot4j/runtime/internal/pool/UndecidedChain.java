@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks the transactions of each undecided block. Not thread-safe. */
 final class UndecidedChain {
-  /** Enough for any chain that is still moving; beyond it a duplicate may be proposed. */
+  /**
+   * The maximum number of tracked blocks, which is enough for any chain that makes progress. Beyond it, a transaction may be proposed twice.
+   */
   private static final int MAX_BLOCKS = 64;
 
   private final Map<Hash, Node> nodes = new HashMap<>();
@@ -42,7 +44,7 @@ final class UndecidedChain {
     }
 
     /**
-     * Links and returns the pooled transactions, or none if the block is not counted. Called once.
+     * Finds, records and returns the block's transactions that are in the pool, or none if the block is not {@code counted}. Called once.
      */
     List<Pending> link(Map<Hash, Pending> pool) {
       for (int i = 0; counted && i < transactions.size() && !pool.isEmpty(); i++) {
@@ -54,7 +56,9 @@ final class UndecidedChain {
       return pooled;
     }
 
-    /** Stops counting it, and returns how many pooled transactions are now in no block. */
+    /**
+     * Stops this block from keeping its transactions unproposable, and returns how many pooled transactions are now in no block.
+     */
     int release() {
       int released = 0;
       for (Pending known : counted ? pooled : List.<Pending>of()) {
@@ -64,7 +68,9 @@ final class UndecidedChain {
       return released;
     }
 
-    /** Copies of a transaction that is repeatedly evicted and forwarded must not pile up. */
+    /**
+     * Records that a newly pooled transaction is in this block. Occasionally purges removed entries, so that a transaction that is repeatedly evicted and forwarded does not accumulate.
+     */
     private void link(Pending added) {
       linkedBytes += Payload.encodedLength(added.transaction);
       if (linkedBytes > block.header().payloadLength()) {
@@ -74,7 +80,9 @@ final class UndecidedChain {
       pooled.add(added);
     }
 
-    /** Builds the lookup table on first use. */
+    /**
+     * Returns whether the block contains a transaction. Builds the lookup table on first use.
+     */
     boolean contains(Hash transaction) {
       if (hashes == null) {
         hashes = RecentHashes.of(transactions);
@@ -83,7 +91,9 @@ final class UndecidedChain {
     }
   }
 
-  /** Adds a block, whose transactions may be unknown; null if it is known or there is no room. */
+  /**
+   * Adds a block, whose transactions may be unknown, and returns its node. Returns null if the block is already tracked or the limit is reached.
+   */
   @Nullable Node add(Block block, @Nullable List<Transaction> transactions) {
     if (nodes.size() >= MAX_BLOCKS) {
       return null;
@@ -92,7 +102,9 @@ final class UndecidedChain {
     return nodes.putIfAbsent(block.commitment(), node) == null ? node : null;
   }
 
-  /** Records the transactions of a block that was added without; null if there is no such block. */
+  /**
+   * Records the transactions of a block that was added without them, and returns its new node, or null if there is no such block.
+   */
   @Nullable Node complete(Block block, List<Transaction> transactions) {
     Node unseen = nodes.get(block.commitment());
     if (unseen == null || unseen.seen) {
@@ -104,7 +116,9 @@ final class UndecidedChain {
     return node;
   }
 
-  /** The blocks with transactions, known or not, from a leaf downwards. */
+  /**
+   * Returns the undecided blocks from a leaf back through its ancestors, omitting those known to be empty.
+   */
   List<Node> ancestors(Hash leaf) {
     List<Node> path = new ArrayList<>();
     for (Node node = nodes.get(leaf); node != null; node = nodes.get(node.block.leaf().parent())) {
@@ -147,7 +161,9 @@ final class UndecidedChain {
     return count;
   }
 
-  /** Returns the pooled transactions of a payload. A block that had it knows them already. */
+  /**
+   * Returns the pool's entries for a payload's transactions. Reuses the list of the block that has this payload, if there is one.
+   */
   @SuppressWarnings("ReferenceEquality")
   static List<Pending> pooled(
       List<Transaction> payload, List<Node> blocks, Map<Hash, Pending> pool) {

@@ -69,7 +69,8 @@ public final class UnseenPayloads {
   public synchronized void onDecided(BlockHeight height, boolean held) {
     hold.onDecided(height.value(), held);
     if (retrieving) {
-      heights.headMap(height.value() - KEPT).clear(); // They may be lost on all nodes.
+      // Forgets old missing payloads, which may be lost on all nodes.
+      heights.headMap(height.value() - KEPT).clear();
     }
     if (held) {
       return;
@@ -81,8 +82,7 @@ public final class UnseenPayloads {
   }
 
   /**
-   * Returns whether a retrieved payload serves only the search for overdue transactions. The
-   * application may have had it, and it may be older than what the pool remembers.
+   * Returns whether a retrieved payload was fetched only to search for overdue transactions. The application may already have seen such a payload, and it may be older than the transactions that the pool remembers.
    */
   public synchronized boolean isOnlySearched(BlockHeight height) {
     return !retrieving && !heights.containsKey(height.value());
@@ -107,7 +107,8 @@ public final class UnseenPayloads {
   public synchronized void onUnsupplied(BlockHeight height) {
     requested.remove(height.value());
     if (++failures >= RetrievalHold.MAX_FAILURES) {
-      requested.clear(); // Thousands may be lost, and each takes long to fail.
+      // Stops awaiting all payloads: thousands may be lost, and each request takes long to fail.
+      requested.clear();
     }
     hold.onEnded(height.value(), false);
   }
@@ -126,9 +127,7 @@ public final class UnseenPayloads {
   }
 
   /**
-   * Returns which transactions that other leaders have too may be in this node's next block. That
-   * is safe only with every payload of the chain. Faulty leaders can withhold payloads, so a leader
-   * accepts the risk of duplicates in the end, but not while the decided ones are arriving.
+   * Counts one of this node's turns as leader, and returns which of the transactions that other leaders also have it may propose. Proposing them avoids duplicates only if every payload of the chain is known. Faulty leaders can withhold payloads, so a leader eventually accepts the risk of duplicates, but not while decided payloads are arriving.
    */
   synchronized Shared onTurn(boolean seesUndecided, boolean isKeeper, boolean hasOverdue) {
     boolean seesAll = seesUndecided && heights.isEmpty() && !hold.isAwaiting();
@@ -148,7 +147,7 @@ public final class UnseenPayloads {
    * Returns the applied blocks whose payloads must be fetched although retrieval is off.
    *
    * @param forwards this node's transactions, whose pool is locked by the caller
-   * @param all whether all since the start are needed
+   * @param all whether every missing payload since the node started is needed
    */
   synchronized List<BlockHeight> request(BlockHeight applied, ForwardQueue forwards, boolean all) {
     hold.onApplied(applied.value());

@@ -26,7 +26,8 @@ public record RangeCheck(
    */
   public Optional<RangeResponse> verified(PeerId from, RangeResponse range) {
     if (range.blocks().get(0).block().leaf().epoch().compareTo(epochs.latest()) > 0) {
-      return Optional.empty(); // A starting node may not have the ends of epochs yet.
+      // Not counted as a rejection: a starting node may not know the later epochs yet.
+      return Optional.empty();
     }
     EpochParts epoch =
         epochs.parts(epochs.history().at(range.blocks().get(0).block().height()).epoch());
@@ -45,7 +46,9 @@ public record RangeCheck(
     return verified.filter(it -> isWithin(it.blocks().get(it.blocks().size() - 1).block(), epoch));
   }
 
-  /** The end of an epoch always has a proof of its own, so it must not come without one. */
+  /**
+   * Returns whether the entries of a range without a proof form a chain, with matching payloads (none if dispersed). The last block of an epoch is rejected here, because it always has a proof of its own.
+   */
   private static boolean isChain(
       List<RangeResponse.Entry> entries, EpochParts epoch, PayloadCheck payloads) {
     for (int i = 0; i < entries.size(); i++) {
@@ -62,7 +65,9 @@ public record RangeCheck(
     return true;
   }
 
-  /** A former committee can still certify blocks beside and above the end of its epoch. */
+  /**
+   * Returns whether a block is the known last block of its epoch or below it, or the epoch has no known end. A former committee can still certify blocks that conflict with that end or lie above it.
+   */
   private boolean isWithin(Block last, EpochParts epoch) {
     Optional<Leaf> end = epochs.history().end(epoch.epoch()).map(it -> it.block().leaf());
     return end.isEmpty()

@@ -46,7 +46,9 @@ public final class RangeFetcher {
   /** The longest time that a short answer is expected to take. */
   private static final long LATENCY_NANOS = 10 * SECOND;
 
-  /** An open request counts as at least this much time, which spreads requests over suppliers. */
+  /**
+   * The minimum load that an open request adds to its supplier, which spreads requests over suppliers.
+   */
   private static final long REQUEST_NANOS = 50_000_000L;
 
   final LongSupplier nanoTime;
@@ -61,7 +63,9 @@ public final class RangeFetcher {
   // Guarded by this.
   private final Map<PeerId, Supplier> suppliers = new HashMap<>();
 
-  /** When each open request of the replica was last sent. Its answer is welcome however late. */
+  /**
+   * The replica's open requests, each with the time it was last sent. Their answers are accepted however late they arrive.
+   */
   private final Map<Asked, Long> ofReplica = new LinkedHashMap<>();
 
   private long heldBytes;
@@ -88,7 +92,9 @@ public final class RangeFetcher {
     /** The length of the answer's frame. */
     int bytes;
 
-    /** The height that the supplier has reported with a denial. */
+    /**
+     * The last decided height that the supplier reported when it denied the request.
+     */
     long decided;
 
     private final boolean wasPresent;
@@ -113,7 +119,9 @@ public final class RangeFetcher {
     final List<Request> open = new ArrayList<>();
     long spentNanos;
 
-    /** The number of empty answers that belong to no request yet, and the last one's height. */
+    /**
+     * The number of empty answers not yet matched to a request, and the decided height reported in the last one.
+     */
     int emptyAnswers;
 
     long decided;
@@ -121,7 +129,9 @@ public final class RangeFetcher {
     /** Whether it gets one request at a time, because its empty answers were ambiguous. */
     boolean isAskedSingly;
 
-    /** Until then, it may still answer the repetitions of a request that has ended. */
+    /**
+     * The time until which the supplier gets no new requests, because it may still answer the repetitions of a request that has ended.
+     */
     long quietNanos = Long.MIN_VALUE;
 
     Optional<Request> find(long from) {
@@ -249,7 +259,9 @@ public final class RangeFetcher {
     }
   }
 
-  /** Gives a request up. It stays open, so that its answer is not taken for another's. */
+  /**
+   * Cancels a request for its search. The request stays open, so that its answer is not mistaken for that of another request.
+   */
   synchronized void cancel(Request request) {
     request.wake = null;
     release(request);
@@ -313,7 +325,8 @@ public final class RangeFetcher {
       supplier.isAskedSingly = false;
       end(request, isKept ? Status.SUPPLIED : Status.LOST);
     } else if (!isAskedByReplica) {
-      // Otherwise one old request would have all of a faulty peer's frames decoded, for ever.
+      // Expires the replica's old requests to this peer. Otherwise a single one would let a faulty
+      // peer have all its frames decoded forever.
       long now = nanoTime.getAsLong();
       ofReplica
           .entrySet()
@@ -323,8 +336,7 @@ public final class RangeFetcher {
   }
 
   /**
-   * Gives an empty answer to the replica, if no search waits for this peer or if the replica has
-   * asked above the peer's chain. Otherwise it counts the answer.
+   * Handles an empty answer, and returns whether it is for the replica: it is if the replica has a request to this peer, and either no search has one or the replica asked above the peer's decided height. Otherwise the answer is counted for the searches' open requests.
    */
   private boolean onEmpty(PeerId peer, Supplier supplier, long decided) {
     Optional<Asked> answered =

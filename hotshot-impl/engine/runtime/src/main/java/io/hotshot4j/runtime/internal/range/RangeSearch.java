@@ -32,7 +32,9 @@ public final class RangeSearch {
   private static final long MAX_ROUND_NANOS = 4_000_000_000L;
   private static final int MAX_PER_ROUND = 32;
 
-  /** A supplier may take the time of this many timeouts, plus that of its blocks at 32 KiB/s. */
+  /**
+   * The time that a supplier may use before it is no longer asked, in request timeouts. The time that its blocks take at 32 KiB/s is allowed in addition.
+   */
   private static final int MAX_TIMEOUTS = 4;
 
   private static final long NANOS_PER_BYTE = 1_000_000_000L / (32 << 10);
@@ -70,7 +72,9 @@ public final class RangeSearch {
     }
   }
 
-  /** What one supplier has answered. Logs have no gaps, so a denial covers more than one height. */
+  /**
+   * Records which heights one supplier has denied, and whether it is still worth asking. Logs have no gaps, so a denial covers more than one height.
+   */
   private static final class Account {
     long prunedUpTo;
     long lacksFrom = Long.MAX_VALUE;

@@ -27,7 +27,9 @@ public final class BlockLog {
 
   /** A stored decided block with its commit proof. */
   public record Decided(BlockRecord record, CommitProof proof) {
-    /** Returns the batch that begins a chain with this block. */
+    /**
+     * Returns the write batch that starts a stored chain at this block.
+     */
     public WriteBatch beginning() {
       Block block = record.block();
       Hash leaf = block.commitment();
@@ -62,7 +64,9 @@ public final class BlockLog {
     return last;
   }
 
-  /** This block and all below it are durable now. */
+  /**
+   * Records that this block and all below it are now durable.
+   */
   public void onDurable(Block decided) {
     last = decided;
   }
@@ -117,7 +121,9 @@ public final class BlockLog {
     }
   }
 
-  /** The lowest kept height of a range, or the one above it. The log has no gaps. */
+  /**
+   * Returns the lowest stored height between {@code from} and {@code last}, or {@code last + 1} if there is none. Uses binary search, because the log has no gaps.
+   */
   public long firstKept(long from, long last) {
     if (from > last || keeps(new BlockHeight(from))) {
       return from;
@@ -196,7 +202,8 @@ public final class BlockLog {
   /** The transactions of a stored block. */
   public static Payload payload(BlockRecord record) {
     try {
-      // The header may lie about the count: blocks are stored before they are validated.
+      // Limits the transaction count by the payload's length, not by the header, which may lie:
+      // blocks are stored before they are validated.
       return Payload.decode(record.payload(), record.payload().length() / 4);
     } catch (DecodeException e) {
       throw unreadable("payload of " + record.block(), e);

@@ -13,7 +13,9 @@ public final class ProofRecord {
 
   private ProofRecord() {}
 
-  /** The stored form. */
+  /**
+   * Encodes a proof for storage.
+   */
   public static Bytes encode(CommitProof proof) {
     return proof.write(new CanonicalWriter(1024).u8(VERSION)).toBytes();
   }

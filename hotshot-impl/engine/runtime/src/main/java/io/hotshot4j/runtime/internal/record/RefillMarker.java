@@ -12,10 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Records the heights that a fetch of blocks or payloads still has to check, so that it survives a
- * restart: all until it has finished, and then those that the log still lacks. They are in the name
- * of a file, because a loss of power may garble a file's content. It may also bring a deleted file
- * back, which only widens the range. On one thread at a time.
+ * Persists the range of heights that a fetch of blocks or payloads still has to check, so that the fetch survives a restart. The range covers all heights until the fetch has finished, and then those that the log still lacks. It is encoded in a file's name, because a power loss may garble a file's content. A power loss may also bring a deleted file back, which only widens the range. Used by one thread at a time.
  */
 public final class RefillMarker {
   private final String prefix;
@@ -25,7 +22,9 @@ public final class RefillMarker {
 
   /** A range of heights, including both ends. */
   public record Heights(long first, long last) {
-    /** Every height, up to one that is known when the member has rejoined. */
+    /**
+     * The range of all heights. It stands in for an upper end that is known only once the member has rejoined.
+     */
     public static final Heights ALL = new Heights(1, 999_999_999_999_999_999L);
 
     private Heights span(Heights other) {
@@ -33,7 +32,9 @@ public final class RefillMarker {
     }
   }
 
-  /** Uses the files whose names begin with this word. */
+  /**
+   * Creates a marker kept in the files whose names begin with {@code prefix}.
+   */
   public RefillMarker(String prefix, Optional<SnapshotStore> store, Consumer<String> trouble) {
     this.prefix = prefix;
     this.pattern = Pattern.compile(prefix + "-([0-9]{1,18})-([0-9]{1,18})");

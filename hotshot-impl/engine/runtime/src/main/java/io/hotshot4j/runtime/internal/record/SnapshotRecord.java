@@ -36,7 +36,9 @@ public record SnapshotRecord(
         block, proof, of(block, proof, payload, Bytes.EMPTY).content, Optional.of(chunks));
   }
 
-  /** Returns this streamed snapshot, which has no attachment yet, with one. */
+  /**
+   * Returns a copy of this streamed snapshot with an attachment. This snapshot must not have one yet.
+   */
   public SnapshotRecord with(Bytes attachment) {
     return attachment.isEmpty()
         ? this

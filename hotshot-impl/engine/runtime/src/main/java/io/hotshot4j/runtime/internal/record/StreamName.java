@@ -24,7 +24,9 @@ public record StreamName(boolean fetched, long height, Hash state) {
     return new StreamName(fetched, block.height().value(), block.header().stateCommitment());
   }
 
-  /** Returns the names in a store, without those of files that no node has written. */
+  /**
+   * Returns the names of the chunk files in a store, ignoring files whose names do not have this format.
+   */
   public static List<StreamName> list(SnapshotStore store) throws IOException {
     return store.names().stream()
         .map(FORM::matcher)

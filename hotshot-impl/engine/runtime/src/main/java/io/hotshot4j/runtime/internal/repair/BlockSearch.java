@@ -23,7 +23,9 @@ public final class BlockSearch {
   /** The members that have answered are asked again this often. */
   private static final long REPEAT_NANOS = 2_000_000_000L;
 
-  /** Once an honest member lacks the block, the others have this long to supply it. */
+  /**
+   * The time, from the start of the search, after which a snapshot is sought if the members that have pruned the block include an honest one.
+   */
   private static final long LACKING_NANOS = 3_000_000_000L;
 
   private static final long SNAPSHOT_AGAIN_NANOS = 10_000_000_000L;
@@ -81,7 +83,9 @@ public final class BlockSearch {
     search.clear();
   }
 
-  /** Whether to look for a snapshot now. That is repeated, but only once after the limit. */
+  /**
+   * Returns whether to look for a snapshot now, because the block seems to be pruned. Returns true periodically, but only once after the search's time limit.
+   */
   public boolean isSnapshotDue(long now) {
     if (now < snapshotNanos || !seemsPruned(now)) {
       return false;

@@ -29,7 +29,9 @@ public final class Confirmation {
   private final Supplier<Sources> sources;
   private final Map<PeerId, List<Leaf>> supplied = new HashMap<>();
 
-  /** {@code stored} returns the decided leaf at a height, if the storage can read it. */
+  /**
+   * Creates the check for one search. {@code stored} returns the decided leaf at a height, if the storage can read it.
+   */
   public Confirmation(
       EpochHistory epochs,
       Function<BlockHeight, Optional<Leaf>> stored,
@@ -62,7 +64,9 @@ public final class Confirmation {
     return count;
   }
 
-  /** The same for consecutive leaves of one epoch that have a commit proof. */
+  /**
+   * Returns how many of these leaves, counted from the first, are confirmed to be on this node's chain. They must be consecutive leaves of one epoch that have a commit proof.
+   */
   public int count(PeerId from, List<Leaf> leaves) {
     Optional<EpochEnd> end = epochs.end(leaves.get(0).epoch());
     if (end.isEmpty()) {

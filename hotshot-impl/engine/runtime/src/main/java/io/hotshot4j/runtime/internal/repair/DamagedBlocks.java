@@ -18,7 +18,9 @@ import java.util.function.LongSupplier;
 public final class DamagedBlocks {
   static final int AT_ONCE = 4;
 
-  /** The most heights that wait, are being repaired, or rest. */
+  /**
+   * The maximum number of tracked heights: those awaiting repair, being repaired, or in the pause after an attempt.
+   */
   static final int MAX_KNOWN = 256;
 
   /** How long reports of a height are ignored after an attempt. */

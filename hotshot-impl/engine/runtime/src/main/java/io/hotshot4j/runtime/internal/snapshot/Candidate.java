@@ -4,9 +4,13 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.transport.PeerId;
 
-/** A member with an acceptable offer, during one search. On the loop of {@link SnapshotFetch}. */
+/**
+ * A member that has offered an acceptable snapshot during one search. Used on the loop of {@link SnapshotFetch}.
+ */
 final class Candidate {
-  /** A member has failed once its changes of offer have wasted this many times the length. */
+  /**
+   * Limits a member's changes of offer. It may make no more once they have wasted this many times the snapshot's length, or restarted the download this many times.
+   */
   private static final int MAX_WASTED = 2;
 
   private final PeerId peer;

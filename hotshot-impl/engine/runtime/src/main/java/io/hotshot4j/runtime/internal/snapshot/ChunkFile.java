@@ -15,13 +15,14 @@ import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 
 /**
- * One pass over a file of chunks, each of which follows its length. Every chunk that is read or
- * appended goes through the application's verifier. One thread at a time.
+ * Reads or writes a file of length-prefixed snapshot chunks sequentially, in one pass. Every chunk that is read or appended goes through the application's verifier. Used by one thread at a time.
  */
 final class ChunkFile {
   static final int PREFIX_BYTES = Integer.BYTES;
 
-  /** One large sync at the end would delay the syncs of votes. */
+  /**
+   * The number of appended bytes after which the file is synced. One large sync at the end would delay the syncs of votes.
+   */
   private static final int SYNC_BYTES = 8 << 20;
 
   private final StreamName name;
@@ -94,7 +95,8 @@ final class ChunkFile {
     try {
       complete = verifier.accept(chunk);
     } catch (RuntimeException e) {
-      // Failure policy: otherwise the sender of such a chunk could end the search.
+      // Failure policy: a verifier's exception counts as an invalid chunk. Otherwise the chunk's
+      // sender could end the search.
       throw new DecodeException("the verifier failed: " + Problems.describe(e));
     }
     position += PREFIX_BYTES + chunk.length();

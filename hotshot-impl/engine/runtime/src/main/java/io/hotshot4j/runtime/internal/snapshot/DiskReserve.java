@@ -21,7 +21,7 @@ final class DiskReserve {
    * @param missing how much of that has yet to be written
    */
   static Optional<String> shortage(long free, long length, long missing) {
-    // Blocks keep coming while a snapshot is written, and a large one takes longer.
+    // The reserve grows with the snapshot, because blocks keep arriving while it is written.
     long reserve = Math.min(MAX_RESERVE, MIN_RESERVE + length / 4);
     return length <= SMALL_BYTES || missing <= 0 || free - reserve >= missing
         ? Optional.empty()

@@ -54,7 +54,9 @@ abstract class Download {
     return progressNanos;
   }
 
-  /** Counts this download as silent for as long as the other has been. */
+  /**
+   * Takes over the other download's time of last progress, so that this one counts as silent for just as long.
+   */
   final void inheritSilence(Download other) {
     progressNanos = other.progressNanos;
   }
@@ -85,7 +87,8 @@ abstract class Download {
     if (!window.onChunk(response.chunk(), now, isAlone)) {
       return false;
     }
-    pieces.put(response.chunk(), Bytes.wrap(response.bytes().toByteArray())); // Without the frame.
+    // Copies the bytes, so that the frame is not kept in memory.
+    pieces.put(response.chunk(), Bytes.wrap(response.bytes().toByteArray()));
     transferred += response.bytes().length();
     progressNanos = now;
     return true;
@@ -107,7 +110,9 @@ abstract class Download {
   /** The bytes of the snapshot that this node has. */
   abstract long received();
 
-  /** The bytes that count for this member in a comparison. */
+  /**
+   * Returns the bytes credited to this download when its speed is compared with another's.
+   */
   abstract long delivered();
 
   /** The bytes that are missing, for a comparison with another download. */
@@ -116,7 +121,9 @@ abstract class Download {
   /** Takes a reply that belongs to the candidate's offer. */
   abstract void add(SnapshotResponse response, long now, boolean isAlone);
 
-  /** Whether more replies are of no use. */
+  /**
+   * Returns whether all pieces have arrived, so that further replies are of no use.
+   */
   boolean hasAll() {
     return false;
   }

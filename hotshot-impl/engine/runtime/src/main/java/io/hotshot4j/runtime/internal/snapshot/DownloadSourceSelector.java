@@ -23,15 +23,21 @@ import org.jspecify.annotations.Nullable;
  * run. On the loop of {@link SnapshotFetch}.
  */
 final class DownloadSourceSelector {
-  /** Most snapshots arrive before the first trial starts. */
+  /**
+   * How long the main download runs before the first trial of another member. Most snapshots arrive within this time.
+   */
   private static final long HEAD_START_NANOS = 3_000_000_000L;
 
   private static final long TRIAL_NANOS = 3_000_000_000L;
 
-  /** A trial lasts this many round trips longer, in which its window opens. */
+  /**
+   * The number of round trips added to a trial's duration, so that its request window can grow.
+   */
   private static final int TRIAL_ROUND_TRIPS = 4;
 
-  /** The member determines its round-trip time, so no more than this counts. */
+  /**
+   * The cap on the round-trip time that extends a trial, because the member controls that time.
+   */
   private static final long MAX_ROUND_TRIP_NANOS = 2_000_000_000L;
 
   /** A trial continues until both members together have sent this many chunks. */
@@ -40,13 +46,17 @@ final class DownloadSourceSelector {
   /** A trial ends after this time at the latest, because both members may be faulty. */
   private static final long MAX_TRIAL_NANOS = 60_000_000_000L;
 
-  /** Lost trials take at most one part in this many of the bandwidth. */
+  /**
+   * Trials that the challenger loses may use at most {@code 1 / TRIAL_SHARE} of the bandwidth.
+   */
   private static final int TRIAL_SHARE = 5;
 
   /** The link is assumed to be at least this fast, so slow members cannot delay the next trial. */
   private static final double MIN_BYTES_PER_SECOND = 32 << 10;
 
-  /** A resumable download that is silent for this long gets a rival at once. */
+  /**
+   * The period of silence after which a resumable download is immediately challenged by a trial of another member.
+   */
   private static final long STALL_NANOS = 2_000_000_000L;
 
   private static final Comparator<Candidate> HIGHEST_FIRST =
@@ -64,7 +74,9 @@ final class DownloadSourceSelector {
   /** How many trials each candidate has lost against the current main download. */
   private final Map<Candidate, Integer> lostTrials = new HashMap<>();
 
-  /** The candidates that have ended another member's download, which each may do once. */
+  /**
+   * The candidates that have won a trial and so discarded another member's download. Each may do that only once.
+   */
   private final Set<Candidate> displacers = new HashSet<>();
 
   private final Set<PeerId> removed = new HashSet<>();
@@ -72,7 +84,8 @@ final class DownloadSourceSelector {
   private @Nullable Download trial;
   private long nextTrialNanos;
 
-  // The interval over which the two downloads are compared.
+  // The start of the interval over which the two downloads are compared, and their byte counts at
+  // that time.
   private long sinceNanos;
   private long mainBefore;
   private long trialBefore;
@@ -92,7 +105,9 @@ final class DownloadSourceSelector {
     this.info = info;
   }
 
-  /** Offers of the same height are tried in random order, so replying first is no advantage. */
+  /**
+   * Adds a candidate at a random position, so that among offers of the same height replying first is no advantage.
+   */
   void add(Candidate candidate) {
     candidates.add(random.nextInt(candidates.size() + 1), candidate);
   }
@@ -123,7 +138,9 @@ final class DownloadSourceSelector {
     return Stream.of(main, trial).filter(Objects::nonNull).toList();
   }
 
-  /** When a download last began or received a chunk. The two may share a slow link. */
+  /**
+   * Returns the latest time at which either download began or received a chunk. They are taken together because they may share a slow link.
+   */
   long progressNanos() {
     return downloads().stream().mapToLong(Download::progressNanos).max().orElse(0);
   }
@@ -173,7 +190,9 @@ final class DownloadSourceSelector {
             >= Math.max(STALL_NANOS, queueNanos(download, download.progressNanos()));
   }
 
-  /** How long a few chunks have taken on average. */
+  /**
+   * Estimates how long replies queue on the link: the average time that this download has taken for {@code TRIAL_CHUNKS} chunks.
+   */
   private long queueNanos(Download download, long now) {
     return download.ageNanos(now) / (1 + download.delivered() / chunkBytes) * TRIAL_CHUNKS;
   }
@@ -183,7 +202,8 @@ final class DownloadSourceSelector {
     Download first = main;
     Download next = kind.begin(candidate, first == null ? 0 : queueNanos(first, now), now);
     if (first != null && kind.areResumable()) {
-      next.inheritSilence(first); // Short trials must not hide that all are silent.
+      // Otherwise repeated short trials would hide that all members are silent.
+      next.inheritSilence(first);
     }
     info.accept(
         "fetching the snapshot at height %s (%d bytes) from %s"
@@ -203,10 +223,7 @@ final class DownloadSourceSelector {
   }
 
   /**
-   * Only the highest offers compete, down to the height at which they include an honest member.
-   * Otherwise a faulty member could win with an old snapshot. The lowest of them is tried first,
-   * because faulty members attract a node by offering the highest. Members that can continue a
-   * stored download also compete, and come first.
+   * Returns the next member to get a trial against the main download's member. Only the highest offers compete, down to the height at which they include an honest member; otherwise a faulty member could win with an old snapshot. The lowest of them is tried first, because faulty members attract a node by offering the highest. Members that can continue a stored download also compete, and come first.
    */
   private Optional<Candidate> challenger(Candidate leader) {
     List<Candidate> contenders = new ArrayList<>();
@@ -256,7 +273,9 @@ final class DownloadSourceSelector {
     }
     double credited =
         sharesFile(first, second) ? Math.max(ofMain, ifAlone(first, elapsed)) : ofMain;
-    // Each one's time to finish is its remaining bytes divided by its bytes in the same interval.
+    // The trial loses unless it would finish in less than half the main download's time. A
+    // download's time to finish is its remaining bytes divided by the bytes it delivered in this
+    // interval.
     if (2.0 * second.remaining(first) * credited >= (double) first.remaining(second) * ofTrial) {
       lostTrials.merge(second.candidate(), 1, Integer::sum);
       endTrial(now);
@@ -266,7 +285,8 @@ final class DownloadSourceSelector {
       double costNanos = wasted * 1e9 / bytesPerSecond;
       nextTrialNanos = now + (long) ((TRIAL_SHARE - 1) * costNanos);
     } else if (displacers.contains(second.candidate()) && !sharesFile(first, second)) {
-      // Both continue. A member that is quick only at first must not undo progress repeatedly.
+      // Both downloads continue: a member that is fast only at first must not discard another's
+      // progress repeatedly.
       beginTrial(first, second, now);
     } else {
       info.accept(
@@ -300,7 +320,9 @@ final class DownloadSourceSelector {
         && first.candidate().offer().hash().equals(second.candidate().offer().hash());
   }
 
-  /** Resumable trials start short, to get past silent members, and double for slow links. */
+  /**
+   * Returns the maximum duration of a trial. For resumable downloads it starts short, to get past silent members, and doubles with each lost trial, to allow for slow links.
+   */
   private long maxTrialNanos(Download download) {
     return kind.areResumable()
         ? Math.min(MAX_TRIAL_NANOS, TRIAL_NANOS << Math.min(trialsLostBy(download.candidate()), 5))

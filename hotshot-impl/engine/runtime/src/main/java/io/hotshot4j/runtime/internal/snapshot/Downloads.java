@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * The part of a search that depends on the kind of snapshot. On the loop of {@link SnapshotFetch}.
+ * Creates and manages the downloads of one snapshot search, in the way that the snapshot format (whole or streamed) requires. Used on the loop of {@link SnapshotFetch}.
  */
 public abstract class Downloads {
   Downloads() {}
@@ -46,7 +46,9 @@ public abstract class Downloads {
 
   abstract Optional<String> objectionTo(SnapshotResponse.Offer offer);
 
-  /** Starts a download on a link on which replies are expected to queue for so long. */
+  /**
+   * Starts a download from a candidate. {@code queueNanos} is how long replies are expected to queue on the link.
+   */
   abstract Download begin(Candidate candidate, long queueNanos, long now);
 
   /** Whether a complete download may be stored. The result never fails. */
@@ -64,7 +66,9 @@ public abstract class Downloads {
     return false;
   }
 
-  /** The request for an offer while nothing is being downloaded. */
+  /**
+   * Returns the request that asks a member for its offer while nothing is being downloaded.
+   */
   SnapshotRequest inquiry() {
     return SnapshotRequest.OFFER;
   }

@@ -5,15 +5,21 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
-/** Automatic retention of blocks, by their size and timestamps. On the application lane. */
+/**
+ * Decides which blocks automatic retention keeps, by their size and timestamps. Runs on the application lane.
+ */
 final class LogRetention {
   /** The size of a block without its payload: its header, certificate and commit proof. */
   static final long BLOCK_BYTES = 1 << 10;
 
-  /** A replay may have this many blocks. Without snapshots, peers need them whatever their size. */
+  /**
+   * The number of blocks that an application may have to replay at startup. Without snapshots, at least this many are kept whatever their size, because peers need them.
+   */
   static final long REPLAYED_BLOCKS = 10_000;
 
-  /** This much is kept whatever its age. */
+  /**
+   * The number of bytes of recent blocks that are kept whatever their age.
+   */
   private static final long MIN_BYTES = 64 << 20;
 
   private static final long MAX_BYTES = 1 << 30;
@@ -69,7 +75,9 @@ final class LogRetention {
             || bytesAbove >= Math.min(MAX_BYTES, freeBytes.getAsLong() / 4));
   }
 
-  /** Returns whether a block is kept that has so many of this mean size above it. Any thread. */
+  /**
+   * Returns whether a block of this age would be kept, given the number of blocks above it and their mean payload size. Thread-safe.
+   */
   boolean covers(long blocksAbove, long meanPayloadBytes, long ageMillis) {
     return blocksAbove < minBlocks
         || !isExpired(blocksAbove * (BLOCK_BYTES + meanPayloadBytes), ageMillis);

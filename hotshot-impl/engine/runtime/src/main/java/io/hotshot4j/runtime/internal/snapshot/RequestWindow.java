@@ -12,7 +12,9 @@ import java.util.function.IntConsumer;
  * flooded. On the loop of {@link SnapshotFetch}.
  */
 final class RequestWindow {
-  /** Fewer than a member queues for another member. */
+  /**
+   * The maximum number of outstanding requests. It is below the number of requests that a member queues for another member.
+   */
   static final int MAX_REQUESTS = 48;
 
   private static final int MAX_BYTES = 8 << 20;
@@ -45,7 +47,9 @@ final class RequestWindow {
   /** How many requests the next timeout repeats. */
   private int repeats = 1;
 
-  /** The reply to a request that was {@code repeated} does not measure the round-trip time. */
+  /**
+   * An outstanding request. If it was {@code repeated}, its reply is not used to measure the round-trip time.
+   */
   private record Request(long sentNanos, boolean repeated) {}
 
   /** Starts with a timeout based on the expected round-trip time of a chunk. */
@@ -61,7 +65,9 @@ final class RequestWindow {
     return Math.min(MAX_TIMEOUT_NANOS, Math.max(MIN_TIMEOUT_NANOS, 2 * roundTripNanos));
   }
 
-  /** Makes no new request below this chunk, or more than a full window above it. */
+  /**
+   * Moves the window to start at chunk {@code first}: no new request is made below that chunk, or more than a full window above it.
+   */
   void slideTo(int first) {
     next = Math.max(next, first);
     limit = Math.min(chunks, first + maxSize);
@@ -71,7 +77,7 @@ final class RequestWindow {
   /** Requests the chunks that are due. */
   void request(long now, IntConsumer send) {
     if (now - quietSinceNanos >= timeoutNanos) {
-      // Only a few: the replies may be slow rather than lost.
+      // Repeats only a few requests, because the replies may be slow rather than lost.
       for (int chunk : outstanding.keySet().stream().limit(repeats).toList()) {
         outstanding.computeIfPresent(chunk, (key, old) -> new Request(old.sentNanos(), true));
         send.accept(chunk);
@@ -88,10 +94,10 @@ final class RequestWindow {
   }
 
   /**
-   * A chunk has arrived.
+   * Records the arrival of a chunk, and adjusts the window size and the timeout.
    *
-   * @param mayShrink false while another download may be the cause of queues
-   * @return whether it was requested and had not arrived before
+   * @param mayShrink false while another download may be the cause of queueing delays
+   * @return whether the chunk was requested and had not arrived before
    */
   boolean onChunk(int chunk, long now, boolean mayShrink) {
     Request request = outstanding.remove(chunk);
@@ -108,7 +114,8 @@ final class RequestWindow {
     quietSinceNanos = now;
     if (request.repeated()) {
       repeats = Math.min(2 * repeats, maxSize);
-    } else if (chunk < chunks - 1) { // The last one is shorter, so it may overtake the others.
+    // The last chunk is not timed: it is shorter, so it may overtake the others.
+    } else if (chunk < chunks - 1) {
       long roundTrip = now - request.sentNanos();
       shortestNanos = Math.min(shortestNanos, roundTrip);
       timeoutNanos = timeout(roundTrip);
@@ -124,7 +131,9 @@ final class RequestWindow {
     return true;
   }
 
-  /** Members reply in order, so requests well before one that was answered are lost. */
+  /**
+   * Marks the outstanding requests sent before this time as lost. Members reply in order, so a request sent well before an answered one will get no reply.
+   */
   private void loseBefore(long nanos) {
     for (Iterator<Map.Entry<Integer, Request>> all = outstanding.entrySet().iterator();
         all.hasNext(); ) {

@@ -14,7 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the application the state of a snapshot, on {@code lane}. */
+/**
+ * Restores the application's state from a snapshot, calling the application on {@code lane}.
+ */
 public record Restorer(
     Snapshots snapshots, PayloadCheck payloads, Lane lane, Consumer<String> warn) {
 
@@ -23,7 +25,9 @@ public record Restorer(
     RESTORED,
     /** The snapshot does not belong to its block, so no attempt can succeed. */
     FALSE,
-    /** The application has failed, and the snapshot may be true. */
+    /**
+     * The application failed to restore the snapshot, which may nevertheless be valid.
+     */
     FAILED;
 
     public boolean isRestored() {
@@ -65,7 +69,9 @@ public record Restorer(
             });
   }
 
-  /** Bytes that encode no state are false, but a stream was verified before it was stored. */
+  /**
+   * Classifies a failed restore. A decoding error proves a whole snapshot invalid, but not a streamed one, which was verified before it was stored.
+   */
   private static Outcome outcomeOf(SnapshotRecord record, @Nullable Throwable failure) {
     return failure instanceof DecodeException && record.chunks().isEmpty()
         ? Outcome.FALSE

@@ -48,7 +48,9 @@ public final class SnapshotFetch {
 
   private static final long TICK_NANOS = 250_000_000L;
 
-  /** Progress is reported once in so many bytes. */
+  /**
+   * The number of received bytes between progress reports.
+   */
   private static final int REPORT_BYTES = 16 << 20;
 
   private final Sources sources;
@@ -84,7 +86,9 @@ public final class SnapshotFetch {
   /** When members that failed without sending wrong content may be asked again. */
   private final Map<PeerId, Long> retryNanos = new HashMap<>();
 
-  /** The search has its own clock, which stands still while nobody waits for a snapshot. */
+  /**
+   * The time on the search's own clock, in nanoseconds. The clock stands still while no caller waits for a snapshot.
+   */
   private long now;
 
   private long lastTurnNanos = -1;
@@ -144,7 +148,9 @@ public final class SnapshotFetch {
     return next;
   }
 
-  /** Finds no more snapshots once this holds. Call it before {@link #start}. */
+  /**
+   * Sets a condition under which the search is abandoned and yields no more snapshots. Call this before {@link #start}.
+   */
   public void abandonIf(BooleanSupplier condition) {
     abandoned = condition;
   }
@@ -154,7 +160,9 @@ public final class SnapshotFetch {
     return abandoned.getAsBoolean();
   }
 
-  /** A frame has come. Any thread. */
+  /**
+   * Queues a received frame for the search, if it is a member's snapshot response. Thread-safe.
+   */
   public void onFrame(PeerId from, Bytes frame) {
     if (replies.add(from, frame)) {
       loop.wake();
@@ -240,11 +248,14 @@ public final class SnapshotFetch {
     }
   }
 
-  /** Asks idle members for the state that is being downloaded, which also makes them keep it. */
+  /**
+   * Asks the members without a running download for their offer of the state that is being downloaded. The request also makes them keep that snapshot.
+   */
   private void poll() {
     Optional<Candidate> leader = selector.downloads().stream().map(Download::candidate).findFirst();
     for (PeerId member : sources.members()) {
-      // Otherwise a slow faulty member could outlast honest ones that were offline for a while.
+      // Readmits failed members after a while. Otherwise a slow faulty member could outlast honest
+      // ones that were temporarily offline.
       if (now >= retryNanos.getOrDefault(member, Long.MAX_VALUE) && !isDispensable()) {
         retryNanos.remove(member);
         lastOffered.remove(member);
@@ -316,8 +327,7 @@ public final class SnapshotFetch {
   }
 
   /**
-   * Whether all offers may come from faulty members while an honest one has no snapshot. There is
-   * then nobody to compare them with, so a node that can do without accepts no slow download.
+   * Returns whether the node should give up on slow downloads: it can continue without a snapshot, an honest member has none, and all offers may come from faulty members. There is then no honest download to compare speeds with.
    */
   private boolean isDispensable() {
     return optional && sources.includeHonest(without) && !sources.includeHonest(selector.members());

@@ -10,13 +10,19 @@ import java.util.Arrays;
  * choose the same heights, whenever they started. On the application lane.
  */
 final class SnapshotSchedule {
-  /** No snapshot is due before this much. */
+  /**
+   * The minimum bytes of blocks between two snapshots.
+   */
   private static final long MIN_BYTES = 8 << 20;
 
-  /** The number of empty blocks that reach that size. */
+  /**
+   * The number of empty blocks that add up to {@code MIN_BYTES}.
+   */
   static final long BLOCKS = MIN_BYTES / LogRetention.BLOCK_BYTES;
 
-  /** The minimum size is enough for the first block of each hour, which limits a replay. */
+  /**
+   * One hour. At the first block of each hour, a snapshot is due after only {@code MIN_BYTES} of blocks, whatever the state's size, which limits the length of a replay.
+   */
   private static final long HOUR_MILLIS = 3_600_000;
 
   /** Element k is the value of {@link #payloads} at the last height divisible by 2^k. */
@@ -27,7 +33,9 @@ final class SnapshotSchedule {
   private long lastHeight;
   private long hour = Long.MAX_VALUE;
 
-  /** Counts from a snapshot at this height, unless there has been a later one. */
+  /**
+   * Restarts the count of block bytes at a snapshot's height, unless a later snapshot is known.
+   */
   void onSnapshot(long height) {
     if (height > lastHeight) {
       lastHeight = height;

@@ -35,17 +35,23 @@ import org.jspecify.annotations.Nullable;
  * or {@link StreamedSnapshots}.
  */
 public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots {
-  /** A snapshot that a peer has asked for is served this long at least, even if one is newer. */
+  /**
+   * The minimum time for which a snapshot is still served after a peer has asked for it, even if a newer one exists.
+   */
   static final long HOLD_NANOS = 60_000_000_000L;
 
-  /** The hold covers a download at this rate: half of what all non-members together get. */
+  /**
+   * The download rate that {@link #holdNanos} allows for: half the rate that all non-members share.
+   */
   private static final long USUAL_BYTES_PER_SECOND = 512 << 10;
 
   static final long NONE = -1;
 
   private static final long RELOAD_PAUSE_NANOS = 5_000_000_000L;
 
-  /** Too short to be a record. */
+  /**
+   * A placeholder that is stored to mark the snapshot as unreadable. It is too short to decode as a record.
+   */
   private static final Bytes UNREADABLE = Bytes.ofHex("ff");
 
   final int chunkBytes;
@@ -71,7 +77,9 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   /** When a stored snapshot that could not be read may be read again. */
   private volatile long reloadNanos = Long.MAX_VALUE;
 
-  /** The height of a stored snapshot that may be false. Guarded by this. */
+  /**
+   * The height of a stored snapshot that may be invalid, or {@code NONE}. Guarded by this.
+   */
   private long distrusted = NONE;
 
   /** Heights of snapshots handed out, and until when the blocks above them are needed. */
@@ -80,12 +88,16 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   /** The height at which the next snapshot is due. On the application lane. */
   private long due;
 
-  /** The height at which a failed one is tried again. On the application lane. */
+  /**
+   * The height at which a failed snapshot is tried again. Used on the application lane.
+   */
   private long retry = Long.MAX_VALUE;
 
   private final AtomicBoolean isStorageChecked = new AtomicBoolean();
 
-  /** The distance of the next retry, or 0 before a due height's first failure. On that lane. */
+  /**
+   * The number of blocks between a failed snapshot and its retry, or 0 before the first failure for a due height. Used on the application lane.
+   */
   private long retryDistance;
 
   Snapshots(
@@ -142,7 +154,9 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
     return retention.covers(blocksAbove, meanPayloadBytes, ageMillis);
   }
 
-  /** A storage that reports no free space may be on the heap, so it counts as full. */
+  /**
+   * Returns the storage's free bytes, or 0 if it does not report them. Such a storage may be on the heap, so it counts as full.
+   */
   private long freeBytes() {
     try {
       Optional<SnapshotStore> store = storage.snapshotStore();
@@ -229,7 +243,9 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
     return loaded;
   }
 
-  /** Reads the stored snapshot again after an error, because a halted chain causes no new one. */
+  /**
+   * Reads the stored snapshot again once the pause after a read error has passed. The node cannot rely on a new snapshot instead, because a halted chain produces none.
+   */
   final void reloadIfDue() {
     if (now() >= reloadNanos) {
       synchronized (this) {
@@ -278,8 +294,7 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   }
 
   /**
-   * Keeps the snapshot that was loaded last in the storage, but neither serves it nor prunes up to
-   * it. The node takes one of its own as soon as it can.
+   * Marks the last loaded snapshot as possibly invalid. It stays in the storage, but the node neither serves it nor prunes blocks up to it, and takes a snapshot of its own as soon as it can.
    */
   public final synchronized void distrust() {
     distrusted = keptHeight == NONE ? distrusted : keptHeight;
@@ -287,14 +302,15 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
     lost = true;
   }
 
-  /** Whether the last {@link #load} found one that cannot be read. Any thread. */
+  /**
+   * Returns whether the last {@link #load} found a stored snapshot that cannot be read. Thread-safe.
+   */
   public boolean isUnreadable() {
     return unreadable;
   }
 
   /**
-   * Stores a peer's snapshot in place of this node's. If the node stops before the chain has begun
-   * there, the next start finds it above the last decided block and completes the switch.
+   * Stores a peer's snapshot in place of this node's. If the node stops before its chain has been restarted at the snapshot's block, the next start finds the snapshot above the last decided block and completes the switch.
    *
    * @return the previous snapshot, for {@link #putBack} if the application rejects this one
    * @throws IOException if it cannot be kept
@@ -309,16 +325,16 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
     return before;
   }
 
-  /** The chain has begun with the block of that snapshot, so it is offered from now on. */
+  /**
+   * Starts offering the snapshot stored by {@link #replaceBy}, now that the stored chain begins with its block at this height.
+   */
   public synchronized void onBegun(BlockHeight height) {
     keptHeight = height.value();
     distrusted = NONE;
   }
 
   /**
-   * Undoes {@link #replaceBy}, or discards the stored snapshot if there was none before. If the
-   * previous one was unreadable, the storage is left so, because that explains to the next start
-   * why the application may be ahead of the chain.
+   * Undoes {@link #replaceBy}, or discards the stored snapshot if there was none before. If the previous snapshot was unreadable, an unreadable placeholder is stored, which tells the next start why the application may be ahead of the chain.
    *
    * @throws IOException if it cannot be kept
    */
@@ -326,7 +342,7 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
     replacedBy = NONE;
     keptHeight = heightOf(before);
     if (before.isPresent()) {
-      keep(before.get()); // It has been on this disk before.
+      keep(before.get()); // No check of free space: this snapshot has been on the disk before.
     } else {
       storage.keepSnapshot(unreadable ? UNREADABLE : Bytes.EMPTY);
     }
@@ -361,7 +377,9 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
     return Math.max(0, needed);
   }
 
-  /** Keeps the blocks above a snapshot that a peer is downloading for this long. */
+  /**
+   * Prevents the blocks above a snapshot's height from being pruned for {@code nanos}, because a peer is downloading that snapshot.
+   */
   final void retainAbove(BlockHeight snapshot, long nanos) {
     handedOut.put(snapshot.value(), now() + nanos);
   }
@@ -375,7 +393,9 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
     return keptHeight;
   }
 
-  /** The stored snapshot cannot be offered any more. */
+  /**
+   * Records that the stored snapshot can no longer be offered, so that a new one is due at once.
+   */
   public final void onLost() {
     lost = true;
   }
@@ -396,29 +416,30 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
     if (every == 0 || decided.value() - height >= interval) {
       return false;
     }
-    if (due == 0) { // The first one since the start.
+    if (due == 0) { // Computes the first due height since the node started.
       due = (height + every - 1) / every * every;
     }
     return (urgent || height >= Math.min(due, retry))
         && block.proof().isAbout(block.block().commitment());
   }
 
-  /** Schedules the snapshot after this block's, and returns whether this one is a retry. */
+  /**
+   * Records that a snapshot is attempted after this block, schedules the next one, and returns whether this attempt is a retry.
+   */
   final boolean claim(DecidedBlock block, boolean urgent) {
     long height = block.height().value();
     boolean isRetry = retry != Long.MAX_VALUE;
     retry = Long.MAX_VALUE;
     retryDistance = urgent || height >= due ? 0 : retryDistance;
-    lost &= !urgent; // If this attempt fails, the next one waits for its height.
+    // Clears the urgency, so that if this attempt fails, the next one waits for its scheduled
+    // height.
+    lost &= !urgent;
     due = every == NodeOptions.AUTOMATIC ? Long.MAX_VALUE : (height / every + 1) * every;
     return isRetry;
   }
 
   /**
-   * Reports that the application cannot take a snapshot after this block, and schedules a retry.
-   * The cause may be the block, which one leader chooses. Any leader can propose a fallback block,
-   * so the next block follows such a one. Otherwise the distance doubles, since the cause may last.
-   * On the application lane.
+   * Reports that the application cannot take a snapshot after this block, and schedules a retry. The cause may be the block itself, which one leader chooses. After a possible fallback block (no payload and no application data), which any leader can propose, the retry comes at the next block. Otherwise the distance to the retry doubles, because the cause may persist. Runs on the application lane.
    */
   final void onRefused(DecidedBlock block, @Nullable Throwable why) {
     BlockHeader header = block.block().header();
@@ -444,7 +465,9 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   final synchronized boolean write(SnapshotRecord record) {
     BlockHeight height = record.block().height();
     if (height.value() < replacedBy) {
-      return false; // The next start could not continue from it.
+      // A peer's later snapshot has replaced this one, and the next start could not continue from
+      // the older.
+      return false;
     }
     try {
       store(record);

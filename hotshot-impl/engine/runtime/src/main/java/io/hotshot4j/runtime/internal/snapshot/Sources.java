@@ -24,7 +24,9 @@ public record Sources(Map<PeerId, Long> stakes, long oneHonest) {
     return stakes.getOrDefault(member, 0L);
   }
 
-  /** Returns a height that an honest member has reached, given those that they report, or 0. */
+  /**
+   * Returns the highest height that at least one honest member is sure to have reached, given the heights that the members report, or 0.
+   */
   public long honestHeight(ToLongFunction<PeerId> reported) {
     long stake = 0;
     for (PeerId member :

@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class StreamChecks {
   private static final long MIN_REST_NANOS = 10_000_000_000L;
 
-  /** A rest is this many times as long as the check, which limits the work that peers can cause. */
+  /**
+   * The pause after a check, as a multiple of the check's duration. It limits the work that peers can cause.
+   */
   private static final int REST = 16;
 
   private final StreamFiles files;
@@ -41,7 +43,9 @@ final class StreamChecks {
     this.onDamaged = onDamaged;
   }
 
-  /** Asks for a check, and returns whether none had been asked for. Any thread. */
+  /**
+   * Requests a check, and returns true if no request was already pending. Thread-safe.
+   */
   boolean request() {
     boolean isNew = !requested;
     requested = true;
@@ -76,7 +80,9 @@ final class StreamChecks {
         .toList();
   }
 
-  /** Returns whether the file has more chunks to check. */
+  /**
+   * Verifies the next chunk of a file, and returns whether more chunks remain to be checked.
+   */
   private boolean readChunk(StreamName name) {
     try {
       ChunkFile reading = file == null ? files.open(name) : file;
@@ -88,7 +94,8 @@ final class StreamChecks {
       return !reading.isComplete();
     } catch (IOException | RuntimeException e) {
       // Failure policy: a snapshot that cannot be verified is replaced, and the node continues.
-      if (offered().contains(name)) { // Otherwise it may have been deleted meanwhile.
+      // A file that is no longer offered may simply have been deleted.
+      if (offered().contains(name)) {
         onDamaged.accept(name, e instanceof IOException known ? known : new IOException(e));
       }
       return false;

@@ -28,7 +28,9 @@ final class StreamDownload extends Download {
 
   /** Frees disk space. */
   interface Room {
-    /** Deletes what it can until a file of this final length has room for so many more bytes. */
+    /**
+     * Deletes unused files, as far as possible, until {@code missing} more bytes fit for a file whose final size is {@code length}.
+     */
     void make(long length, long missing) throws IOException;
   }
 
@@ -61,13 +63,17 @@ final class StreamDownload extends Download {
     return file.position();
   }
 
-  /** Only verified chunks count, for the member that delivered them first. */
+  /**
+   * Returns the bytes of the verified chunks that this member was the first to deliver.
+   */
   @Override
   long delivered() {
     return delivered;
   }
 
-  /** Both downloads use the larger claim, so neither gains by understating its length. */
+  /**
+   * Returns the missing bytes, based on the larger of the two downloads' offered lengths, so that neither member gains by understating its length.
+   */
   @Override
   long remaining(Download rival) {
     return Math.max(pieceBytes, Math.max(length(), rival.length()) - received());
@@ -133,7 +139,9 @@ final class StreamDownload extends Download {
         file.finish(block, candidate().offer().proof(), payload).with(attachment.get()));
   }
 
-  /** Returns what follows the payload, once it has arrived. */
+  /**
+   * Returns the attachment that follows the payload (no bytes if there is none), or an empty optional until it has arrived.
+   */
   private Optional<Bytes> attachment(long from) throws DecodeException {
     if (length() - from < StreamOffers.LENGTH_UNIT) {
       return Optional.of(Bytes.EMPTY);

@@ -19,9 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /**
- * The files of one search for a streamed snapshot. Downloads of the same state share a file. Of the
- * files that are not in use, it prefers to keep those that the most stake offers, and then the
- * newer ones. Length does not count, because a faulty member can send most of an obsolete state.
+ * Manages the downloaded files of one search for a streamed snapshot. Downloads of the same state share a file. Among unused files, those offered by the most stake are kept first, and then the newer ones. A file's length does not count, because a faulty member can send most of an obsolete state.
  */
 final class StreamDownloads extends Downloads {
   private static final int MAX_FILES = 3;
@@ -65,7 +63,9 @@ final class StreamDownloads extends Downloads {
     return true;
   }
 
-  /** A verifier cannot be stored, so it is given the stored chunks again. */
+  /**
+   * Feeds one chunk of an earlier partial download to a new verifier, and returns whether more remain. The chunks must be read again because a verifier's state cannot be stored.
+   */
   @Override
   boolean prepare() throws IOException {
     if (!open) {
@@ -83,7 +83,9 @@ final class StreamDownloads extends Downloads {
     return !rereading.isEmpty();
   }
 
-  /** An earlier search or process has left a few files. The offers will show which are useful. */
+  /**
+   * Queues the downloads left by an earlier search or process for rereading, and deletes obsolete and duplicate ones. The members' offers will show which of the rest are useful.
+   */
   private void openStored() throws IOException {
     List<StreamName> names =
         files.list().stream()
@@ -112,7 +114,9 @@ final class StreamDownloads extends Downloads {
     return byId.computeIfAbsent(StreamOffers.id(name.state()), id -> files.open(name));
   }
 
-  /** Names the stored states in turn, because a member that has moved on may still hold one. */
+  /**
+   * Returns a request for the offer of a partly downloaded state, cycling through those states. A member with a newer snapshot may still hold one of them.
+   */
   @Override
   SnapshotRequest inquiry() {
     List<Hash> ids = List.copyOf(byId.keySet());

@@ -42,13 +42,17 @@ final class StreamFiles {
     return new ChunkFile(store, name, application.snapshotVerifier(name.state()));
   }
 
-  /** This record is stored, or will be unless the write fails. */
+  /**
+   * Notes which file the stored snapshot record refers to, so that the file is not deleted. Also called just before a record is written.
+   */
   void onRecord(Optional<SnapshotRecord> record) {
     recorded =
         record.flatMap(SnapshotRecord::chunks).map(SnapshotRecord.Chunks::name).stream().toList();
   }
 
-  /** While a search runs, it alone deletes downloads. */
+  /**
+   * Sets whether a snapshot search is running. While one is, only the search deletes downloaded files.
+   */
   synchronized void setSearching(boolean isSearching) {
     searching = isSearching;
   }

@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  * that fit a frame. Any thread.
  */
 final class StreamOffers {
-  /** Requests only the offer for a state, and that the member keep it. */
+  /**
+   * The chunk index that requests no data: it asks only for the offer of a state, and that the member keep that snapshot.
+   */
   static final int NO_PIECE = Integer.MAX_VALUE;
 
   /** The unit of an offer's length, in bytes. */
@@ -35,7 +37,9 @@ final class StreamOffers {
   /** How long a snapshot is kept after a request: enough for the peer to restart. */
   private static final long HOLD_NANOS = 120 * SECOND_NANOS;
 
-  /** Requests keep a replaced snapshot only as long as a download takes at this rate. */
+  /**
+   * The slowest download rate that is supported: requests keep a superseded snapshot only as long as a download at this rate takes.
+   */
   private static final long MIN_BYTES_PER_SECOND = 128 << 10;
 
   private static final int MAX_HELD = 2;
@@ -83,7 +87,7 @@ final class StreamOffers {
   }
 
   /**
-   * An attachment is padded to a whole unit, so that the offered length shows that there is one.
+   * Returns the length of the attachment with its length prefix, or 0 if there is none. It is padded to at least one {@code LENGTH_UNIT}, so that the offered length shows that an attachment exists.
    */
   private static int trailerLength(SnapshotRecord record) {
     int length = record.attachment().length();
@@ -124,7 +128,9 @@ final class StreamOffers {
     return true;
   }
 
-  /** Ends all holds, because the blocks above those snapshots are gone. */
+  /**
+   * Stops keeping older snapshots for peers, because the blocks above those snapshots are no longer stored.
+   */
   synchronized void release() {
     held.clear();
     withdrawn = null; // The file may have been downloaded again.
@@ -138,7 +144,9 @@ final class StreamOffers {
         .toList();
   }
 
-  /** Holds and returns the requested snapshot, or else the newest one that can be held. */
+  /**
+   * Returns the requested snapshot, or else the newest one that can be kept for a peer, and extends the time for which it is kept.
+   */
   synchronized Optional<SnapshotRecord> hold(Hash id) {
     long now = nanoTime.getAsLong();
     held.removeIf(each -> now >= each.untilNanos);

@@ -41,7 +41,9 @@ public final class StreamedSnapshots extends Snapshots {
   /** Taking or restoring a smaller snapshot is not logged. */
   private static final long REPORT_BYTES = 64 << 20;
 
-  /** One attempt in so many starts without room for the last length: the state may have shrunk. */
+  /**
+   * Every this many attempts, a snapshot is started without checking that one of the previous length would fit on the disk, because the state may have shrunk.
+   */
   private static final int ATTEMPTS_PER_TRIAL = 8;
 
   private final SnapshotStore store;
@@ -101,7 +103,8 @@ public final class StreamedSnapshots extends Snapshots {
   public void close() {
     closed = true;
     loop.close();
-    if (!reading) { // Otherwise the loop was abandoned, and may still be using the chunks.
+    // If a read is in progress, the loop's thread was abandoned and may still be using the chunks.
+    if (!reading) {
       abandon();
     }
   }
@@ -149,7 +152,8 @@ public final class StreamedSnapshots extends Snapshots {
     if (record == null || !log.keeps(record.block().height())) {
       return SnapshotResponse.NONE;
     }
-    // A restore takes time in proportion to the length, too.
+    // Keeps the blocks longer for a larger snapshot: the peer's restore also takes time in
+    // proportion to the length.
     retainAbove(record.block().height(), HOLD_NANOS + holdNanos(StreamOffers.length(record)));
     try {
       return offers.answer(record, request);
@@ -180,7 +184,9 @@ public final class StreamedSnapshots extends Snapshots {
       lastBytes = StreamOffers.length(record.get());
       period.onSnapshot(record.get().block().header().timestampMillis(), lastBytes, 0);
     } else if (record.isPresent()) {
-      onLost(); // The application has switched to streaming.
+      // The stored snapshot is not streamed, so it cannot be offered: the application has switched
+      // to streaming.
+      onLost();
     }
   }
 
@@ -258,7 +264,9 @@ public final class StreamedSnapshots extends Snapshots {
     }
   }
 
-  /** Returns whether the snapshot is stored or has failed. */
+  /**
+   * Copies the application's next chunk to the file, or stores the snapshot after the last one. Returns true once the snapshot is stored or has failed.
+   */
   private boolean copyChunk(Taking current) {
     DecidedBlock at = current.at();
     ChunkFile file = current.file();

@@ -7,7 +7,9 @@ import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import java.util.Optional;
 
-/** A download into memory. Only pieces that have arrived take any, whatever length was offered. */
+/**
+ * A snapshot download into memory. Only the pieces that have arrived use memory, whatever length was offered.
+ */
 final class WholeDownload extends Download {
   private int received;
 

@@ -33,10 +33,14 @@ import org.jspecify.annotations.Nullable;
  * long enough that a peer can download all of it.
  */
 public final class WholeSnapshots extends Snapshots {
-  /** Requests for chunks extend the hold, but only to cover a download at this rate. */
+  /**
+   * The slowest download rate that is supported: chunk requests extend the time for which a snapshot is served, but only as long as a download at this rate takes.
+   */
   private static final long MIN_BYTES_PER_SECOND = 64 << 10;
 
-  /** How far one request extends the hold. */
+  /**
+   * How long a snapshot is still served after a chunk request.
+   */
   private static final long EXTENSION_NANOS = 30_000_000_000L;
 
   private final @Nullable SnapshotApplication application;
@@ -47,7 +51,9 @@ public final class WholeSnapshots extends Snapshots {
   /** The height of the snapshot that is being taken or written. */
   private final AtomicLong pending = new AtomicLong(NONE);
 
-  /** Guarded by this, as is the storage's snapshot. */
+  /**
+   * The snapshot that is being served to peers. Guarded by this, as is the storage's snapshot.
+   */
   private @Nullable Held held;
 
   private record Held(
@@ -97,14 +103,15 @@ public final class WholeSnapshots extends Snapshots {
   @Override
   public synchronized void onBegun(BlockHeight height) {
     super.onBegun(height);
-    pending.set(NONE); // It is obsolete, and its stage may never complete.
+    // A snapshot still being taken is obsolete, and its stage may never complete.
+    pending.set(NONE);
 
     held = null;
   }
 
   @Override
   public synchronized void putBack(Optional<SnapshotRecord> before) throws IOException {
-    held = null; // A peer may have asked for the rejected one.
+    held = null; // The rejected snapshot may be the one being served, if a peer has asked for it.
     super.putBack(before);
   }
 

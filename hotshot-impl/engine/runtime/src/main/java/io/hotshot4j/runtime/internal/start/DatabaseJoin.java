@@ -16,15 +16,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the block at which the application's database stands, if that is ahead of the log, and
- * verifies the database against it. It writes only the ends of epochs that it learns. On the thread
- * that starts the node.
+ * Fetches the block at the height of the application's database when that database is ahead of the log, and verifies the database against the block. It writes nothing to the storage except the epoch ends that it learns. Runs on the thread that starts the node.
  */
 final class DatabaseJoin extends EarlyEnds {
   private static final long ASK_NANOS = 1_000_000_000L;
   private static final long TICK_NANOS = 100_000_000L;
 
-  /** How long a result waits for the connected peers that have not said which epochs they know. */
+  /**
+   * How long the node waits, after a block search, for connected peers that have not yet reported their latest epoch.
+   */
   private static final long SILENCE_NANOS = 3_000_000_000L;
 
   private static final long LIMIT_NANOS = 60_000_000_000L;
@@ -34,7 +34,7 @@ final class DatabaseJoin extends EarlyEnds {
   private volatile long silenceNanos;
   private volatile long limitNanos = Long.MAX_VALUE;
 
-  // On the loop.
+  // Accessed only on the startup loop.
   private final Set<PeerId> answered = new HashSet<>();
   private long askNanos;
 
@@ -70,7 +70,7 @@ final class DatabaseJoin extends EarlyEnds {
   }
 
   /**
-   * Returns the block with its proof. Needs the transport.
+   * Fetches the block at the database's height from the members, and returns it with its proof. The transport must have been started.
    *
    * @throws HotShotException if no member supplies it, or the database is not the state after it
    */
@@ -81,7 +81,9 @@ final class DatabaseJoin extends EarlyEnds {
     limitNanos = node.nanoTime() + LIMIT_NANOS;
     Optional<BlockLog.Decided> found;
     boolean isOutdated;
-    do { // A block of an ended epoch needs confirmation from the members of the latest one.
+    // Repeats if a later epoch became known: a block of an ended epoch needs confirmation from the
+    // members of the latest one.
+    do {
       Epoch known = node.epochs().latest();
       var search = new StartupBlockSearch(node, log, state.height(), true, loop::wake);
       loop.add(search);

@@ -22,11 +22,12 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Exchanges the ends of past epochs before the replica exists. A starting node needs them to verify
- * a snapshot, and for an {@link Inquiry}.
+ * Exchanges the ends of past epochs (their last blocks, with proofs) with peers before the replica exists. A starting node needs them to verify a snapshot, and for an {@link Inquiry}.
  */
 sealed class EarlyEnds implements StartupLoop.Task permits Inquiry, DatabaseJoin {
-  /** How long the node waits for an end that a peer has hinted at. */
+  /**
+   * How long the node waits for the end of an epoch after a peer has claimed to be in a later one.
+   */
   private static final long TIMEOUT_NANOS = 3_000_000_000L;
 
   private static final int MAX_FRAMES = 32;
@@ -45,7 +46,9 @@ sealed class EarlyEnds implements StartupLoop.Task permits Inquiry, DatabaseJoin
     this.node = node;
   }
 
-  /** Takes ends, and the frames that show the epoch of their sender. */
+  /**
+   * Queues a frame if it is an epoch message or reveals its sender's epoch, and returns whether it was queued.
+   */
   @Override
   public boolean offer(PeerId from, Bytes frame) {
     boolean showsEpoch =
@@ -75,7 +78,9 @@ sealed class EarlyEnds implements StartupLoop.Task permits Inquiry, DatabaseJoin
     return awaitClaimedEnds(!before.equals(node.epochs().latest()));
   }
 
-  /** Settles unless a peer has claimed an end that may still arrive. Returns the time to wait. */
+  /**
+   * Completes the future from {@link #settle}, unless a peer has claimed a later epoch whose proof may still arrive. Returns the nanoseconds until the next check.
+   */
   long awaitClaimedEnds(boolean progressed) {
     long now = node.nanoTime();
     boolean isBehind = claimed.compareTo(node.epochs().latest()) > 0;

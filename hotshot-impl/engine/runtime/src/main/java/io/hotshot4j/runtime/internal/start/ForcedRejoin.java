@@ -25,7 +25,9 @@ import java.util.Optional;
  * that the network has used. The others follow it there (L7c).
  */
 public record ForcedRejoin(NodeComponents components, Membership membership) {
-  /** Covers the views since a backup was taken if the clock is behind. */
+  /**
+   * The number of views to skip if the clock is behind the stored views. It covers the views that have passed since a backup was taken.
+   */
   private static final long JUMP_WITHOUT_CLOCK = 1_000_000_000L;
 
   /**
@@ -55,7 +57,9 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
     }
   }
 
-  /** Returns whether a floor is as high as a forced rejoin leaves it. No bootstrap reaches that. */
+  /**
+   * Returns whether a signing floor is high enough to have been set by a forced rejoin. Bootstrapping never sets one that high.
+   */
   public static boolean mayHaveSet(View floor) {
     return floor.value() >= JUMP_WITHOUT_CLOCK;
   }
@@ -89,9 +93,7 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
   }
 
   /**
-   * Views take longer than a microsecond, so the clock stays above the views that follow an earlier
-   * forced rejoin. A floor ahead of the clock would break that for the next one, so it is used only
-   * if the clock is known to be behind.
+   * Returns the new signing floor: the wall clock in microseconds, or a fixed jump above the stored view if the clock is behind that. Views take longer than a microsecond, so the clock stays above the views that follow an earlier forced rejoin. A floor ahead of the clock would break that for the next forced rejoin, so it is only the fallback.
    */
   private static View floor(View stored, long wallMillis) {
     long micros = 1000 * wallMillis;
@@ -99,9 +101,7 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
   }
 
   /**
-   * Returns whether a forced rejoin has chosen to build on the last decided block itself, and
-   * nothing has been certified since. The replica must not learn the proof's certificate then: it
-   * would wait forever for that block.
+   * Returns whether a forced rejoin has chosen to build on the last decided block itself, and nothing has been certified since. The replica must then not learn the certificate of the proof's child block, or it would wait forever for that child.
    */
   static boolean abandonsChild(
       NodeComponents components, Membership membership, SafetyRecord record, CommitProof proof) {
@@ -117,8 +117,7 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
   }
 
   /**
-   * Returns the certificate of the last decided block, from the proof of its parent. There is none
-   * to build on if the proof makes later blocks final too.
+   * Returns the quorum certificate of the last decided block, taken from its parent's proof. Returns empty if {@code proof} also finalizes later blocks, because the last decided block cannot be built on then.
    */
   private static Optional<QuorumCertificate> subjectQc(BlockLog log, CommitProof proof) {
     long height = log.lastDecided().value();

@@ -23,10 +23,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Guards a member that is a quorum of the genesis by itself. If it loses its storage, it can
- * bootstrap the network a second time. Only its own key can sign an end of the first epoch, so an
- * end that is not in its chain proves that this has happened. On any other node this class does
- * nothing, so the founder's key cannot stop them. On the replica thread.
+ * Detects that a member which is a quorum of the genesis committee by itself has bootstrapped the network a second time, as it can after losing its storage. Only its own key can sign an end of the first epoch, so an end that is not in its chain proves a second chain. On any other node this class does nothing, so the founder's key cannot stop other nodes. Runs on the replica thread.
  */
 public final class Founder {
   private static final int MAX_ASKED = 64;
@@ -39,7 +36,9 @@ public final class Founder {
   private final Membership first;
   private final boolean isAlone;
 
-  /** Each of these peers can cause one verification. */
+  /**
+   * The peers that have been asked for their end of the first epoch. Each can cause one verification.
+   */
   private final Set<PeerId> asked = new HashSet<>();
 
   private boolean warned;
@@ -90,7 +89,9 @@ public final class Founder {
     }
   }
 
-  /** Asks a peer for its end of the first epoch. Two chains may have reached the same epoch. */
+  /**
+   * Asks a newly connected peer for its end of the first epoch, or forgets a disconnected one. Every peer is asked, because two chains may have reached the same epoch.
+   */
   public void onPeer(PeerId peer, boolean present) {
     if (!present) {
       asked.remove(peer);
@@ -139,7 +140,9 @@ public final class Founder {
     }
     if (ends.latest().compareTo(node.epochs().latest()) > 0
         && !node.net().peers().isPresent(from)) {
-      ask(from); // It is connected only to exchange ends, and its own may not follow these.
+      // The peer is connected only to exchange epoch ends, and its later ends may not continue this
+      // node's chain.
+      ask(from);
     }
   }
 
@@ -153,8 +156,7 @@ public final class Founder {
   }
 
   /**
-   * A rejoin leaves a floor above view 1, among the views of the epoch in which it took place. A
-   * member that is in every quorum of that epoch cannot have had reports, so it was forced.
+   * Returns whether this member has rejoined through the other members' reports. A rejoin leaves a signing floor above view 1, among the views of the epoch in which it took place. If the member is in every quorum of that epoch, it cannot have had reports, so the rejoin was forced.
    */
   private boolean hasRejoinedThroughReports() {
     View floor = guard.record().floor();

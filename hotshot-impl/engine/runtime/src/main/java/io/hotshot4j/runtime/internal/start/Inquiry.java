@@ -11,9 +11,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Asks every peer for the end of the current epoch before this node signs without reports. No other
- * member has to agree to that, so nothing else would tell the node that the network has gone on
- * without it.
+ * Asks every peer whether the current epoch has ended, before this node starts signing without reports from other members. That step needs no other member's agreement, so nothing else would tell the node that the network has continued without it.
  */
 final class Inquiry extends EarlyEnds {
   static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -37,7 +35,9 @@ final class Inquiry extends EarlyEnds {
     this.beganNanos = node.nanoTime();
   }
 
-  /** A claim of a later epoch does not count as an answer. */
+  /**
+   * Records a connected peer as having answered, unless it claims a later epoch.
+   */
   @Override
   void onAnswer(PeerId peer, Epoch latest) {
     if (latest.compareTo(epoch) <= 0 && node.net().peers().isPresent(peer)) {
@@ -75,7 +75,8 @@ final class Inquiry extends EarlyEnds {
       // Silence on a closed transport must not count as the peers' answer.
       throw new HotShotException("The transport was closed while the node was asking its peers");
     }
-    // In this order, so that a peer that arrives in between is not missed.
+    // Reads the discovery time before the present peers, so that a peer that connects in between is
+    // not missed.
     Duration discovery = node.components().transport().discoveryTime();
     Set<PeerId> present = node.net().peers().present();
     answered.retainAll(present);

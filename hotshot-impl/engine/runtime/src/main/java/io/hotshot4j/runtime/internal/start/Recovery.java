@@ -108,9 +108,7 @@ public final class Recovery {
   }
 
   /**
-   * Begins the chain at the application's database. The storage has lost blocks, so its safety
-   * record may have lost votes. The record is given up before the log is extended, or else a
-   * restart would find the log complete and trust the old record.
+   * Starts the stored chain at the height of the application's database, which is ahead of it. The storage has lost blocks, so its safety record may have lost votes. The record is discarded before the log is extended, or else a restart would find the log complete and trust the old record.
    *
    * <p>A storage that was empty is left as after a start from a snapshot, so that the operator of a
    * new member can still declare a late first start. A declaration that is already there may be a
@@ -130,7 +128,8 @@ public final class Recovery {
         }
       }
     } else if (isEmpty) {
-      store(Optional.empty(), discardsRecord()); // Ties the ends that it learns to this genesis.
+      // Binds the storage to this genesis before any epoch ends are stored in it.
+      store(Optional.empty(), discardsRecord());
     }
     boolean staysLost =
         !isEmpty || discardsRecord() || components.options().startMode() == StartMode.FOUNDING;
@@ -145,7 +144,9 @@ public final class Recovery {
     return resume(begun, lost, Optional.empty());
   }
 
-  /** Forcing a rejoin in an epoch that has ended would continue that epoch as a second chain. */
+  /**
+   * Asks the peers for later epochs, and returns whether the stored chain's epoch is still the latest; warns if not. Forcing a rejoin in an epoch that has ended would continue that epoch as a second chain.
+   */
   private boolean isStillInStoredEpoch() {
     startup.inquire();
     Epoch stored = node.epochs().current().epoch();
@@ -161,7 +162,9 @@ public final class Recovery {
     return node.epochs().latest().equals(stored);
   }
 
-  /** With {@code EXISTING} it would not, but it needs the members' keys to ask for a snapshot. */
+  /**
+   * Returns whether this node has never had a safety record, knows only the first epoch, and is a quorum by itself, so that it should first ask its peers whether the network exists. This includes start mode {@code EXISTING}, in which the node would not bootstrap but needs the members' keys to ask for a snapshot.
+   */
   private boolean couldBootstrapAlone(StoredSafety safety) {
     return safety.record().isEmpty()
         && !safety.lost()
@@ -170,8 +173,7 @@ public final class Recovery {
   }
 
   /**
-   * A node that has no blocks and has never signed may start from a snapshot instead of the
-   * genesis. A node that stopped while it installed a snapshot completes that.
+   * Starts the chain at a snapshot if applicable, and returns the resulting state. A node that has no blocks and has never signed may start from a snapshot instead of the genesis. A node that stopped while installing a snapshot completes the installation.
    */
   private RecoveredState begun(RecoveredState state, StoredSafety safety) {
     boolean isNew = safety.record().isEmpty() && state.lastDecided().isEmpty();
@@ -276,8 +278,7 @@ public final class Recovery {
   }
 
   /**
-   * A node that is not in the genesis stores no record before it needs one, so that it can still
-   * start from a snapshot. If its host says that it has never signed, the initial record is true.
+   * Creates the safety guard for the stored state. A node that is not a genesis member stores no record until it needs one, so that it can still start from a snapshot. If its host declares that it has never signed ({@code FOUNDING}), it gets the initial record.
    */
   private SafetyGuard guard(StoredSafety safety) {
     QuorumCertificate first = genesis.quorumCertificate();
@@ -318,7 +319,9 @@ public final class Recovery {
                         + " as decided but lacks that block. Restore the storage"));
   }
 
-  /** The replica fetches a block that it needs and was not given. */
+  /**
+   * Decodes the stored undecided blocks, reporting and skipping damaged ones. The replica fetches a skipped block if it needs it.
+   */
   private List<BlockRecord> readable(List<Bytes> undecided) {
     List<BlockRecord> records = new ArrayList<>();
     for (Bytes encoded : undecided) {
@@ -364,7 +367,8 @@ public final class Recovery {
       if (stored.record().isEmpty() && node.isMember()) {
         logRejoin("has no safety record");
       }
-      // Only without a record can the key differ. The storage names the key that uses it now.
+      // The stored key can differ only if there is no record. It is then replaced by this node's
+      // key.
       boolean isNewKey =
           !stored.key().equals(components.self()) && !stored.key().equals(StoredSafety.NOBODY);
       return isNewKey ? store(stored.record(), stored.lost()) : stored;

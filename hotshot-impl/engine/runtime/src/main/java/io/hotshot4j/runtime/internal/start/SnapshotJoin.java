@@ -54,7 +54,9 @@ record SnapshotJoin(
     return own.filter(this::restoreStored).map(this::install);
   }
 
-  /** A false one must not stay: the node would serve it, and prune the blocks below it. */
+  /**
+   * Restores the stored snapshot, and returns whether that succeeded. An invalid snapshot is discarded, or the node would serve it and prune the blocks below it.
+   */
   private boolean restoreStored(SnapshotRecord record) {
     Restorer.Outcome outcome = restorer.apply(record);
     if (outcome == Restorer.Outcome.FALSE) {
@@ -64,7 +66,9 @@ record SnapshotJoin(
         throw new HotShotException("Cannot withdraw the snapshot: " + e.getMessage(), e);
       }
     } else if (outcome == Restorer.Outcome.FAILED && record.chunks().isEmpty()) {
-      snapshots.distrust(); // Only a restore verifies a whole snapshot.
+      // A snapshot that is not streamed is verified only by a successful restore, so this one may
+      // be invalid.
+      snapshots.distrust();
     }
     return outcome.isRestored();
   }
@@ -77,7 +81,9 @@ record SnapshotJoin(
         return Optional.of(install(next.get()));
       }
     }
-    Optional<BlockHeight> begun = beginWithStored(); // Its proof may have needed a peer's ends.
+    // Tries the stored snapshot again: its proof may have needed epoch ends that peers have
+    // supplied since.
+    Optional<BlockHeight> begun = beginWithStored();
     if (begun.isEmpty() && !fetch.isAbandoned()) {
       node.reports()
           .info(
@@ -91,12 +97,16 @@ record SnapshotJoin(
     return node.await(fetch.next(), "Cannot fetch a snapshot");
   }
 
-  /** After a crash, only a stored snapshot explains why the application is ahead of a chain. */
+  /**
+   * Stores a fetched snapshot and then restores it; puts the previous one back and returns false if the restore fails. Storing comes first because, after a crash, only a stored snapshot explains why the application is ahead of the chain.
+   */
   private boolean storeAndRestore(SnapshotRecord record) {
     try {
       Optional<SnapshotRecord> own = snapshots.load();
       if (isGenesis() || snapshots.isUnreadable()) {
-        snapshots.keep(record); // There is no way on without it, so it may use the disk's reserve.
+        // Skips the free-space check: the node cannot continue without this snapshot, so it may use
+        // the disk's reserve.
+        snapshots.keep(record);
       } else {
         snapshots.replaceBy(record);
       }
@@ -114,7 +124,9 @@ record SnapshotJoin(
     return height.equals(BlockHeight.GENESIS);
   }
 
-  /** Keeps the node from giving up its chain for a block that cannot descend from it. */
+  /**
+   * Throws a {@code ForkException} if a block cannot descend from the last decided one, so that the node does not abandon its chain for it.
+   */
   void requireNoFork(Block block) {
     if (!block.view().isAfter(last.view())) {
       throw new ForkException(

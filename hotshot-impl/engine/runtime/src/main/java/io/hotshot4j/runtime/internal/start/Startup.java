@@ -58,7 +58,9 @@ public final class Startup {
   /** The height that the application has reported, unless it was restored since. */
   private Optional<BlockHeight> kept = Optional.empty();
 
-  /** Stores whole snapshots on the {@code io} lane. */
+  /**
+   * Creates the startup steps of a node. Snapshots that are not streamed are written on the {@code io} lane.
+   */
   public Startup(NodeContext node, Lane io, Lane applicationLane) {
     this.node = node;
     this.components = node.components();
@@ -114,8 +116,7 @@ public final class Startup {
   }
 
   /**
-   * Returns the state in the application's database if that is ahead of the chain, unless a stored
-   * snapshot has put it there.
+   * Returns the state of the application's database if it is ahead of the stored chain, unless restoring a stored snapshot explains that.
    *
    * @throws DivergenceException if it claims to be the state of the genesis, but is another
    */
@@ -196,7 +197,9 @@ public final class Startup {
     listenEarly(optional && last.isAfter(BlockHeight.GENESIS));
     Optional<BlockHeight> begun;
     Epoch known;
-    do { // The members of a later epoch may have a snapshot where those asked have none.
+    // Repeats if a later epoch became known: its members may have a snapshot although those asked
+    // had none.
+    do {
       known = node.epochs().latest();
       begun = join(last, optional, known);
     } while (begun.isEmpty() && !settle(ends).equals(known));
@@ -207,7 +210,7 @@ public final class Startup {
   /**
    * Asks the peers whether the current epoch has ended, and stores the ends that they prove.
    *
-   * @return whether a peer has shown a certificate instead
+   * @return whether a peer has shown a valid quorum certificate, which proves that the network is not new
    */
   boolean inquire() {
     listenEarly(false); // Silence counts as an answer only once the transport has started.
@@ -223,8 +226,9 @@ public final class Startup {
   }
 
   private Optional<BlockHeight> join(BlockHeight last, boolean optional, Epoch known) {
-    // A stored stream is verified, so the application may have restored it, and cannot go back. If
-    // members still offer the same one, its stored chunks are used.
+    // Accepts no snapshot below a stored streamed one: that one is verified, so the application may
+    // have restored it, and cannot go back. If members still offer the same one, its stored chunks
+    // are used.
     long stored =
         snapshots instanceof StreamedSnapshots
             ? snapshots.load().map(record -> record.block().height().value()).orElse(0L) - 1
@@ -233,12 +237,15 @@ public final class Startup {
     SnapshotFetch fetch =
         fetch(new BlockHeight(Math.max(Math.max(stored, reached), last.value())), optional);
     node.onClose(fetch::close);
-    // The members that it asks may be about to stop, and each would cost a minute.
+    // Abandons the search when a later epoch becomes known: the members being asked may be about to
+    // stop, and each would cost a minute's timeout.
     fetch.abandonIf(() -> !node.epochs().latest().equals(known));
     StartupLoop.Task replies =
         (from, frame) -> {
           fetch.onFrame(from, frame);
-          return false; // The search has its own loop, because a running node uses it too.
+          // The startup loop need not wake: the search has its own loop, because a running node
+          // uses it too.
+          return false;
         };
     loop.add(replies);
     node.announce("asking the members for a snapshot");
@@ -307,9 +314,9 @@ public final class Startup {
   }
 
   /**
-   * Starts the transport before the node exists, unless that has been done.
+   * Starts the transport with the startup loop as its handler, before the replica exists, unless that has been done.
    *
-   * @param mayGoOn whether the start can continue without it
+   * @param mayGoOn whether startup may continue before the transport has connected
    */
   private void listenEarly(boolean mayGoOn) {
     if (!listening) {
@@ -348,7 +355,7 @@ public final class Startup {
   }
 
   /**
-   * Looks for snapshots of blocks above a height, once it is started.
+   * Creates a search for snapshots of blocks above a height. The caller must start it.
    *
    * @param optional whether the node can continue without one
    */
@@ -365,7 +372,9 @@ public final class Startup {
         node::announce);
   }
 
-  /** Checks the payload in a snapshot, which omits a dispersed one. */
+  /**
+   * Returns the check for the payload in a snapshot. With dispersed payloads, a snapshot must contain none.
+   */
   private PayloadCheck payloads() {
     return components.custody().isDispersed()
         ? (header, payload) -> payload.isEmpty()
@@ -380,7 +389,7 @@ public final class Startup {
         && components.supportsSnapshots()
         && lastDecided.isAfter(BlockHeight.GENESIS)
         && !log.keeps(BlockHeight.GENESIS.next())) {
-      snapshots.onLost(); // A pruned chain has had one.
+      snapshots.onLost(); // A pruned chain must once have had a snapshot, so it has been lost.
     }
     BlockHeight kept = kept(lastDecided);
     if (kept.isAfter(lastDecided)) {
@@ -428,8 +437,7 @@ public final class Startup {
   }
 
   /**
-   * From here on frames go to the node. One with a chain does not wait for a server, unless it is a
-   * quorum by itself: only the server can tell that another process has its key.
+   * Directs all further frames to the running node's handler, starting the transport if necessary. A node that has a chain does not wait for the transport to reach its server, unless the node is a quorum by itself: only the server can detect that another process uses the same key.
    */
   public void listen(InboundHandler frames) {
     boolean isAlone =

@@ -19,8 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Gets the block from which the replica resumes from other members, before the replica exists. That
- * is an unreadable last block, or the block at which the application's database stands.
+ * Fetches from other members, before the replica exists, the block at which the replica resumes. That is either an unreadable last decided block, or the block at the height of the application's database.
  */
 final class StartupBlockSearch implements StartupLoop.Task {
   private static final String FAILED = "Cannot fetch the block to resume from";
@@ -34,7 +33,9 @@ final class StartupBlockSearch implements StartupLoop.Task {
   /** Completes when the members seem to have pruned the block. */
   private final CompletableFuture<Void> pruned = new CompletableFuture<>();
 
-  /** Completes when all of them have said so. */
+  /**
+   * Completes with empty when all other members have reported that they have pruned the block.
+   */
   private final CompletableFuture<Optional<BlockLog.Decided>> prunedByAll =
       new CompletableFuture<>();
 
@@ -57,7 +58,9 @@ final class StartupBlockSearch implements StartupLoop.Task {
     this.search = new BlockSearch(node.net().ranges(), node::sources, height, readNanos, wake);
   }
 
-  /** Waits until the search has ended (false), or the members seem to have pruned the block. */
+  /**
+   * Waits until the members seem to have pruned the block (returns true) or the search has ended (returns false).
+   */
   boolean awaitPruned(StartupLoop loop) {
     loop.await(CompletableFuture.anyOf(ended, pruned), FAILED);
     return !ended.isDone();
@@ -94,7 +97,8 @@ final class StartupBlockSearch implements StartupLoop.Task {
     long now = node.nanoTime();
     if (!epoch.equals(node.epochs().latest())) {
       epoch = node.epochs().latest();
-      search.restart(); // An answer from that epoch could not be verified before.
+      // Asks again, because answers from the newly known epoch could not be verified before.
+      search.restart();
     }
     if (!ended.isDone()) {
       search.poll(now).forEach(answer -> take(answer.supplier(), answer.range()));

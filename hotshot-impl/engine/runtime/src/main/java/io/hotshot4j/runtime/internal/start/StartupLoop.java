@@ -17,9 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives frames and runs the tasks that need peers before the replica exists. It replies at once
- * that it has no snapshot, because in a new network all members ask each other. Frames that no task
- * keeps are dropped until the node itself listens.
+ * Receives frames and runs the startup tasks that need peers before the replica exists. It answers snapshot requests at once with "no snapshot", because in a new network all members ask each other. Frames that no task keeps are dropped until the running node takes over.
  */
 final class StartupLoop implements InboundHandler {
   /** A step of the start that exchanges frames with peers. */
@@ -33,7 +31,9 @@ final class StartupLoop implements InboundHandler {
     }
   }
 
-  /** No request for a snapshot is longer. */
+  /**
+   * An upper bound on the length of a snapshot request's frame.
+   */
   private static final int MAX_REQUEST_BYTES = 128;
 
   private final NodeContext node;
@@ -79,7 +79,9 @@ final class StartupLoop implements InboundHandler {
     node.scheduling().await(CompletableFuture.anyOf(turned, ended));
   }
 
-  /** Waits for a task's result, and fails with {@code otherwise} if any task has thrown. */
+  /**
+   * Waits for a task's result. If any task has thrown, fails with the message {@code otherwise}.
+   */
   <T> T await(CompletableFuture<T> result, String otherwise) {
     var unused = ended.thenAccept(result::completeExceptionally);
     loop.wake();
@@ -95,7 +97,9 @@ final class StartupLoop implements InboundHandler {
     return pause;
   }
 
-  /** From here on everything goes to the node. */
+  /**
+   * Ends the startup loop, and passes all further frames and peer changes to the running node's handler.
+   */
   void open(InboundHandler frames) {
     inside = frames;
     close();

@@ -16,11 +16,12 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the transport, which may need a server for that, and waits for it. On the thread that
- * starts the node.
+ * Starts the transport and waits until it has started, which may require connecting to a server. Runs on the thread that starts the node.
  */
 final class TransportStart {
-  /** Long enough for a server to refuse the node, so that wrong credentials fail the start. */
+  /**
+   * How long {@link #awaitBriefly} waits for the transport. It is long enough for a server to refuse the node, so that wrong credentials fail the start.
+   */
   private static final long GRACE_NANOS = 2_000_000_000L;
 
   private static final String WAITING = "waiting for the transport to connect";
@@ -108,7 +109,9 @@ final class TransportStart {
     }
   }
 
-  /** Any thread. */
+  /**
+   * Records and reports the transport's current connection problem, or that there is none. Thread-safe.
+   */
   private void onProblem(Optional<String> now) {
     node.net().connection().onProblem(now);
     synchronized (this) {

@@ -7,12 +7,16 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The result of a frame or a build, for the replica thread: an input or a task. */
+/**
+ * Work for the replica thread that results from a received frame or a built block: an input for the replica, or a task to run.
+ */
 public final class Arrival {
   private final @Nullable Input input;
   private final Supplier<List<Input>> keep;
 
-  /** The epoch that it was checked for, if that matters. */
+  /**
+   * The epoch for which the input was verified, or null if it is valid in any epoch.
+   */
   private @Nullable Epoch epoch;
 
   /**
@@ -26,7 +30,9 @@ public final class Arrival {
     this.keep = keep;
   }
 
-  /** An input with nothing to keep. */
+  /**
+   * Creates an input that comes with no payloads or shares to store.
+   */
   public Arrival(Input input) {
     this(input, List::of);
   }
@@ -41,7 +47,9 @@ public final class Arrival {
         });
   }
 
-  /** Marks this as useless to the replica of any other epoch. */
+  /**
+   * Restricts this arrival to the replica of the epoch for which it was verified, and returns it.
+   */
   Arrival onlyIn(Epoch checked) {
     epoch = checked;
     return this;
@@ -52,7 +60,9 @@ public final class Arrival {
     return epoch == null || epoch.equals(current);
   }
 
-  /** Returns whether {@link #keep} is all there is to do. */
+  /**
+   * Returns whether this is a task: there is no input for the replica, only the {@link #keep} action to run.
+   */
   public boolean isTask() {
     return input == null;
   }

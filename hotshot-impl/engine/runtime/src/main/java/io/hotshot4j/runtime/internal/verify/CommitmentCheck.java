@@ -15,8 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks payloads against headers and remembers the decoded ones of the message under way, so that
- * nothing is decoded or hashed twice. One for each lane.
+ * Checks payloads against their headers, and caches the decoded payloads of the message being verified, so that none is decoded or hashed twice. Each verification lane has its own instance.
  */
 public final class CommitmentCheck implements PayloadCheck {
   private final Application application;
@@ -32,7 +31,9 @@ public final class CommitmentCheck implements PayloadCheck {
     this.custody = custody;
   }
 
-  /** A check that remembers nothing. */
+  /**
+   * Returns a payload check that caches nothing between calls.
+   */
   public static PayloadCheck of(Application application, Genesis genesis, Custody custody) {
     Hash empty = application.commit(Payload.EMPTY);
     return (header, encoded) ->
@@ -73,7 +74,9 @@ public final class CommitmentCheck implements PayloadCheck {
     }
   }
 
-  /** A payload that matched since the last {@link #reset}. */
+  /**
+   * Returns the decoded payload for a header, if one has matched since the last {@link #reset}.
+   */
   Optional<Payload> payload(BlockHeader header) {
     return Optional.ofNullable(checked.get(header.payloadCommitment()));
   }

@@ -12,7 +12,7 @@ import io.hotshot4j.transport.PeerId;
 import java.util.List;
 
 /**
- * The membership, certificate verifier and custody of one epoch. Any thread.
+ * The membership, certificate verifier and custody (the assignment of payloads and shares to members) of one epoch. Thread-safe.
  *
  * @param isSupported whether this release implements the epoch's protocol version
  */

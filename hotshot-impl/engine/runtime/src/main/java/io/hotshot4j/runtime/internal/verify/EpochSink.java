@@ -10,9 +10,13 @@ public interface EpochSink {
   /** A peer has sent a message of another epoch than the latest known. On the replica thread. */
   default void onEpochSeen(PeerId from, Epoch epoch) {}
 
-  /** A peer has sent a message about the boundary. On the replica thread. */
+  /**
+   * Called when a peer has sent a message about the boundary between epochs. Runs on the replica thread.
+   */
   default void onEpochMessage(PeerId from, EpochMessage message) {}
 
-  /** A peer has asked for reports; the replica gets that too. Any thread. */
+  /**
+   * Called when a peer has asked for the reports it needs to rejoin. The replica also receives the request. May be called on any thread.
+   */
   default void onReportRequest(PeerId from) {}
 }

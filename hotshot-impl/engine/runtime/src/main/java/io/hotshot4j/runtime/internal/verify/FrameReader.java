@@ -91,7 +91,9 @@ public final class FrameReader {
       RequestSink requests,
       EpochSink boundary) {}
 
-  /** A reader with its own scratch memory; {@code behind} shows up to so many waiting frames. */
+  /**
+   * Creates a reader for one lane. {@code behind} returns up to the given number of frames that wait behind the current one.
+   */
   public FrameReader(Shared shared, IntFunction<List<Bytes>> behind) {
     this.shared = shared;
     this.behind = behind;
@@ -142,7 +144,9 @@ public final class FrameReader {
     }
   }
 
-  /** Ends are verified on the replica thread, which forged certificates must not keep busy. */
+  /**
+   * Throws if the end of the latest known epoch in this message has an invalid certificate. Epoch ends are fully verified on the replica thread, and this early check keeps forged ones from occupying it.
+   */
   private void requireCertified(EpochMessage.Ends ends) throws DecodeException {
     EpochParts latest = shared.epochs().parts(shared.epochs().latest());
     boolean isForged =
@@ -176,7 +180,8 @@ public final class FrameReader {
               .formatted(message.getClass().getSimpleName()));
     }
     if (message instanceof SnapshotResponse) {
-      return Optional.empty(); // The search for a snapshot has ended.
+      // Dropped: a response gets here only after the search for a snapshot has ended.
+      return Optional.empty();
     }
     if (message instanceof VidShare share) {
       return readShare(from, share);
@@ -218,7 +223,9 @@ public final class FrameReader {
     };
   }
 
-  /** A block of a past epoch can restore a payload. The replica does not need it. */
+  /**
+   * Verifies a block response from a past epoch and passes it to the payload retrieval, which may need it. The replica does not receive it.
+   */
   private void readOld(PeerId from, Message answer, EpochParts past) {
     if (answer instanceof BlockResponse) {
       CommitmentCheck check = commitmentCheck(past);
@@ -226,7 +233,9 @@ public final class FrameReader {
     }
   }
 
-  /** A proposal shows that its leader is not silent, however late it is. */
+  /**
+   * Returns the input that reports a message of a past view to the replica. A proposal from that view's leader also counts as a heartbeat, because it shows that the leader is alive, however late it is.
+   */
   private Arrival stale(PeerId from, ViewMessage message) {
     Input stale = new Input.Stale(from, message.view());
     return message instanceof Proposal && isLeader(from, message.view())
@@ -278,7 +287,9 @@ public final class FrameReader {
     return Optional.of(passed);
   }
 
-  /** Whether the root certificate stands in for that of the block's parent. */
+  /**
+   * Returns whether a response carries the epoch's root certificate in place of its parent's certificate. Such a response serves only to retrieve a dispersed payload.
+   */
   private boolean isForRetrievalOnly(BlockResponse response) {
     Leaf leaf = response.block().leaf();
     QuorumCertificate root = shared.epochs().parts(leaf.epoch()).membership().rootCertificate();

@@ -14,12 +14,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Verifies on several lanes. A peer always has the same lane, so its messages stay in order; a
- * frame counts against its queue until the replica has seen it, so verified messages are bounded
- * too.
+ * Verifies incoming frames on several lanes (threads). A peer always has the same lane, so its messages stay in order. A frame counts against its inbox's limit until the replica has seen it, so the verified messages are bounded too.
  */
 public final class LaneArrivals implements Arrivals {
-  /** How soon a lane looks again whether the next epoch has begun. */
+  /**
+   * The interval at which a lane checks whether the switch to the next epoch has finished.
+   */
   private static final long SWITCH_NANOS = 1_000_000L;
 
   private record Done(VerifyLane lane, Frame frame, Arrival arrival) {}

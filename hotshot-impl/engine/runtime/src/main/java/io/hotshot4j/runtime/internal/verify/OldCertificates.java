@@ -47,7 +47,9 @@ final class OldCertificates {
   private final TreeMap<View, Hash> certified = new TreeMap<>();
   private final TreeMap<View, TimedOutView> timedOut = new TreeMap<>();
 
-  /** The message without old certificates, or nothing if it brings nothing else. */
+  /**
+   * Returns the message without its obsolete certificates, or empty if nothing useful remains.
+   */
   Optional<Message> leaveOut(Message message, ReplicaProgress progress) {
     if (message instanceof Certificates pair) {
       Optional<TimeoutCertificate> tc = notOld(pair.highTc(), pair.highQc(), progress);
@@ -71,7 +73,9 @@ final class OldCertificates {
         : Optional.of(message);
   }
 
-  /** Keeps the certificates that justify a proposal: of its parent, and of the previous view. */
+  /**
+   * Returns a proposal without its obsolete certificates, or empty if nothing useful remains. The certificates that justify it, of its parent and of the previous view, are always kept.
+   */
   private Optional<Message> leaveOut(Proposal proposal, ReplicaProgress progress) {
     QuorumCertificate justify = proposal.justify();
     Optional<TimeoutCertificate> tc = proposal.timeoutCertificate();
@@ -125,7 +129,9 @@ final class OldCertificates {
             : known.equals(qc.leaf()));
   }
 
-  /** A timeout certificate unless it is old, with the quorum certificate that stays beside it. */
+  /**
+   * Returns the timeout certificate unless it is obsolete. {@code beside} is the quorum certificate that stays in the same message, so an equivalent one inside the timeout certificate is nothing new.
+   */
   private Optional<TimeoutCertificate> notOld(
       Optional<TimeoutCertificate> tc, QuorumCertificate beside, ReplicaProgress progress) {
     return tc.filter(

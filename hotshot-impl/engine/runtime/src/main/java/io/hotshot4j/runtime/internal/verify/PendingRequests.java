@@ -19,7 +19,9 @@ import java.util.Optional;
 public final class PendingRequests {
   private static final int CAPACITY = 256;
 
-  /** A block request, per peer, so that an answer without the payload does not exclude others. */
+  /**
+   * A request to one peer for one block. Requests are tracked per peer, so that one peer's answer without the payload does not exclude the others' answers.
+   */
   private record Asked(PeerId peer, Hash leaf) {}
 
   // Guarded by this.
@@ -48,7 +50,9 @@ public final class PendingRequests {
     return asked;
   }
 
-  /** Whether a message is no answer, or the answer to a request. */
+  /**
+   * Returns whether a message may be processed: a block response or a report must match an outstanding request, and any other message is admitted.
+   */
   synchronized boolean admits(PeerId from, Message message) {
     if (message instanceof BlockResponse response) {
       return blocks.containsKey(new Asked(from, response.block().commitment()));

@@ -15,13 +15,21 @@ import java.util.Optional;
 
 /** Classifies a message by whether it is worth verifying, given the replica's progress. */
 enum Triage {
-  /** It may matter. */
+  /**
+   * The message may affect the replica, and must be verified.
+   */
   VERIFY,
-  /** It is of a view that is over, and brings nothing new. */
+  /**
+   * The message belongs to a view that is over, and carries no new certificate.
+   */
   STALE,
-  /** It is too far ahead to be kept, and brings nothing new. */
+  /**
+   * The message is too far ahead to be kept, and carries no new certificate.
+   */
   TOO_FAR,
-  /** It is a commit vote that comes too late, which does not show that its sender is behind. */
+  /**
+   * The message is a commit vote that arrives too late to count. Unlike a stale message, it does not show that its sender is behind.
+   */
   SURPLUS;
 
   static Triage of(Message message, ReplicaProgress progress, Committee committee) {
@@ -69,8 +77,7 @@ enum Triage {
   }
 
   /**
-   * In a large committee, few members get an old timeout, and each of them must answer it. A much
-   * older certificate is not cached, so anyone could make this node verify it again and again.
+   * Returns whether a timeout for a past view must still be verified. In a large committee only a few members receive it, and each of them must answer. A timeout with a much older certificate is excluded: that certificate is not cached, so anyone could make this node verify it repeatedly.
    */
   private static boolean isForCollector(
       Timeout timeout, ReplicaProgress progress, Committee committee) {
@@ -79,7 +86,9 @@ enum Triage {
         && progress.highQc().value() - timeout.highQc().view().value() < Limits.VIEW_MEMORY;
   }
 
-  /** The replica joins such a member in any later view. The signer is not verified yet. */
+  /**
+   * Returns whether the signer is a member that is in every quorum, which the replica follows into any later view. The signer's index is not verified yet.
+   */
   private static boolean isFollowed(int signer, Committee committee) {
     return signer >= 0 && signer < committee.size() && committee.isInEveryQuorum(signer);
   }
