@@ -1,5 +1,7 @@
 /**
- * Verifiable information dispersal, as Reed-Solomon shares under a Merkle commitment. This module is not meant for applications that embed the library. Its exported types stay compatible, and new ones are internal.
+ * Verifiable information dispersal, as Reed-Solomon shares under a Merkle commitment. This module
+ * is not meant for applications that embed the library. Its exported types stay compatible, and new
+ * ones are internal.
  */
 module io.hotshot4j.vid {
   requires static transitive org.jspecify;

@@ -32,7 +32,8 @@ public interface EpochStatus {
   }
 
   /**
-   * Returns the other members, of the current committee or of the next one that the application has named, that this node's transport does not reach.
+   * Returns the other members, of the current committee or of the next one that the application has
+   * named, that this node's transport does not reach.
    */
   default List<PublicKey> unreachable() {
     return List.of();
@@ -64,7 +65,10 @@ public interface EpochStatus {
     Instant dueSince();
 
     /**
-     * Returns when this node stops waiting for the named members that are not ready, by its own clock. From then on, quorums of the current and of the named members are enough. Each member measures this waiting time by itself, and starts again after a restart. The time may have passed. The result is empty if all named members are ready.
+     * Returns when this node stops waiting for the named members that are not ready, by its own
+     * clock. From then on, quorums of the current and of the named members are enough. Each member
+     * measures this waiting time by itself, and starts again after a restart. The time may have
+     * passed. The result is empty if all named members are ready.
      */
     default Optional<Instant> patienceEnds() {
       return Optional.empty();
@@ -81,9 +85,7 @@ public interface EpochStatus {
     /** Returns the current and named members that are ready for this committee and version. */
     List<PublicKey> ready();
 
-    /**
-     * Returns the current and named members that are not ready for this committee and version.
-     */
+    /** Returns the current and named members that are not ready for this committee and version. */
     List<PublicKey> missing();
   }
 }

@@ -203,7 +203,9 @@ public interface HotShotNode extends AutoCloseable {
   default void requestBlock() {}
 
   /**
-   * Returns the first equivocation proof that this node has found for each member and epoch since its start, oldest first. A {@link NodeEvent.Equivocation} event follows each proof. Unlike that event, a proof is never dropped.
+   * Returns the first equivocation proof that this node has found for each member and epoch since
+   * its start, oldest first. A {@link NodeEvent.Equivocation} event follows each proof. Unlike that
+   * event, a proof is never dropped.
    */
   default List<EquivocationProof> equivocations() {
     return List.of();

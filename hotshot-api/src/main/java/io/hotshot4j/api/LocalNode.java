@@ -45,9 +45,7 @@ public interface LocalNode {
     return false;
   }
 
-  /**
-   * Returns whether the engine has completed its start with this transport. Thread-safe.
-   */
+  /** Returns whether the engine has completed its start with this transport. Thread-safe. */
   default boolean isRunning() {
     return false;
   }

@@ -33,7 +33,9 @@ public record NodeOptions(
   public static final long RETAIN_ALL = Long.MAX_VALUE;
 
   /**
-   * The value of {@link #retainedBlocks} or {@link #snapshotEvery} that makes the node decide by elapsed time and size instead of a block count. It is the default for a state machine. Automatic retention is not available with dispersed payloads.
+   * The value of {@link #retainedBlocks} or {@link #snapshotEvery} that makes the node decide by
+   * elapsed time and size instead of a block count. It is the default for a state machine.
+   * Automatic retention is not available with dispersed payloads.
    *
    * <p>The node retains the blocks of the last hour, up to 1 GiB or a quarter of the free disk
    * space, and in any case the last 64 MiB, and without snapshots the last 10,000 blocks. An

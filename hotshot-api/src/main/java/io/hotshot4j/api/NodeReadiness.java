@@ -51,7 +51,8 @@ public interface NodeReadiness {
     STALLED,
 
     /**
-     * The application {@linkplain io.hotshot4j.api.app.Application#unreadyReason reports} that it is not ready.
+     * The application {@linkplain io.hotshot4j.api.app.Application#unreadyReason reports} that it
+     * is not ready.
      */
     APPLICATION_NOT_READY,
     /** A {@link SigningHold} keeps the node from signing, as its chain may lack settled blocks. */
@@ -64,9 +65,7 @@ public interface NodeReadiness {
     RETRIEVING
   }
 
-  /**
-   * Returns why the node is or is not ready, in machine-readable form.
-   */
+  /** Returns why the node is or is not ready, in machine-readable form. */
   Reason reason();
 
   /** Returns a description for operators. Its wording may change between releases. */
@@ -83,7 +82,8 @@ public interface NodeReadiness {
   }
 
   /**
-   * Returns the readiness derived from a status alone: the node is ready if it is running, has rejoined and is connected. This ignores lag, so prefer {@link HotShotNode#readiness}.
+   * Returns the readiness derived from a status alone: the node is ready if it is running, has
+   * rejoined and is connected. This ignores lag, so prefer {@link HotShotNode#readiness}.
    */
   static NodeReadiness ignoringLag(NodeStatus status) {
     return ReadinessAnswer.ignoringLag(status);

@@ -6,7 +6,8 @@ import java.util.Objects;
 /** The implementation of {@link NodeReadiness}, and the answers that follow from a status. */
 record ReadinessAnswer(Reason reason, String detail) implements NodeReadiness {
   /**
-   * The number of certified blocks by which the application may trail while the node still counts as ready.
+   * The number of certified blocks by which the application may trail while the node still counts
+   * as ready.
    */
   private static final long CLOSE_BLOCKS = 8;
 
@@ -35,7 +36,8 @@ record ReadinessAnswer(Reason reason, String detail) implements NodeReadiness {
   }
 
   /**
-   * Describes the lack of a quorum. Appends the transport's connection problem if there is one, such as a refused connection, because the general advice would then mislead.
+   * Describes the lack of a quorum. Appends the transport's connection problem if there is one,
+   * such as a refused connection, because the general advice would then mislead.
    */
   private static String withoutQuorum(NodeStatus status) {
     return "waiting for a quorum of members, peers present: "

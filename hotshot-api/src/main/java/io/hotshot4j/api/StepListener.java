@@ -46,7 +46,8 @@ public interface StepListener {
   default void onSkipped(Hash transaction) {}
 
   /**
-   * Reports that this member has skipped its turn as leader, because a step takes it far longer than a quorum needs to vote: {@link Step#SYNC}, {@link Step#SIGN} or {@link Step#VALIDATE}.
+   * Reports that this member has skipped its turn as leader, because a step takes it far longer
+   * than a quorum needs to vote: {@link Step#SYNC}, {@link Step#SIGN} or {@link Step#VALIDATE}.
    */
   default void onStoodBack(Step cause) {}
 }

@@ -85,7 +85,8 @@ public abstract class ForwardingTransport implements ReportingTransport {
   }
 
   /**
-   * Passes the listener to the wrapped transport. If that is not a reporting transport, the listener is told once that there is no problem.
+   * Passes the listener to the wrapped transport. If that is not a reporting transport, the
+   * listener is told once that there is no problem.
    */
   @Override
   public void reportTo(Consumer<Optional<String>> listener) {

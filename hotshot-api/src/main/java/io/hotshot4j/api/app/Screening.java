@@ -11,7 +11,10 @@ import java.util.List;
  */
 public interface Screening {
   /**
-   * Filters the transactions that another node has forwarded, and returns those that the pool should hold, in their order. This replaces {@link Application#objectionTo} for them. A refusal need not be permanent, because the sender keeps the transaction and forwards it again. If this throws, it is called with each transaction alone, and an exception then counts as a refusal.
+   * Filters the transactions that another node has forwarded, and returns those that the pool
+   * should hold, in their order. This replaces {@link Application#objectionTo} for them. A refusal
+   * need not be permanent, because the sender keeps the transaction and forwards it again. If this
+   * throws, it is called with each transaction alone, and an exception then counts as a refusal.
    *
    * <p>An admitted copy is dropped once this node has skipped it in 8 of its own blocks.
    */

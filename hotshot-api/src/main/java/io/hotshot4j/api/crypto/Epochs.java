@@ -182,7 +182,9 @@ public final class Epochs implements EpochHistory {
   }
 
   /**
-   * Returns a hint for the error message if the committee's keys are not Ed25519 keys, or else an empty string. Most verifiers default to Ed25519, and then reject every certificate of another scheme.
+   * Returns a hint for the error message if the committee's keys are not Ed25519 keys, or else an
+   * empty string. Most verifiers default to Ed25519, and then reject every certificate of another
+   * scheme.
    */
   private static String schemeHint(Membership membership) {
     return membership.committee().member(0).key().encoded().length() == 32
@@ -202,7 +204,9 @@ public final class Epochs implements EpochHistory {
   }
 
   /**
-   * Returns whether a quorum of a known, supported epoch has signed the proof's certificate: its commit certificate if it has one, or else the child's quorum certificate. The leaves are not checked.
+   * Returns whether a quorum of a known, supported epoch has signed the proof's certificate: its
+   * commit certificate if it has one, or else the child's quorum certificate. The leaves are not
+   * checked.
    */
   public boolean isCertified(CommitProof proof) {
     return proof

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EquivocationProof {
   /**
-   * The statement types of which an honest member signs at most one per view. It may sign any number of statements of the other types.
+   * The statement types of which an honest member signs at most one per view. It may sign any
+   * number of statements of the other types.
    */
   private static final List<StatementType> EXCLUSIVE =
       List.of(

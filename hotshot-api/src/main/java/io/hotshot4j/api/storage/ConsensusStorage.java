@@ -134,7 +134,9 @@ public interface ConsensusStorage extends AutoCloseable {
   }
 
   /**
-   * Returns whether this storage keeps the epoch ends passed to {@link #keepEnd}; false by default. If not, the node reads the ends of past epochs from the decided blocks. It then prunes nothing above the first end, and uses no snapshot taken after that end.
+   * Returns whether this storage keeps the epoch ends passed to {@link #keepEnd}; false by default.
+   * If not, the node reads the ends of past epochs from the decided blocks. It then prunes nothing
+   * above the first end, and uses no snapshot taken after that end.
    */
   default boolean keepsEnds() {
     return false;

@@ -58,12 +58,15 @@ public interface StateBackend extends AutoCloseable {
   /**
    * One atomic change, which may cover many blocks.
    *
-   * @param expected the current head. Any other means that a second node writes to this backend, or that it has lost updates
+   * @param expected the current head. Any other means that a second node writes to this backend, or
+   *     that it has lost updates
    * @param head the new head, of at most 1 KiB, which differs from all earlier ones
    * @param height the height in that head, for display to operators
    * @param commitment the commitment in that head, for display to operators
-   * @param removed the ranges of ids to remove, which may be very large and may overlap or be unused
-   * @param added the records to add, possibly empty, by id. The ids are unused after the removal and may be negative
+   * @param removed the ranges of ids to remove, which may be very large and may overlap or be
+   *     unused
+   * @param added the records to add, possibly empty, by id. The ids are unused after the removal
+   *     and may be negative
    */
   record Update(
       Optional<Bytes> expected,

@@ -4,7 +4,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Describes the content of a block. The header of an epoch's last block also carries the next epoch's committee and protocol version, which are not a record component: read them with {@link #end}. The constructor drops them, so copy a header with {@link #withStateCommitment} or {@link #ending}.
+ * Describes the content of a block. The header of an epoch's last block also carries the next
+ * epoch's committee and protocol version, which are not a record component: read them with {@link
+ * #end}. The constructor drops them, so copy a header with {@link #withStateCommitment} or {@link
+ * #ending}.
  *
  * @param payloadCommitment the application's commitment to the payload
  * @param payloadLength the size of the encoded payload in bytes; 0 for the empty payload
@@ -29,7 +32,8 @@ public record BlockHeader(
   private static final String TAG = "hotshot4j/header";
 
   /**
-   * The flag that is set in the encoded length of the application data if a {@link NextEpoch} follows that data.
+   * The flag that is set in the encoded length of the application data if a {@link NextEpoch}
+   * follows that data.
    */
   private static final int ENDS_EPOCH = 1 << 31;
 

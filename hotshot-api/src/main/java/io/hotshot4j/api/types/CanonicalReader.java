@@ -39,9 +39,7 @@ public final class CanonicalReader {
     return within(i32(), limit, what);
   }
 
-  /**
-   * Returns the value if it is between 0 and the limit, and throws otherwise.
-   */
+  /** Returns the value if it is between 0 and the limit, and throws otherwise. */
   static int within(int value, int limit, String what) throws DecodeException {
     if (value < 0 || value > limit) {
       throw new DecodeException(

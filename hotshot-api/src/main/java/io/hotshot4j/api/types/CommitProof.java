@@ -5,18 +5,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Proves that a leaf is final. Despite its type, {@code childQc} may hold a commit certificate, so use {@link #quorumCertificate} and {@link #commitCertificate} instead.
+ * Proves that a leaf is final. Despite its type, {@code childQc} may hold a commit certificate, so
+ * use {@link #quorumCertificate} and {@link #commitCertificate} instead.
  *
- * <p>A proof consists of the path from that leaf to a directly decided leaf, and one certificate. There are two forms with the same encoding:
+ * <p>A proof consists of the path from that leaf to a directly decided leaf, and one certificate.
+ * There are two forms with the same encoding:
  *
  * <ul>
- * <li>The directly decided leaf has a child in the very next view, and the child has a {@link #quorumCertificate}. The child itself need not be on the decided chain.
- * <li>From protocol version 2, the directly decided leaf has a {@link #commitCertificate}.
+ *   <li>The directly decided leaf has a child in the very next view, and the child has a {@link
+ *       #quorumCertificate}. The child itself need not be on the decided chain.
+ *   <li>From protocol version 2, the directly decided leaf has a {@link #commitCertificate}.
  * </ul>
  *
  * @param path the chain from the proven leaf to the directly decided one; usually a single leaf
- * @param child the leaf that the certificate is for: the child, or in the second form the directly decided leaf itself
- * @param childQc the child's certificate. In the second form it holds the fields of the commit certificate, and does not verify as a quorum certificate
+ * @param child the leaf that the certificate is for: the child, or in the second form the directly
+ *     decided leaf itself
+ * @param childQc the child's certificate. In the second form it holds the fields of the commit
+ *     certificate, and does not verify as a quorum certificate
  */
 public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc) {
   /**
@@ -33,9 +38,7 @@ public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc
     }
   }
 
-  /**
-   * Returns a proof that consists of a path and the commit certificate of the path's last leaf.
-   */
+  /** Returns a proof that consists of a path and the commit certificate of the path's last leaf. */
   public static CommitProof of(List<Leaf> path, CommitCertificate certificate) {
     if (path.isEmpty()) {
       throw new IllegalArgumentException("a path must have 1 to " + MAX_PATH + " leaves");
@@ -52,14 +55,16 @@ public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc
   }
 
   /**
-   * Returns the quorum certificate of the directly decided leaf's child, or empty if this proof has a commit certificate instead.
+   * Returns the quorum certificate of the directly decided leaf's child, or empty if this proof has
+   * a commit certificate instead.
    */
   public Optional<QuorumCertificate> quorumCertificate() {
     return hasChild() ? Optional.of(childQc) : Optional.empty();
   }
 
   /**
-   * Returns the directly decided leaf's commit certificate, or empty if this proof has a child's quorum certificate instead.
+   * Returns the directly decided leaf's commit certificate, or empty if this proof has a child's
+   * quorum certificate instead.
    */
   public Optional<CommitCertificate> commitCertificate() {
     return hasChild()
@@ -88,21 +93,25 @@ public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc
   }
 
   /**
-   * Returns whether the given leaf is the {@link #subject}, the leaf that this proves final. A proof for a descendant proves a leaf only together with the blocks in between.
+   * Returns whether the given leaf is the {@link #subject}, the leaf that this proves final. A
+   * proof for a descendant proves a leaf only together with the blocks in between.
    */
   public boolean isAbout(Hash leaf) {
     return subject().commitment().equals(leaf);
   }
 
   /**
-   * Returns whether a block is this proof's {@link #subject} and the proof has a form that can decide it. A commit certificate never decides a block that ends an epoch.
+   * Returns whether a block is this proof's {@link #subject} and the proof has a form that can
+   * decide it. A commit certificate never decides a block that ends an epoch.
    */
   public boolean fits(Block block) {
     return isAbout(block.commitment()) && (hasChild() || block.header().end().isEmpty());
   }
 
   /**
-   * Returns whether the leaves form a chain in the certificate's epoch, the certificate is for {@code child}, and the subject is not a closing block. If the certificate is also valid, the subject is final.
+   * Returns whether the leaves form a chain in the certificate's epoch, the certificate is for
+   * {@code child}, and the subject is not a closing block. If the certificate is also valid, the
+   * subject is final.
    */
   public boolean isLinked() {
     for (int i = 1; i < path.size(); i++) {

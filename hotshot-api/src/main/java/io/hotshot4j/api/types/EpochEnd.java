@@ -29,7 +29,8 @@ public record EpochEnd(Block block, List<Leaf> closing, QuorumCertificate certif
   }
 
   /**
-   * Returns the epoch end for a decided block and its proof, or empty if the block does not end its epoch or the proof does not fit the block.
+   * Returns the epoch end for a decided block and its proof, or empty if the block does not end its
+   * epoch or the proof does not fit the block.
    */
   public static Optional<EpochEnd> of(Block block, CommitProof proof) {
     if (block.header().end().isEmpty() || !proof.fits(block)) {

@@ -26,17 +26,21 @@ public record Genesis(
     Hash initialState) {
 
   /**
-   * How the leader of a view is chosen. The constants also encode the first epoch's protocol version, and differ in nothing else. Use {@link Genesis#protocolVersion} to read the version, and {@link Genesis#withProtocolVersion} to set it.
+   * How the leader of a view is chosen. The constants also encode the first epoch's protocol
+   * version, and differ in nothing else. Use {@link Genesis#protocolVersion} to read the version,
+   * and {@link Genesis#withProtocolVersion} to set it.
    */
   public enum Leaders {
     /** Members take turns, each in proportion to its stake. */
     ROUND_ROBIN,
     /**
-     * The schedule of {@link #ROUND_ROBIN}, in a network that starts with protocol version 2. Use {@link Genesis#withProtocolVersion} to select it.
+     * The schedule of {@link #ROUND_ROBIN}, in a network that starts with protocol version 2. Use
+     * {@link Genesis#withProtocolVersion} to select it.
      */
     ROUND_ROBIN_V2,
     /**
-     * The schedule of {@link #ROUND_ROBIN}, in a network that starts with protocol version 3. Use {@link Genesis#withProtocolVersion} to select it.
+     * The schedule of {@link #ROUND_ROBIN}, in a network that starts with protocol version 3. Use
+     * {@link Genesis#withProtocolVersion} to select it.
      */
     ROUND_ROBIN_V3
   }
@@ -289,7 +293,9 @@ public record Genesis(
   }
 
   /**
-   * Returns whether the protocol version is 1 and the initial state is zero. The encoding then omits these two fields, which otherwise follow the application data, so that each genesis has one encoding.
+   * Returns whether the protocol version is 1 and the initial state is zero. The encoding then
+   * omits these two fields, which otherwise follow the application data, so that each genesis has
+   * one encoding.
    */
   private boolean hasDefaultTail() {
     return protocolVersion() == SigningDomain.PROTOCOL_VERSION && initialState.equals(Hash.ZERO);

@@ -124,7 +124,8 @@ public final class Membership {
   }
 
   /**
-   * Returns whether the epoch has a DA committee and protocol version 3 or later. Its members then sign, for settlement, their verdicts on whether each dispersed payload is valid.
+   * Returns whether the epoch has a DA committee and protocol version 3 or later. Its members then
+   * sign, for settlement, their verdicts on whether each dispersed payload is valid.
    */
   public boolean hasSettlementTree() {
     return genesis.availability().isDispersed()
@@ -132,7 +133,8 @@ public final class Membership {
   }
 
   /**
-   * Returns whether the epoch's protocol version allows settling on L1, following L1 and taking snapshots. That is always so without a DA committee, and from version 3 on with one.
+   * Returns whether the epoch's protocol version allows settling on L1, following L1 and taking
+   * snapshots. That is always so without a DA committee, and from version 3 on with one.
    */
   public boolean supportsSettlement() {
     return !genesis.availability().isDispersed() || hasSettlementTree();
@@ -161,7 +163,9 @@ public final class Membership {
   }
 
   /**
-   * Returns the leader of each view between a block of this epoch and its parent, in order. Those leaders have no block in the chain, whether or not that is their fault. The result is empty for the network's first block, and for a gap of more than 256 views, as after a forced rejoin.
+   * Returns the leader of each view between a block of this epoch and its parent, in order. Those
+   * leaders have no block in the chain, whether or not that is their fault. The result is empty for
+   * the network's first block, and for a gap of more than 256 views, as after a forced rejoin.
    */
   public List<Proposer> missedLeaders(View parent, View block) {
     if (parent.equals(View.GENESIS) || block.value() - parent.value() - 1 > MAX_MISSED_VIEWS) {

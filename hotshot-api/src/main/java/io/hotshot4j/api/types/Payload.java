@@ -16,7 +16,8 @@ public final class Payload {
   private final List<Transaction> transactions;
 
   /**
-   * The cached Merkle root, computed on first use. Threads that race to compute it get the same value.
+   * The cached Merkle root, computed on first use. Threads that race to compute it get the same
+   * value.
    */
   private @Nullable Hash merkleRoot;
 

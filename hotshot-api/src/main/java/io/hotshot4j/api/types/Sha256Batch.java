@@ -16,22 +16,23 @@ import java.util.function.LongSupplier;
  */
 final class Sha256Batch {
   /**
-   * The minimum number of messages to hash in parallel lanes. Loops over fewer lanes spend most of their time outside of vector instructions.
+   * The minimum number of messages to hash in parallel lanes. Loops over fewer lanes spend most of
+   * their time outside of vector instructions.
    */
   static final int FEWEST_LANES = 80;
 
-  /**
-   * The maximum number of message groups between two trials of the slower hashing method.
-   */
+  /** The maximum number of message groups between two trials of the slower hashing method. */
   private static final int TRIAL_PERIOD = 64;
 
   /**
-   * The factor by which a recorded best time grows with each new measurement. Old times must fade, because the JIT compiler may replace code with slower code.
+   * The factor by which a recorded best time grows with each new measurement. Old times must fade,
+   * because the JIT compiler may replace code with slower code.
    */
   private static final float AGEING = 1.02f;
 
   /**
-   * Each thread's reusable lane buffers. The reference is weak, because a host's thread would otherwise keep the library's classes loaded.
+   * Each thread's reusable lane buffers. The reference is weak, because a host's thread would
+   * otherwise keep the library's classes loaded.
    */
   private static final ThreadLocal<WeakReference<Sha256Lanes>> SCRATCH =
       ThreadLocal.withInitial(() -> new WeakReference<>(new Sha256Lanes()));
@@ -45,9 +46,7 @@ final class Sha256Batch {
   private volatile float bestInLanes;
   private volatile float bestOneByOne;
 
-  /**
-   * Creates a hasher that puts this prefix byte before each message.
-   */
+  /** Creates a hasher that puts this prefix byte before each message. */
   Sha256Batch(int prefix, LongSupplier nanoTime) {
     this.prefix = (byte) prefix;
     this.nanoTime = nanoTime;
@@ -82,14 +81,17 @@ final class Sha256Batch {
   }
 
   /**
-   * Returns whether hashing in parallel lanes has recently been at least as fast as hashing one by one.
+   * Returns whether hashing in parallel lanes has recently been at least as fast as hashing one by
+   * one.
    */
   boolean prefersLanes() {
     return bestInLanes <= bestOneByOne;
   }
 
   /**
-   * Returns whether a group of messages, counted from 1, is a trial: one that is hashed with the slower method to time it again. The first trials are close together, because lanes are slower until they have run often enough to be JIT-compiled.
+   * Returns whether a group of messages, counted from 1, is a trial: one that is hashed with the
+   * slower method to time it again. The first trials are close together, because lanes are slower
+   * until they have run often enough to be JIT-compiled.
    */
   static boolean isTrial(long group) {
     return group % Math.max(4, Math.min(Long.highestOneBit(group) / 4, TRIAL_PERIOD)) == 0;
@@ -137,7 +139,8 @@ final class Sha256Batch {
   }
 
   /**
-   * Returns the new best time: the lower of the aged best time and the latest measurement. A best time of 0 means that the method has not been measured, and makes it the next to be tried.
+   * Returns the new best time: the lower of the aged best time and the latest measurement. A best
+   * time of 0 means that the method has not been measured, and makes it the next to be tried.
    */
   private static float better(float best, float time) {
     return best > 0 ? Math.min(best * AGEING, time) : time;
@@ -150,7 +153,8 @@ final class Sha256Batch {
   }
 
   /**
-   * Returns one entry per message, sorted by descending number of SHA-256 blocks. Each entry has the message's index in its low 32 bits, and the negated block count in its high 32 bits.
+   * Returns one entry per message, sorted by descending number of SHA-256 blocks. Each entry has
+   * the message's index in its low 32 bits, and the negated block count in its high 32 bits.
    */
   private static long[] longestFirst(Bytes[] messages) {
     long[] order = new long[messages.length];

@@ -23,7 +23,8 @@ import java.util.stream.IntStream;
  */
 final class Sha256Lanes {
   /**
-   * The maximum number of messages hashed side by side. More lanes spread the cost of starting a loop, but fit less well into the cache.
+   * The maximum number of messages hashed side by side. More lanes spread the cost of starting a
+   * loop, but fit less well into the cache.
    */
   static final int LANES = 512;
 
@@ -32,7 +33,8 @@ final class Sha256Lanes {
   private static final byte[] ZEROS = new byte[BLOCK];
 
   /**
-   * The length of each per-lane array. The padding makes an array, with its header, a multiple of a cache line, so that all are aligned alike.
+   * The length of each per-lane array. The padding makes an array, with its header, a multiple of a
+   * cache line, so that all are aligned alike.
    */
   private static final int ROW = LANES + 12;
 
@@ -49,14 +51,16 @@ final class Sha256Lanes {
   private final int[] loaded = new int[16 * ROW];
 
   /**
-   * The loops of the 64 rounds, in order. They are called through an interface so that the JIT compiler compiles each separately; if inlined, they may not be vectorized.
+   * The loops of the 64 rounds, in order. They are called through an interface so that the JIT
+   * compiler compiles each separately; if inlined, they may not be vectorized.
    */
   private final IntConsumer[] rounds = rounds();
 
   private final byte[] edge = new byte[BLOCK];
 
   /**
-   * A sink for the bytes that {@code prefetch} reads, so that the compiler does not eliminate those loads. The value is meaningless.
+   * A sink for the bytes that {@code prefetch} reads, so that the compiler does not eliminate those
+   * loads. The value is meaningless.
    */
   int prefetched;
 
@@ -95,7 +99,8 @@ final class Sha256Lanes {
   }
 
   /**
-   * Loads the next blocks of each message into the CPU cache, one message at a time. Memory is slow if the reads alternate between messages after every block.
+   * Loads the next blocks of each message into the CPU cache, one message at a time. Memory is slow
+   * if the reads alternate between messages after every block.
    */
   private void prefetch(Bytes[] messages, int from, int lanes) {
     int any = 0;
@@ -202,9 +207,7 @@ final class Sha256Lanes {
     }
   }
 
-  /**
-   * Replaces h with the temporary word T1 of FIPS 180-4, in each lane.
-   */
+  /** Replaces h with the temporary word T1 of FIPS 180-4, in each lane. */
   private static void choose(int[] e, int[] f, int[] g, int[] h, int[] w, int k, int lanes) {
     for (int i = 0; i < lanes; i++) {
       int x = e[i];

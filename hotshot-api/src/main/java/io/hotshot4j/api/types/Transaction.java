@@ -14,9 +14,7 @@ public final class Transaction {
 
   private final Bytes bytes;
 
-  /**
-   * The cached hash, computed on first use. Threads that race to compute it get the same value.
-   */
+  /** The cached hash, computed on first use. Threads that race to compute it get the same value. */
   private @Nullable Hash hash;
 
   private Transaction(Bytes bytes) {

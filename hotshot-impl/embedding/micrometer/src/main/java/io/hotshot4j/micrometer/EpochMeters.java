@@ -23,11 +23,14 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The metrics of the epoch, and those tagged with a member's key. The latter are removed once they no longer apply, so their number does not grow with membership changes. Equivocation counters are kept for a limited number of former members. Thread-safe.
+ * The metrics of the epoch, and those tagged with a member's key. The latter are removed once they
+ * no longer apply, so their number does not grow with membership changes. Equivocation counters are
+ * kept for a limited number of former members. Thread-safe.
  */
 final class EpochMeters {
   /**
-   * The most members that get a {@code change.unready} gauge. The full count of unready members is a separate metric.
+   * The most members that get a {@code change.unready} gauge. The full count of unready members is
+   * a separate metric.
    */
   private static final int MAX_UNREADY = 100;
 
@@ -42,7 +45,8 @@ final class EpochMeters {
   private final Supplier<Optional<EpochStatus>> status;
 
   /**
-   * The vote counter of each member. The map is concurrent because consensus threads update it and must not wait for this object's lock.
+   * The vote counter of each member. The map is concurrent because consensus threads update it and
+   * must not wait for this object's lock.
    */
   private final Map<PublicKey, Counter> votes = new ConcurrentHashMap<>();
 
@@ -163,7 +167,9 @@ final class EpochMeters {
   }
 
   /**
-   * Refreshes the per-member metrics when an epoch begins or a change is due, and on any other event at most once a second. The latter is needed because events may be lost, and none reports that a member has become ready.
+   * Refreshes the per-member metrics when an epoch begins or a change is due, and on any other
+   * event at most once a second. The latter is needed because events may be lost, and none reports
+   * that a member has become ready.
    */
   synchronized void onEvent(NodeEvent event) {
     if (event instanceof NodeEvent.EpochBegun begun) {

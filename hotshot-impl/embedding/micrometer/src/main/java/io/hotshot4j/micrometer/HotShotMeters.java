@@ -26,9 +26,13 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's metrics, with the prefix {@code hotshot.}. Register them with {@code HotShotMeters.of(node).bindTo(registry)}. Gauges report NaN while there is no node.
+ * A node's metrics, with the prefix {@code hotshot.}. Register them with {@code
+ * HotShotMeters.of(node).bindTo(registry)}. Gauges report NaN while there is no node.
  *
- * <p>Failed views are counted per leader and equivocations per member. Both counts come from the node's lossy event stream, so they may miss a few events under heavy load. A member's counters are removed when it leaves the committee, except that equivocation counts are kept for up to 100 former members.
+ * <p>Failed views are counted per leader and equivocations per member. Both counts come from the
+ * node's lossy event stream, so they may miss a few events under heavy load. A member's counters
+ * are removed when it leaves the committee, except that equivocation counts are kept for up to 100
+ * former members.
  */
 public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEvent> {
   private final Supplier<Optional<NodeStatus>> status;
@@ -38,7 +42,8 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   private final Map<MeterRegistry, StepListener> steps = new ConcurrentHashMap<>();
 
   /**
-   * Supplies the latest engine. Set by {@code of} and {@code following}; empty if a constructor was called directly.
+   * Supplies the latest engine. Set by {@code of} and {@code following}; empty if a constructor was
+   * called directly.
    */
   private volatile Optional<Supplier<HotShotNode>> engine = Optional.empty();
 
@@ -59,7 +64,8 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   }
 
   /**
-   * Creates all metrics except the epoch metrics, for a node that may be replaced. Subscribe them to each new node's events.
+   * Creates all metrics except the epoch metrics, for a node that may be replaced. Subscribe them
+   * to each new node's events.
    *
    * @param status supplies the current node's status, or empty if there is no node
    * @param ready tells whether there is a node and it is {@linkplain HotShotNode#readiness ready}

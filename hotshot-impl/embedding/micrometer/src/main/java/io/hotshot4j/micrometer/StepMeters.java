@@ -20,9 +20,7 @@ import java.util.stream.IntStream;
  * Thread-safe.
  */
 final class StepMeters implements StepListener {
-  /**
-   * The number of histogram buckets. Their bounds double from 125 µs to 33 s.
-   */
+  /** The number of histogram buckets. Their bounds double from 125 µs to 33 s. */
   private static final int BUCKETS = 19;
 
   private final Map<Step, Timer> timers = new EnumMap<>(Step.class);

@@ -8,7 +8,8 @@ import java.nio.file.Path;
 import java.util.function.ToLongFunction;
 
 /**
- * Measures the disk that holds a node's home directory. A node leaves the network when free space falls below the reserve, because a clean stop needs some space and failed writes lose data.
+ * Measures the disk that holds a node's home directory. A node leaves the network when free space
+ * falls below the reserve, because a clean stop needs some space and failed writes lose data.
  */
 public interface Disk {
   /** Returns the bytes that this process can still write. */
@@ -48,7 +49,8 @@ public interface Disk {
   }
 
   /**
-   * Returns a disk size through {@code java.io.File}, or 0 on any failure. Unlike {@code FileStore}, this does not read the mount table.
+   * Returns a disk size through {@code java.io.File}, or 0 on any failure. Unlike {@code
+   * FileStore}, this does not read the mount table.
    */
   private static long quickly(Path directory, ToLongFunction<File> size) {
     return directory.getFileSystem().equals(FileSystems.getDefault())

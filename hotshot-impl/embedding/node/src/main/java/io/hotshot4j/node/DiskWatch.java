@@ -20,7 +20,8 @@ final class DiskWatch implements Runnable, AutoCloseable {
   private static final NodeLog LOG = new NodeLog(DiskWatch.class);
 
   /**
-   * The number of disk checks to wait after a failed attempt to free space, before the next attempt.
+   * The number of disk checks to wait after a failed attempt to free space, before the next
+   * attempt.
    */
   private static final int RETRY_CHECKS = 10;
 
@@ -52,7 +53,8 @@ final class DiskWatch implements Runnable, AutoCloseable {
   private Space space = Space.ENOUGH;
 
   /**
-   * The number of disk checks until the node is next asked to free space; negative once it has done so.
+   * The number of disk checks until the node is next asked to free space; negative once it has done
+   * so.
    */
   private int untilReclaim;
 
@@ -79,7 +81,9 @@ final class DiskWatch implements Runnable, AutoCloseable {
   }
 
   /**
-   * Returns whether a full disk caused the failure, and if so suspends the node. If there is enough space to resume, the failing node may have released it, so the disk is still blamed; but not twice in a row, because damaged files would fail again.
+   * Returns whether a full disk caused the failure, and if so suspends the node. If there is enough
+   * space to resume, the failing node may have released it, so the disk is still blamed; but not
+   * twice in a row, because damaged files would fail again.
    */
   boolean isToBlameFor(Throwable failure) {
     try {

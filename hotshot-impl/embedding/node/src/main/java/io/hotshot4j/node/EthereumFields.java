@@ -25,9 +25,7 @@ import java.util.Set;
 public class EthereumFields implements Extension {
   private final Optional<Verifier> scheme;
 
-  /**
-   * Creates the extension, which parses members' keys without converting them.
-   */
+  /** Creates the extension, which parses members' keys without converting them. */
   public EthereumFields() {
     scheme = Optional.empty();
   }

@@ -13,7 +13,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The consensus storage in a node's home directory. Recovery checks that the stored state was written with this node's genesis and key.
+ * The consensus storage in a node's home directory. Recovery checks that the stored state was
+ * written with this node's genesis and key.
  */
 final class HomeStorage extends ForwardingStorage {
   private static final NodeLog LOG = new NodeLog(HomeStorage.class);
@@ -30,7 +31,8 @@ final class HomeStorage extends ForwardingStorage {
   }
 
   /**
-   * Recovers the state, and checks its safety record against this node's genesis and key. The engine makes the same checks, but cannot name the files in its messages.
+   * Recovers the state, and checks its safety record against this node's genesis and key. The
+   * engine makes the same checks, but cannot name the files in its messages.
    */
   @Override
   public RecoveredState recover() throws IOException {
@@ -46,7 +48,8 @@ final class HomeStorage extends ForwardingStorage {
   }
 
   /**
-   * Throws if the record belongs to another genesis, or has votes of another key. Only warns about another key that has signed nothing, because such a node may get a new key.
+   * Throws if the record belongs to another genesis, or has votes of another key. Only warns about
+   * another key that has signed nothing, because such a node may get a new key.
    */
   private void check(StoredRecords.Signed signed) throws IOException {
     ownership.requireGenesis(signed, genesis);

@@ -56,7 +56,8 @@ public final class Node implements AutoCloseable {
   private final Mutex transition;
 
   /**
-   * Held while a run starts or an extension uses the storage. A run that is closed while its engine starts keeps the storage open until that start is over.
+   * Held while a run starts or an extension uses the storage. A run that is closed while its engine
+   * starts keeps the storage open until that start is over.
    */
   private final Mutex storageUse;
 
@@ -167,7 +168,8 @@ public final class Node implements AutoCloseable {
   /** Reacts to the runs and to the disk watch. */
   private final class Events implements Run.Outcome, DiskWatch.Watched {
     /**
-     * Reports the start step as the reason why no engine runs. Only during the first start: later, the reason for leaving the network is more informative.
+     * Reports the start step as the reason why no engine runs. Only during the first start: later,
+     * the reason for leaving the network is more informative.
      */
     @Override
     public void starting(String step) {
@@ -207,7 +209,8 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Leaves the network because another process has this key, and begins a run that waits until the CDN server admits it. Two processes with one key would sign conflicting votes.
+     * Leaves the network because another process has this key, and begins a run that waits until
+     * the CDN server admits it. Two processes with one key would sign conflicting votes.
      */
     @Override
     public void displaced(Run displaced, String reason) {
@@ -346,7 +349,8 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Sets how each run opens its storage, in place of the home's. The home's free disk space is then no longer monitored by default.
+     * Sets how each run opens its storage, in place of the home's. The home's free disk space is
+     * then no longer monitored by default.
      */
     public Builder storage(Supplier<? extends ConsensusStorage> factory) {
       storage = Optional.of(factory);
@@ -393,7 +397,8 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Registers a resource that all runs share. It is closed once the node is closed or has failed to start.
+     * Registers a resource that all runs share. It is closed once the node is closed or has failed
+     * to start.
      */
     public Builder own(AutoCloseable resource) {
       open.add(resource);

@@ -58,7 +58,8 @@ public interface NodeExtension {
   default void prepare(Node.Builder node) {}
 
   /**
-   * Returns this extension, or a component that it shares with other extensions, if it is an instance of the given type.
+   * Returns this extension, or a component that it shares with other extensions, if it is an
+   * instance of the given type.
    */
   default <T> Optional<T> find(Class<T> type) {
     return Optional.of(this).filter(type::isInstance).map(type::cast);
@@ -88,7 +89,10 @@ public interface NodeExtension {
   }
 
   /**
-   * Returns whether this extension keeps state that it derives from every block; false by default. If true, the node refuses to skip ahead to the height of a {@link io.hotshot4j.api.app.DurableApplication}'s database. It also refuses if {@link #wrapApplication} returns a wrapper that is not a {@code DurableApplication}.
+   * Returns whether this extension keeps state that it derives from every block; false by default.
+   * If true, the node refuses to skip ahead to the height of a {@link
+   * io.hotshot4j.api.app.DurableApplication}'s database. It also refuses if {@link
+   * #wrapApplication} returns a wrapper that is not a {@code DurableApplication}.
    */
   default boolean keepsChainState() {
     return false;

@@ -39,13 +39,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeHome implements AutoCloseable {
   /**
-   * The number of attempts to lock the home, spread over about a second. Retries are needed because {@link #isInUse} briefly holds the lock.
+   * The number of attempts to lock the home, spread over about a second. Retries are needed because
+   * {@link #isInUse} briefly holds the lock.
    */
   private static final int ATTEMPTS = 20;
 
-  /**
-   * The names of a home's files and directories. Only a sequencer has the last two.
-   */
+  /** The names of a home's files and directories. Only a sequencer has the last two. */
   private static final List<String> PARTS =
       List.of("key.pem", "genesis.json", "consensus", "query", "accepted.log");
 
@@ -147,7 +146,8 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Returns whether the consensus storage is locked. A state machine node of an earlier release locks only its storage, not the home.
+   * Returns whether the consensus storage is locked. A state machine node of an earlier release
+   * locks only its storage, not the home.
    */
   private boolean isStorageInUse() {
     return isHeld(consensus(), "LOCK");
@@ -163,7 +163,9 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Returns whether the directory is missing or empty. Names that start with a dot, {@code lost+found} and lock files are ignored: a new file system, a new user's home directory or a refused start leaves those.
+   * Returns whether the directory is missing or empty. Names that start with a dot, {@code
+   * lost+found} and lock files are ignored: a new file system, a new user's home directory or a
+   * refused start leaves those.
    */
   public boolean isUnused() {
     requireNoObstacle();
@@ -180,7 +182,8 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Throws if the path to one of the home's parts is unusable, for example through a dangling link. Such a part is on a disk that is not mounted, and must not be treated as missing.
+   * Throws if the path to one of the home's parts is unusable, for example through a dangling link.
+   * Such a part is on a disk that is not mounted, and must not be treated as missing.
    */
   private void requireNoObstacle() {
     for (String part : PARTS) {
@@ -218,7 +221,8 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Returns the reason why the stored blocks must not be used, if a restore or an import with a checkpoint is unfinished; otherwise empty.
+   * Returns the reason why the stored blocks must not be used, if a restore or an import with a
+   * checkpoint is unfinished; otherwise empty.
    */
   public Optional<String> unfinishedImport() {
     try {
@@ -279,7 +283,8 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Returns whether the storage holds only an imported chain. Its safety record then names no key, unlike that of a restored backup or of a member.
+   * Returns whether the storage holds only an imported chain. Its safety record then names no key,
+   * unlike that of a restored backup or of a member.
    */
   private boolean isImport() throws IOException {
     if (of(consensus()).isUnused()) {

@@ -16,7 +16,8 @@ import java.util.Optional;
  */
 public interface NodeRun extends LocalNode {
   /**
-   * Returns the node's key pair, from which other keys can be derived; empty if the node was given a crypto suite instead.
+   * Returns the node's key pair, from which other keys can be derived; empty if the node was given
+   * a crypto suite instead.
    */
   Optional<KeyPair> key();
 
@@ -53,7 +54,9 @@ public interface NodeRun extends LocalNode {
   NodeOptions options();
 
   /**
-   * Registers a resource to be closed at the end of this run, and returns it. Resources are closed in reverse order: those added after the engine's start are closed before the engine, and the others after it.
+   * Registers a resource to be closed at the end of this run, and returns it. Resources are closed
+   * in reverse order: those added after the engine's start are closed before the engine, and the
+   * others after it.
    *
    * @throws IllegalStateException if the run has ended; the resource is then closed immediately
    */

@@ -50,7 +50,8 @@ final class Run implements NodeRun, AutoCloseable {
   private static final long FACTORY_MILLIS = 5_000;
 
   /**
-   * The settings that all runs of a node share. If {@code storage} is empty, the home's storage is used.
+   * The settings that all runs of a node share. If {@code storage} is empty, the home's storage is
+   * used.
    */
   record Plan(
       Optional<NodeHome> home,
@@ -65,9 +66,7 @@ final class Run implements NodeRun, AutoCloseable {
       Platform platform,
       Scheduler time) {}
 
-  /**
-   * Receives the progress and the end of a run. May be called on any thread.
-   */
+  /** Receives the progress and the end of a run. May be called on any thread. */
   interface Outcome {
     void starting(String step);
 
@@ -103,7 +102,8 @@ final class Run implements NodeRun, AutoCloseable {
   private volatile @Nullable NodeOptions engineOptions;
 
   /**
-   * Whether the home must keep its genesis: the engine has started, or has written to a storage outside the home.
+   * Whether the home must keep its genesis: the engine has started, or has written to a storage
+   * outside the home.
    */
   private volatile boolean isBound;
 
@@ -147,7 +147,8 @@ final class Run implements NodeRun, AutoCloseable {
   }
 
   /**
-   * Interrupts a running transport factory and waits up to 5 s for it to return, so that the next run finds its ports free.
+   * Interrupts a running transport factory and waits up to 5 s for it to return, so that the next
+   * run finds its ports free.
    */
   private synchronized void interruptFactory() throws InterruptedException {
     if (connecting != null && !connecting.equals(Thread.currentThread())) {
@@ -243,7 +244,8 @@ final class Run implements NodeRun, AutoCloseable {
   }
 
   /**
-   * Starts the engine so that closing the run aborts the start. The engine may be waiting for a server; closing the run closes the transport, which ends that wait.
+   * Starts the engine so that closing the run aborts the start. The engine may be waiting for a
+   * server; closing the run closes the transport, which ends that wait.
    */
   private HotShotNode startClosably(
       NodeBuilder builder, ConsensusStorage stored, Transport frames) {
@@ -261,7 +263,8 @@ final class Run implements NodeRun, AutoCloseable {
   }
 
   /**
-   * Opens the configured storage, or else the home's. The home's storage is opened in both cases, to hold its lock: earlier releases check no other lock.
+   * Opens the configured storage, or else the home's. The home's storage is opened in both cases,
+   * to hold its lock: earlier releases check no other lock.
    */
   private ConsensusStorage openStorage(UnaryOperator<ConsensusStorage> watch) {
     try {
@@ -393,7 +396,8 @@ final class Run implements NodeRun, AutoCloseable {
   }
 
   /**
-   * Records the suggested timing, and stores it in the home unless the run is closed. Synchronized with closing, so that nothing is written to the home afterwards.
+   * Records the suggested timing, and stores it in the home unless the run is closed. Synchronized
+   * with closing, so that nothing is written to the home afterwards.
    */
   @Override
   public synchronized void suggestTiming(Timing timing) {

@@ -36,7 +36,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
- * The keys, genesis and transports of a warm-up network. It has two members, so that both the leader's and the voter's code run.
+ * The keys, genesis and transports of a warm-up network. It has two members, so that both the
+ * leader's and the voter's code run.
  */
 final class ThrowawayNetwork implements Workload.Network, AutoCloseable {
   private final Resources open = Run.resources();
@@ -109,7 +110,8 @@ final class ThrowawayNetwork implements Workload.Network, AutoCloseable {
   }
 
   /**
-   * Creates the members' CDN transports. The first call connects all members, because the server starts the network only once all are connected.
+   * Creates the members' CDN transports. The first call connects all members, because the server
+   * starts the network only once all are connected.
    */
   private final class Cdn implements Function<LocalNode, Transport> {
     private final Map<PeerId, CdnClient> clients = new HashMap<>();

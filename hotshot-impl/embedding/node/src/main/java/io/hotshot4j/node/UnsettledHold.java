@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stops a member from signing after a forced rejoin or a recovery from backups if it has settled on L1 before, but now runs without the extension that could check its chain against L1. That extension replaces this hold with its own.
+ * Stops a member from signing after a forced rejoin or a recovery from backups if it has settled on
+ * L1 before, but now runs without the extension that could check its chain against L1. That
+ * extension replaces this hold with its own.
  */
 record UnsettledHold(NodeRun run) implements SigningHold {
   @Override

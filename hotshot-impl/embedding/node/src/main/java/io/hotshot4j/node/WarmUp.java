@@ -19,7 +19,9 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /**
- * Makes the JIT compiler compile a node's code within minutes, instead of the hours that this takes at a light load. Two throwaway members with new keys decide a few thousand transactions in the background.
+ * Makes the JIT compiler compile a node's code within minutes, instead of the hours that this takes
+ * at a light load. Two throwaway members with new keys decide a few thousand transactions in the
+ * background.
  *
  * <p>The warm-up begins once the node is ready, pauses while the node is busy, and ends by itself.
  * It only reads the node's status. Its members log nothing and listen only on loopback. A failure
@@ -33,7 +35,8 @@ import java.util.concurrent.CancellationException;
  */
 public final class WarmUp implements AutoCloseable {
   /**
-   * The warm-up's directory. Backups omit it, also in earlier releases, because its name starts with a dot.
+   * The warm-up's directory. Backups omit it, also in earlier releases, because its name starts
+   * with a dot.
    */
   static final String DIRECTORY = ".warm-up";
 
@@ -137,7 +140,8 @@ public final class WarmUp implements AutoCloseable {
   }
 
   /**
-   * Throws if free heap or spare disk space is too low. Uncollected garbage counts as used heap, which can only end the warm-up early.
+   * Throws if free heap or spare disk space is too low. Uncollected garbage counts as used heap,
+   * which can only end the warm-up early.
    */
   private void requireRoom(long heapBytes, long reserve) {
     Runtime jvm = Runtime.getRuntime();

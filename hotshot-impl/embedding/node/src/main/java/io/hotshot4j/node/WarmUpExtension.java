@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs a warm-up in a node's first run. This extension comes first, so it sees the unwrapped transport.
+ * Runs a warm-up in a node's first run. This extension comes first, so it sees the unwrapped
+ * transport.
  */
 final class WarmUpExtension implements NodeExtension {
   private final Workload workload;
@@ -16,7 +17,8 @@ final class WarmUpExtension implements NodeExtension {
   private volatile Optional<WarmUp> started = Optional.empty();
 
   /**
-   * Uses the last of the extensions' workloads, which belongs to the highest layer, or the engine's workload if there is none.
+   * Uses the last of the extensions' workloads, which belongs to the highest layer, or the engine's
+   * workload if there is none.
    */
   WarmUpExtension(List<Workload> offered) {
     workload = offered.isEmpty() ? new EngineWorkload() : offered.get(offered.size() - 1);

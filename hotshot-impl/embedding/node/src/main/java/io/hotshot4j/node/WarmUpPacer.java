@@ -12,12 +12,14 @@ final class WarmUpPacer {
   static final int TRANSACTIONS = 6_000;
 
   /**
-   * The most time spent on transactions and the rests between them, which limits the cost on a slow machine. Time spent waiting for the real node to be idle does not count.
+   * The most time spent on transactions and the rests between them, which limits the cost on a slow
+   * machine. Time spent waiting for the real node to be idle does not count.
    */
   static final Duration MAX_WORK = Duration.ofMinutes(4);
 
   /**
-   * The limit on the warm-up's total duration. A node that is busy for this long has warmed itself up.
+   * The limit on the warm-up's total duration. A node that is busy for this long has warmed itself
+   * up.
    */
   static final Duration MAX_ELAPSED = Duration.ofMinutes(15);
 
@@ -29,7 +31,8 @@ final class WarmUpPacer {
   private Optional<View> last = Optional.empty();
 
   /**
-   * Creates a pacer. {@code idleView} supplies the real node's current view, or empty while that node has pending transactions or is not ready.
+   * Creates a pacer. {@code idleView} supplies the real node's current view, or empty while that
+   * node has pending transactions or is not ready.
    */
   WarmUpPacer(Scheduler time, Supplier<Optional<View>> idleView) {
     this.start = time.nanoTime();
@@ -38,7 +41,8 @@ final class WarmUpPacer {
   }
 
   /**
-   * Waits until the real node is idle and in the same view at two consecutive polls. Returns false if {@code MAX_ELAPSED} passes first.
+   * Waits until the real node is idle and in the same view at two consecutive polls. Returns false
+   * if {@code MAX_ELAPSED} passes first.
    */
   boolean awaitIdle() throws InterruptedException {
     while (time.nanoTime() - start < MAX_ELAPSED.toNanos()) {

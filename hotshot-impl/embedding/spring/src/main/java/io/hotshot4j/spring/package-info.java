@@ -1,5 +1,6 @@
 /**
- * Customizes the node of a Spring Boot application. Customizers are called on the thread that creates beans.
+ * Customizes the node of a Spring Boot application. Customizers are called on the thread that
+ * creates beans.
  */
 @NullMarked
 package io.hotshot4j.spring;

@@ -5,7 +5,8 @@ import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.warmup.NodeLog;
 
 /**
- * Closes a backend on another thread and waits at most 5 s, because closing may wait for a callback that never returns.
+ * Closes a backend on another thread and waits at most 5 s, because closing may wait for a callback
+ * that never returns.
  */
 record BackendCloser(StateBackend backend) implements AutoCloseable {
   private static final NodeLog LOG = new NodeLog(BackendCloser.class);

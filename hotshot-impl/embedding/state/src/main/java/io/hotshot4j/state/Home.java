@@ -5,7 +5,8 @@ import io.hotshot4j.node.NodeHome;
 import java.nio.file.Path;
 
 /**
- * The home directory of one node. This is a thin wrapper of {@link NodeHome}, which has more methods.
+ * The home directory of one node. This is a thin wrapper of {@link NodeHome}, which has more
+ * methods.
  */
 public final class Home {
   final NodeHome directory;

@@ -47,7 +47,8 @@ public final class LocalCluster<R> implements AutoCloseable {
   private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(1);
 
   /**
-   * The number of blocks between snapshots. It is small because the blocks since the last snapshot stay on the heap.
+   * The number of blocks between snapshots. It is small because the blocks since the last snapshot
+   * stay on the heap.
    */
   private static final long SNAPSHOT_BLOCKS = 250;
 

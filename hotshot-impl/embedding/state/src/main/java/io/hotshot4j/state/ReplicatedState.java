@@ -98,7 +98,10 @@ public interface ReplicatedState<R> extends AutoCloseable {
   }
 
   /**
-   * Returns the outcome that a call would have as the first call of the next block, and changes nothing. It runs the machine's {@code check} on the latest state, and then {@code beginBlock} and {@code execute}, on a different thread from the one that executes blocks. The result's height is that of the state which was read. A call that would be postponed is refused.
+   * Returns the outcome that a call would have as the first call of the next block, and changes
+   * nothing. It runs the machine's {@code check} on the latest state, and then {@code beginBlock}
+   * and {@code execute}, on a different thread from the one that executes blocks. The result's
+   * height is that of the state which was read. A call that would be postponed is refused.
    */
   default CompletableFuture<Applied<R>> simulate(
       Consistency consistency, PublicKey client, Transaction transaction) {
@@ -245,14 +248,18 @@ public interface ReplicatedState<R> extends AutoCloseable {
   StateSummary summary();
 
   /**
-   * Returns metrics by name, for {@code HotShotMeters.ofState} or another metrics library: the version of the state rules, and the number of operations applied since this node started that later rules would refuse.
+   * Returns metrics by name, for {@code HotShotMeters.ofState} or another metrics library: the
+   * version of the state rules, and the number of operations applied since this node started that
+   * later rules would refuse.
    */
   default Map<String, Double> metrics() {
     return Map.of();
   }
 
   /**
-   * Returns the L1 position after the applied block, and the status of this node's {@linkplain StateBuilder#followL1 follower}, if it has one. If this node leaves messages out of its blocks, the status's {@code problem} gives the reason. Does not block.
+   * Returns the L1 position after the applied block, and the status of this node's {@linkplain
+   * StateBuilder#followL1 follower}, if it has one. If this node leaves messages out of its blocks,
+   * the status's {@code problem} gives the reason. Does not block.
    */
   default L1Status l1Status() {
     return new L1Status(Optional.empty(), 0, List.of(), 0, Optional.empty());

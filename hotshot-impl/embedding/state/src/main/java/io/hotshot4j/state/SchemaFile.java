@@ -21,13 +21,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Stores the state machine's call and table types at each start, and compares them with those of the previous start. Old and new code must agree on every version of the machine that both implement, or nodes would diverge.
+ * Stores the state machine's call and table types at each start, and compares them with those of
+ * the previous start. Old and new code must agree on every version of the machine that both
+ * implement, or nodes would diverge.
  */
 final class SchemaFile {
   private final int version;
 
   /**
-   * The codecs of the calls and of each table's keys and values, by a name that stays the same when a type changes.
+   * The codecs of the calls and of each table's keys and values, by a name that stays the same when
+   * a type changes.
    */
   private final Map<String, Codec<?>> codecs = new TreeMap<>();
 

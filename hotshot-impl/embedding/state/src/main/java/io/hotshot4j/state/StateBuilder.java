@@ -53,7 +53,8 @@ public final class StateBuilder<R> {
   private static final Duration LONGEST_LIFETIME = Request.MAX_LIFETIME.dividedBy(2);
 
   /**
-   * The default number of past heights in the history. It limits the heap for the history's index if blocks are nearly empty.
+   * The default number of past heights in the history. It limits the heap for the history's index
+   * if blocks are nearly empty.
    */
   private static final long HISTORY_HEIGHTS = 50_000;
 
@@ -107,9 +108,7 @@ public final class StateBuilder<R> {
     return home(own.directory);
   }
 
-  /**
-   * Sets the home, which the node locks unless the caller has locked it already.
-   */
+  /** Sets the home, which the node locks unless the caller has locked it already. */
   public StateBuilder<R> home(NodeHome own) {
     node.home(own);
     return this;
@@ -138,7 +137,9 @@ public final class StateBuilder<R> {
   }
 
   /**
-   * Sets the consensus storage, which the node closes, in place of the home's. The home's free disk space is then no longer monitored by default. The storage cannot be opened again, so the node stops if its backend loses updates.
+   * Sets the consensus storage, which the node closes, in place of the home's. The home's free disk
+   * space is then no longer monitored by default. The storage cannot be opened again, so the node
+   * stops if its backend loses updates.
    */
   public StateBuilder<R> storage(ConsensusStorage consensus) {
     storage.set(Objects.requireNonNull(consensus, "consensus"));

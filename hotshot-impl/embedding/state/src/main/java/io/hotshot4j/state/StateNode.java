@@ -203,7 +203,9 @@ final class StateNode<R> implements ReplicatedState<R>, Reads.Source {
   }
 
   /**
-   * Returns the engine's readiness, but CATCHING_UP until the state has reached the height that was decided at the start. The engine tolerates a small lag, but checks must see every call that this node has answered.
+   * Returns the engine's readiness, but CATCHING_UP until the state has reached the height that was
+   * decided at the start. The engine tolerates a small lag, but checks must see every call that
+   * this node has answered.
    */
   private NodeReadiness readinessOfEngine() {
     NodeReadiness engine = node.readiness();

@@ -4,7 +4,12 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.support.internal.genesis.GenesisRules;
 
 /**
- * Selects the state rules with which a network starts. The rules of version 2 limit work, allow upgrades of the state machine, and do not distinguish a refusal from an exception. Version 3 refuses calls that would lose ether or have no effect, gives messages from L1 their own work limit, and lets operators {@linkplain ReplicatedState#failL1Message fail such a message}. A genesis that names no rules has version 1, until the operators {@linkplain ReplicatedState#approveRules switch}.
+ * Selects the state rules with which a network starts. The rules of version 2 limit work, allow
+ * upgrades of the state machine, and do not distinguish a refusal from an exception. Version 3
+ * refuses calls that would lose ether or have no effect, gives messages from L1 their own work
+ * limit, and lets operators {@linkplain ReplicatedState#failL1Message fail such a message}. A
+ * genesis that names no rules has version 1, until the operators {@linkplain
+ * ReplicatedState#approveRules switch}.
  */
 public final class StateRules {
   private StateRules() {}

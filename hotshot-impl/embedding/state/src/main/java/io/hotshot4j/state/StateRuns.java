@@ -71,7 +71,8 @@ final class StateRuns<R> implements NodeExtension {
   private static final long FIRST_BLOCK_MILLIS = 250;
 
   /**
-   * The view timeout that each unit of an L1 message's work limit requires: a full batch gets 2 microseconds per unit, and must fit in a quarter of the timeout.
+   * The view timeout that each unit of an L1 message's work limit requires: a full batch gets 2
+   * microseconds per unit, and must fit in a quarter of the timeout.
    */
   private static final long TIMEOUT_NANOS_PER_UNIT = L1Batch.MAX_MESSAGES * 2_000L * 4;
 
@@ -95,7 +96,8 @@ final class StateRuns<R> implements NodeExtension {
       Waiter waiter) {}
 
   /**
-   * Tells backend calls how long to retry during an outage, and ends their wait when the run ends. The engine's {@code close} waits for its callbacks, so they must stop waiting before that.
+   * Tells backend calls how long to retry during an outage, and ends their wait when the run ends.
+   * The engine's {@code close} waits for its callbacks, so they must stop waiting before that.
    */
   private static final class Waiter implements Outage.Waiter, AutoCloseable {
     private final Duration lifetime;
@@ -115,7 +117,9 @@ final class StateRuns<R> implements NodeExtension {
     }
 
     /**
-     * Returns how long the current thread may wait for the backend: not at all for readers of receipts and the thread that times requests out, the request lifetime for the scheduler's other threads, which run queries, and otherwise without limit.
+     * Returns how long the current thread may wait for the backend: not at all for readers of
+     * receipts and the thread that times requests out, the request lifetime for the scheduler's
+     * other threads, which run queries, and otherwise without limit.
      */
     @Override
     public long timeoutNanos() {
@@ -134,9 +138,7 @@ final class StateRuns<R> implements NodeExtension {
     }
   }
 
-  /**
-   * The source of L1 entries: the one that the builder has set, or that of the latest run.
-   */
+  /** The source of L1 entries: the one that the builder has set, or that of the latest run. */
   private volatile L1Source l1 = L1Source.NONE;
 
   private volatile boolean hasDurableLog = true;
@@ -161,9 +163,7 @@ final class StateRuns<R> implements NodeExtension {
     this.subscriptions = subscriptions;
   }
 
-  /**
-   * Makes the node follow L1. Must be called before the node starts.
-   */
+  /** Makes the node follow L1. Must be called before the node starts. */
   void follow(L1Source source) {
     l1 = source;
   }
@@ -182,7 +182,8 @@ final class StateRuns<R> implements NodeExtension {
   }
 
   /**
-   * Records whether the consensus log is durable. An in-memory log ends with the process, so no later start can need its blocks. Must be called before the node starts.
+   * Records whether the consensus log is durable. An in-memory log ends with the process, so no
+   * later start can need its blocks. Must be called before the node starts.
    */
   void keepLogIn(ConsensusStorage storage) {
     hasDurableLog = !(storage instanceof MemoryStorage);
@@ -268,7 +269,12 @@ final class StateRuns<R> implements NodeExtension {
   }
 
   /**
-   * Throws if the view timeout is too short to execute a full L1 batch at the work limit of any machine version from the current one on. A leader executes a whole batch while it builds, and cannot shorten it. The network can switch only to versions that this machine has, so their limits are known. Before state rules version 3, a message has the limit of a call. That is considered only for the machine version in force, because a node that is catching up cannot know the rules of later ones.
+   * Throws if the view timeout is too short to execute a full L1 batch at the work limit of any
+   * machine version from the current one on. A leader executes a whole batch while it builds, and
+   * cannot shorten it. The network can switch only to versions that this machine has, so their
+   * limits are known. Before state rules version 3, a message has the limit of a call. That is
+   * considered only for the machine version in force, because a node that is catching up cannot
+   * know the rules of later ones.
    */
   private static void requireTimeForEntries(Opened<?> parts, Duration viewTimeout) {
     long max = viewTimeout.toNanos() / TIMEOUT_NANOS_PER_UNIT;
@@ -306,7 +312,9 @@ final class StateRuns<R> implements NodeExtension {
   }
 
   /**
-   * Returns this node's key with a reason if the node is outdated and in the committee; otherwise an empty map. An outdated node that keeps running does not vote, so no change of members may rely on it for a quorum.
+   * Returns this node's key with a reason if the node is outdated and in the committee; otherwise
+   * an empty map. An outdated node that keeps running does not vote, so no change of members may
+   * rely on it for a quorum.
    */
   private Map<PublicKey, String> outdatedIn(Committee committee) {
     PublicKey key = Objects.requireNonNull(self);
@@ -329,9 +337,7 @@ final class StateRuns<R> implements NodeExtension {
         .findFirst();
   }
 
-  /**
-   * Returns the L1 follower's status, combined with the application's L1 position and problems.
-   */
+  /** Returns the L1 follower's status, combined with the application's L1 position and problems. */
   L1Status l1Status() {
     L1Entries entries = latest().application().l1();
     L1Status read =
@@ -402,7 +408,8 @@ final class StateRuns<R> implements NodeExtension {
   }
 
   /**
-   * Requests blocks repeatedly until the first one is decided. Unless the genesis names the initial state, only a decided block shows that the members have the same one.
+   * Requests blocks repeatedly until the first one is decided. Unless the genesis names the initial
+   * state, only a decided block shows that the members have the same one.
    */
   private static void requestFirstBlock(FrontendContext<?> node) {
     if (node.application().decided().height().equals(BlockHeight.GENESIS)) {

@@ -18,7 +18,8 @@ import java.util.function.ToLongFunction;
  */
 final class AnswerTimes {
   /**
-   * The minimum size of an answer whose time is measured. A shorter answer may overtake queued data, and is cheap to fetch twice.
+   * The minimum size of an answer whose time is measured. A shorter answer may overtake queued
+   * data, and is cheap to fetch twice.
    */
   static final int MIN_BYTES = 16 << 10;
 
@@ -63,7 +64,8 @@ final class AnswerTimes {
   }
 
   /**
-   * Stops tracking all range requests to a peer that has answered one without blocks, because an empty answer does not identify its request.
+   * Stops tracking all range requests to a peer that has answered one without blocks, because an
+   * empty answer does not identify its request.
    */
   void onEmptyRange(PeerId peer) {
     askedNanos
@@ -77,7 +79,9 @@ final class AnswerTimes {
   }
 
   /**
-   * Returns the minimum time to wait for an answer: twice the time of the fastest supplier, or 0 unless the measured suppliers include an honest one. The result is at most the estimated transit time of the measured answers, because an outage makes answers late too.
+   * Returns the minimum time to wait for an answer: twice the time of the fastest supplier, or 0
+   * unless the measured suppliers include an honest one. The result is at most the estimated
+   * transit time of the measured answers, because an outage makes answers late too.
    */
   long waitNanos(long nowNanos) {
     if (latest.isEmpty()) {

@@ -17,7 +17,9 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
- * Schedules the requests for missing blocks, payloads and shares. When the limit of outstanding requests is reached, it evicts the request with the highest view, because the oldest blocks of a chain are needed first.
+ * Schedules the requests for missing blocks, payloads and shares. When the limit of outstanding
+ * requests is reached, it evicts the request with the highest view, because the oldest blocks of a
+ * chain are needed first.
  */
 final class BlockFetcher {
   private static final long FIRST_RETRY_NANOS = 500_000_000L;
@@ -65,7 +67,8 @@ final class BlockFetcher {
     }
 
     /**
-     * Sorts the peers that have not been asked yet into the given order. A better order can be known later, once it is known which members voted for the block.
+     * Sorts the peers that have not been asked yet into the given order. A better order can be
+     * known later, once it is known which members voted for the block.
      */
     void reorder(List<PeerId> better) {
       Set<PeerId> rest = new LinkedHashSet<>(unasked);
@@ -80,7 +83,8 @@ final class BlockFetcher {
     }
 
     /**
-     * Returns an extra request to a peer because a view has stalled, and records the attempt. The normal retry schedule continues after it.
+     * Returns an extra request to a peer because a view has stalled, and records the attempt. The
+     * normal retry schedule continues after it.
      */
     Request hurried(PeerId peer, View stalled, long nowNanos) {
       attempts++;
@@ -179,7 +183,8 @@ final class BlockFetcher {
   }
 
   /**
-   * Returns requests to the leader of a stalled view, for each wanted item that is from an earlier view or is no longer assumed to be in transit. Each item is requested once per stalled view.
+   * Returns requests to the leader of a stalled view, for each wanted item that is from an earlier
+   * view or is no longer assumed to be in transit. Each item is requested once per stalled view.
    */
   List<Request> askLeader(long nowNanos, View stalled, PeerId leader) {
     List<Request> requests = new ArrayList<>();
@@ -193,7 +198,9 @@ final class BlockFetcher {
   }
 
   /**
-   * Returns extra requests to further peers for each missing item in a stalled view. Skips items that have had such requests since the time {@code periodNanos}. Each round for an item asks twice as many peers as the one before.
+   * Returns extra requests to further peers for each missing item in a stalled view. Skips items
+   * that have had such requests since the time {@code periodNanos}. Each round for an item asks
+   * twice as many peers as the one before.
    */
   List<Request> askMore(
       long nowNanos, long periodNanos, View stalled, Predicate<PeerId> isPresent) {

@@ -4,7 +4,9 @@ import io.hotshot4j.api.Timing;
 import java.time.Duration;
 
 /**
- * Limits the rate of blocks with a token bucket that counts the blocks of all leaders and is refilled by this replica's own clock. The bucket never goes negative, so blocks that ignored the limit delay the next one by at most one interval.
+ * Limits the rate of blocks with a token bucket that counts the blocks of all leaders and is
+ * refilled by this replica's own clock. The bucket never goes negative, so blocks that ignored the
+ * limit delay the next one by at most one interval.
  */
 final class BlockRate {
   /** The number of blocks that may follow each other without a wait. */
@@ -14,7 +16,8 @@ final class BlockRate {
   private long nextNanos = Long.MIN_VALUE;
 
   /**
-   * Creates a limiter with the given spacing between blocks. The spacing is capped at a quarter of the view timeout, so that the view can still complete, and at the maximum propose time.
+   * Creates a limiter with the given spacing between blocks. The spacing is capped at a quarter of
+   * the view timeout, so that the view can still complete, and at the maximum propose time.
    */
   BlockRate(Duration spacing, Timing timing) {
     long most = Math.min(timing.viewTimeout().toNanos() / 4, timing.maxProposeTime().toNanos());
@@ -28,7 +31,8 @@ final class BlockRate {
   }
 
   /**
-   * Records a large certified block, which lets the next two blocks be proposed without waiting: one for the remaining transactions of its batch, and one to decide that block.
+   * Records a large certified block, which lets the next two blocks be proposed without waiting:
+   * one for the remaining transactions of its batch, and one to decide that block.
    */
   void onLargeBlock(long now) {
     nextNanos = Math.min(nextNanos, now - intervalNanos);

@@ -17,7 +17,11 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Catches up by fetching ranges of decided blocks until the members have no more. One member at a time is the source of the blocks. Members take turns in the order of a {@link Rotation}; a turn lasts one second, or longer if {@link AnswerTimes} finds the link slow. A member can end its own turn early, but nothing that faulty members send extends a turn, ends another member's turn or changes the order, so they waste only their own turns. {@link RangesAhead} makes the requests.
+ * Catches up by fetching ranges of decided blocks until the members have no more. One member at a
+ * time is the source of the blocks. Members take turns in the order of a {@link Rotation}; a turn
+ * lasts one second, or longer if {@link AnswerTimes} finds the link slow. A member can end its own
+ * turn early, but nothing that faulty members send extends a turn, ends another member's turn or
+ * changes the order, so they waste only their own turns. {@link RangesAhead} makes the requests.
  *
  * <p>A round lasts until every reachable member has had a turn. If its members report that they
  * have pruned the next blocks, the node needs a snapshot.
@@ -30,7 +34,9 @@ final class CatchUp {
   private static final long FRUITLESS_NANOS = 4_000_000_000L;
 
   /**
-   * The divisor for the minimum progress between two rounds: a node that advances by less than its remaining gap divided by this seeks a snapshot. Otherwise a peer with all blocks could prevent that forever, by sending one at a time.
+   * The divisor for the minimum progress between two rounds: a node that advances by less than its
+   * remaining gap divided by this seeks a snapshot. Otherwise a peer with all blocks could prevent
+   * that forever, by sending one at a time.
    */
   private static final long MIN_PROGRESS = 16;
 
@@ -60,12 +66,14 @@ final class CatchUp {
   private final TreeMap<Integer, Long> pruned = new TreeMap<>();
 
   /**
-   * A height that is proven to be decided: the first height of the highest range that arrived before the blocks below it.
+   * A height that is proven to be decided: the first height of the highest range that arrived
+   * before the blocks below it.
    */
   private long proven;
 
   /**
-   * This node's decided height and the time at the end of the last round which found that the next blocks are decided but pruned.
+   * This node's decided height and the time at the end of the last round which found that the next
+   * blocks are decided but pruned.
    */
   private Optional<Stranded> stranded = Optional.empty();
 
@@ -79,7 +87,8 @@ final class CatchUp {
   }
 
   /**
-   * Creates the order in which members are asked for blocks. An observer starts at a member that depends on its key, so that observers spread their load.
+   * Creates the order in which members are asked for blocks. An observer starts at a member that
+   * depends on its key, so that observers spread their load.
    */
   private Rotation newRotation(Committee committee, int self) {
     if (committee.indexOf(state.config.self()).isPresent()) {
@@ -92,7 +101,8 @@ final class CatchUp {
   }
 
   /**
-   * Adds the members of the latest epoch as suppliers, and resets the catch-up so that it can start over.
+   * Adds the members of the latest epoch as suppliers, and resets the catch-up so that it can start
+   * over.
    */
   void alsoAsk(Committee latest, Set<PeerId> present) {
     suppliers.extend(latest, present);
@@ -108,7 +118,8 @@ final class CatchUp {
   }
 
   /**
-   * Returns whether a catch-up is running over a link so slow that fetching the same blocks a second time would overload it.
+   * Returns whether a catch-up is running over a link so slow that fetching the same blocks a
+   * second time would overload it.
    */
   boolean fillsLink() {
     return underway && ahead.answerNanos() > RangesAhead.ANSWER_NANOS;
@@ -130,7 +141,9 @@ final class CatchUp {
   }
 
   /**
-   * Ends a running catch-up in a large committee once this member has voted, unless it is proven to be behind. The vote shows that it has the current block's ancestors. The catch-up would otherwise never end, because a third of such a committee cannot be asked between two blocks.
+   * Ends a running catch-up in a large committee once this member has voted, unless it is proven to
+   * be behind. The vote shows that it has the current block's ancestors. The catch-up would
+   * otherwise never end, because a third of such a committee cannot be asked between two blocks.
    */
   void onVoted() {
     if (underway && !state.votesGoToEveryone() && !isProvenBehind()) {
@@ -211,7 +224,8 @@ final class CatchUp {
   }
 
   /**
-   * Handles the catch-up timer: ends the current source's turn, or starts another round if no catch-up is running.
+   * Handles the catch-up timer: ends the current source's turn, or starts another round if no
+   * catch-up is running.
    */
   void onTimer() {
     if (!underway) {

@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Collects votes into quorum certificates and processes all learned certificates, each of which can raise the lock and advance the view.
+ * Collects votes into quorum certificates and processes all learned certificates, each of which can
+ * raise the lock and advance the view.
  */
 final class Certifier {
   private final ReplicaState state;
@@ -66,7 +67,9 @@ final class Certifier {
   }
 
   /**
-   * Learns a peer's highest certificates, and reports them to the view schedule as a sign that the peer can lead. The exception is a leader whose certificates move this replica into that leader's view: they do not show that it can propose.
+   * Learns a peer's highest certificates, and reports them to the view schedule as a sign that the
+   * peer can lead. The exception is a leader whose certificates move this replica into that
+   * leader's view: they do not show that it can propose.
    */
   void onCertificates(PeerId from, Certificates pair) {
     View before = state.view();
@@ -77,7 +80,8 @@ final class Certifier {
   }
 
   /**
-   * Returns whether this replica, as the vote collector, has formed a certificate since the last call that the other members still need. Clears that flag.
+   * Returns whether this replica, as the vote collector, has formed a certificate since the last
+   * call that the other members still need. Clears that flag.
    */
   boolean takeCollected() {
     boolean taken = collected;
@@ -86,7 +90,9 @@ final class Certifier {
   }
 
   /**
-   * Learns a verified quorum certificate, whatever its view, and enters the following view unless the replica is already past it. The highest certificate is the lock, which {@link io.hotshot4j.core.rules.VoteRule V4} enforces.
+   * Learns a verified quorum certificate, whatever its view, and enters the following view unless
+   * the replica is already past it. The highest certificate is the lock, which {@link
+   * io.hotshot4j.core.rules.VoteRule V4} enforces.
    */
   void learn(QuorumCertificate qc) {
     if (qc.view().equals(state.membership.root().view())) {

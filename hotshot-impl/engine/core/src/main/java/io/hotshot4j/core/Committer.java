@@ -111,7 +111,8 @@ final class Committer {
   }
 
   /**
-   * Returns the proofs of all undecided blocks that are final, either by a certified child in the next view or by a commit certificate.
+   * Returns the proofs of all undecided blocks that are final, either by a certified child in the
+   * next view or by a commit certificate.
    */
   private List<CommitProof> directProofs() {
     List<Entry> children =
@@ -161,7 +162,8 @@ final class Committer {
   }
 
   /**
-   * Stops the replica if a chain that arrived with a commit proof, or that proof's certificate, conflicts with the known final blocks or certificates.
+   * Stops the replica if a chain that arrived with a commit proof, or that proof's certificate,
+   * conflicts with the known final blocks or certificates.
    */
   private void checkNoneBeside(List<Block> chain, CommitProof proof) {
     proof.quorumCertificate().ifPresent(state.forkDetector::onCertificate);
@@ -171,7 +173,8 @@ final class Committer {
   }
 
   /**
-   * Returns whether a block conflicts with a chain: the chain has another block at its height, or ends at a lower height in the same view or a later one.
+   * Returns whether a block conflicts with a chain: the chain has another block at its height, or
+   * ends at a lower height in the same view or a later one.
    */
   private static boolean isBeside(List<Block> chain, Block block) {
     long index = block.height().value() - chain.get(0).height().value();
@@ -202,7 +205,8 @@ final class Committer {
   }
 
   /**
-   * Decides the new blocks of a verified range. Stops the replica if the range conflicts with the last decided block.
+   * Decides the new blocks of a verified range. Stops the replica if the range conflicts with the
+   * last decided block.
    */
   private void decideRange(RangeResponse response) {
     BlockHeight decided = state.tree.decided().height();

@@ -17,7 +17,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles data availability if payloads are dispersed. DA committee members cast a DA vote for the payload that they store. Other members vote for a block only if they have their share, and either a DA certificate or the whole payload, which they have checked themselves (W2).
+ * Handles data availability if payloads are dispersed. DA committee members cast a DA vote for the
+ * payload that they store. Other members vote for a block only if they have their share, and either
+ * a DA certificate or the whole payload, which they have checked themselves (W2).
  */
 final class DataAvailability {
   private final ReplicaState state;
@@ -37,7 +39,9 @@ final class DataAvailability {
   }
 
   /**
-   * Returns whether the data availability rule (V6) allows a vote for a proposal, and requests the payload or share if it is missing. If this member has checked the whole payload itself (W2), it needs no DA certificate.
+   * Returns whether the data availability rule (V6) allows a vote for a proposal, and requests the
+   * payload or share if it is missing. If this member has checked the whole payload itself (W2), it
+   * needs no DA certificate.
    */
   boolean allowsVote(Proposal proposal, Entry entry) {
     if (!entry.payloadHeld()) {

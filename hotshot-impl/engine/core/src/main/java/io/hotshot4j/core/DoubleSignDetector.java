@@ -26,7 +26,8 @@ final class DoubleSignDetector {
   }
 
   /**
-   * Remembers this member's index when it stops signing at the end of its epoch. Its signatures can still be checked, because its safety record still covers that epoch.
+   * Remembers this member's index when it stops signing at the end of its epoch. Its signatures can
+   * still be checked, because its safety record still covers that epoch.
    */
   void onRetired() {
     retired = state.self;

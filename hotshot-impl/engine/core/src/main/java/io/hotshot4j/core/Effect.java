@@ -39,13 +39,12 @@ public sealed interface Effect {
 
     void onDecide(Decide effect);
 
-    /**
-     * Looks for a peer's snapshot. The default does nothing, so no snapshot is found.
-     */
+    /** Looks for a peer's snapshot. The default does nothing, so no snapshot is found. */
     default void onSeekSnapshot(SeekSnapshot effect) {}
 
     /**
-     * Passes a buffered range of blocks to the replica again. The default drops it, which only slows catch-up.
+     * Passes a buffered range of blocks to the replica again. The default drops it, which only
+     * slows catch-up.
      */
     default void onRedeliver(Redeliver effect) {}
 

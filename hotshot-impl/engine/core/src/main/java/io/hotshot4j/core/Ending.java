@@ -16,7 +16,9 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * Tracks the end of the replica's epoch. The epoch's last block, the ending block, is followed only by closing blocks, which make it final and are never decided themselves. A replica that knows the end signs nothing more, and its work is complete when it has decided the ending block.
+ * Tracks the end of the replica's epoch. The epoch's last block, the ending block, is followed only
+ * by closing blocks, which make it final and are never decided themselves. A replica that knows the
+ * end signs nothing more, and its work is complete when it has decided the ending block.
  */
 final class Ending {
   private static final Hash CLOSING = BlockHeader.closing().commitment();
@@ -41,9 +43,7 @@ final class Ending {
     return state.membership.isEndedBy(state.tree.decided());
   }
 
-  /**
-   * Returns whether the end of the epoch is known and this is the leaf of its ending block.
-   */
+  /** Returns whether the end of the epoch is known and this is the leaf of its ending block. */
   boolean isAt(Hash leaf) {
     return end.isPresent() && end.get().block().commitment().equals(leaf);
   }
@@ -60,7 +60,8 @@ final class Ending {
   }
 
   /**
-   * Returns why the rules for ending an epoch forbid a vote for this header, or empty if they allow it. Covers W1 and the part of V5 that does not need the application.
+   * Returns why the rules for ending an epoch forbid a vote for this header, or empty if they allow
+   * it. Covers W1 and the part of V5 that does not need the application.
    */
   Optional<String> objectionToVote(BlockHeader header, Block parent) {
     if (header.isClosing() != closesAfter(parent)) {
@@ -78,7 +79,8 @@ final class Ending {
   }
 
   /**
-   * Returns whether a final chain reaches the end of the epoch: it contains an ending or closing block, or the child that makes it final is a closing block.
+   * Returns whether a final chain reaches the end of the epoch: it contains an ending or closing
+   * block, or the child that makes it final is a closing block.
    */
   boolean isReachedBy(List<Block> chain, Leaf child) {
     for (Block block : chain) {
@@ -131,7 +133,9 @@ final class Ending {
   }
 
   /**
-   * Returns whether a range contains a block that conflicts with the known end of the epoch or lies beyond it. A committee can still sign such blocks after its epoch, when its members no longer have to be honest.
+   * Returns whether a range contains a block that conflicts with the known end of the epoch or lies
+   * beyond it. A committee can still sign such blocks after its epoch, when its members no longer
+   * have to be honest.
    */
   boolean excludes(RangeResponse range) {
     return end.isPresent()

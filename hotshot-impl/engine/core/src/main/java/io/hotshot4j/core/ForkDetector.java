@@ -20,7 +20,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Detects forks, which need at least a third of the stake to be faulty. A fork is two certified blocks in one view, or a certified block that does not descend from the decided block although its view is later than that of the last directly decided one. The replica then stops, with evidence against the faulty members.
+ * Detects forks, which need at least a third of the stake to be faulty. A fork is two certified
+ * blocks in one view, or a certified block that does not descend from the decided block although
+ * its view is later than that of the last directly decided one. The replica then stops, with
+ * evidence against the faulty members.
  */
 final class ForkDetector {
   /** The number of views whose certificates are kept. */
@@ -53,7 +56,9 @@ final class ForkDetector {
   }
 
   /**
-   * Stops the replica if the known QC for a commit certificate's view is for another leaf. These two certificates alone prove no member faulty, because an honest member may vote for one leaf and then learn the QC of the other.
+   * Stops the replica if the known QC for a commit certificate's view is for another leaf. These
+   * two certificates alone prove no member faulty, because an honest member may vote for one leaf
+   * and then learn the QC of the other.
    */
   void compare(CommitCertificate commits) {
     QuorumCertificate known = certificates.get(commits.view());
@@ -63,7 +68,8 @@ final class ForkDetector {
   }
 
   /**
-   * Records a verified timeout certificate. For each view, keeps the one whose highest signed QC view is lowest, because that is the best evidence after a fork.
+   * Records a verified timeout certificate. For each view, keeps the one whose highest signed QC
+   * view is lowest, because that is the best evidence after a fork.
    */
   void onCertificate(TimeoutCertificate tc) {
     timeouts.merge(
@@ -96,7 +102,8 @@ final class ForkDetector {
   }
 
   /**
-   * Returns the exception that stops the replica after a fork. Its evidence also draws on the given proofs of final blocks that this replica has not decided.
+   * Returns the exception that stops the replica after a fork. Its evidence also draws on the given
+   * proofs of final blocks that this replica has not decided.
    */
   ForkException fork(String what, List<CommitProof> undecided) {
     List<Accusation> accusations = new ArrayList<>();

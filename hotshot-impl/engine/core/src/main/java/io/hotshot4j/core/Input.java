@@ -22,7 +22,8 @@ public sealed interface Input {
     void onReceived(Received input);
 
     /**
-     * Handles a restored snapshot. The default does nothing, because only a caller that fetches snapshots creates this input.
+     * Handles a restored snapshot. The default does nothing, because only a caller that fetches
+     * snapshots creates this input.
      */
     default void onSnapshotRestored(SnapshotRestored input) {}
 

@@ -16,7 +16,8 @@ import java.util.TreeMap;
  */
 final class Laggards {
   /**
-   * How long the current view must have lasted before a message for an earlier view shows that its sender is behind.
+   * How long the current view must have lasted before a message for an earlier view shows that its
+   * sender is behind.
    */
   private static final long PATIENCE_NANOS = 500_000_000L;
 
@@ -24,12 +25,14 @@ final class Laggards {
   private static final long URGENT_PAUSE_NANOS = 50_000_000L;
 
   /**
-   * A peer's last message that needed an answer: its time, its view, and the number of preceding such messages with the same view.
+   * A peer's last message that needed an answer: its time, its view, and the number of preceding
+   * such messages with the same view.
    */
   private record Sighting(long nanos, View view, int attempt) {}
 
   /**
-   * One of this member's votes, and the members other than its collectors to which it has been sent.
+   * One of this member's votes, and the members other than its collectors to which it has been
+   * sent.
    */
   private record OwnVote(Vote vote, BitSet receivers) {}
 
@@ -39,7 +42,8 @@ final class Laggards {
   private final TreeMap<PeerId, Sighting> sightings = new TreeMap<>();
 
   /**
-   * This member's last two votes, by view. The latest alone is not enough, because a faulty leader may have shown its proposal only to this member.
+   * This member's last two votes, by view. The latest alone is not enough, because a faulty leader
+   * may have shown its proposal only to this member.
    */
   private final TreeMap<View, OwnVote> votes = new TreeMap<>();
 
@@ -50,7 +54,8 @@ final class Laggards {
   private final BitSet ungreeted = new BitSet();
 
   /**
-   * For each member, the earliest time at which this replica answers its next outdated timeout even without being one of the selected responders.
+   * For each member, the earliest time at which this replica answers its next outdated timeout even
+   * without being one of the selected responders.
    */
   private final long[] timeoutAnswerNanos;
 
@@ -77,7 +82,8 @@ final class Laggards {
   }
 
   /**
-   * Records this member's vote, which is durable and has been sent to its collectors. Also sends it to newly connected members, so that they learn the view.
+   * Records this member's vote, which is durable and has been sent to its collectors. Also sends it
+   * to newly connected members, so that they learn the view.
    */
   void onVoted(Vote own) {
     votes.put(own.view(), new OwnVote(own, new BitSet()));
@@ -92,9 +98,7 @@ final class Laggards {
     }
   }
 
-  /**
-   * Records that this member has retransmitted its latest vote to everyone.
-   */
+  /** Records that this member has retransmitted its latest vote to everyone. */
   void onVoteRepeated() {
     votes.lastEntry().getValue().receivers().set(0, state.committee.size());
     if (!state.leads(state.view())) {
@@ -103,7 +107,8 @@ final class Laggards {
   }
 
   /**
-   * Tells a newly connected peer this member's progress, by sending its latest vote or certificates.
+   * Tells a newly connected peer this member's progress, by sending its latest vote or
+   * certificates.
    */
   void greet(PeerId peer) {
     View certified = state.record.highQc().view();
@@ -136,7 +141,10 @@ final class Laggards {
   }
 
   /**
-   * Answers a message for an earlier view if it shows that its sender is behind. Votes routinely arrive just after their certificate, so only a message well into the current view counts. The exception is a member that does not collect that view's votes: it receives one only as a retransmission, which means that the collector has withheld the certificate.
+   * Answers a message for an earlier view if it shows that its sender is behind. Votes routinely
+   * arrive just after their certificate, so only a message well into the current view counts. The
+   * exception is a member that does not collect that view's votes: it receives one only as a
+   * retransmission, which means that the collector has withheld the certificate.
    */
   void answerIfOld(PeerId from, View view) {
     if (!state.view().isAfter(view)) {
@@ -150,7 +158,10 @@ final class Laggards {
   }
 
   /**
-   * Answers a timeout for an earlier view with the highest certificates. In a large committee, ignores it early in the view, when it may only have crossed the collector's broadcast. A sender that broadcasts its timeouts is answered by all members so rarely that the answers cannot saturate the link.
+   * Answers a timeout for an earlier view with the highest certificates. In a large committee,
+   * ignores it early in the view, when it may only have crossed the collector's broadcast. A sender
+   * that broadcasts its timeouts is answered by all members so rarely that the answers cannot
+   * saturate the link.
    */
   void onOldTimeout(PeerId from, View view) {
     if (!state.votesGoToEveryone()
@@ -171,7 +182,9 @@ final class Laggards {
   }
 
   /**
-   * Answers a peer's retransmitted vote with this member's own vote and possibly its certificates. An exchange with the view's leader does not depend on being a responder, so that the leader obtains the certificate from any member that has it, and passes it on.
+   * Answers a peer's retransmitted vote with this member's own vote and possibly its certificates.
+   * An exchange with the view's leader does not depend on being a responder, so that the leader
+   * obtains the certificate from any member that has it, and passes it on.
    */
   private void answerVote(PeerId peer, View view, long pauseNanos) {
     sendVote(peer, view);
@@ -201,7 +214,9 @@ final class Laggards {
   }
 
   /**
-   * Sends the highest certificates to a peer that is behind, if this member is a selected responder or {@code isAddressed} is set. Returns false, and sends nothing, if it is too early to answer that peer.
+   * Sends the highest certificates to a peer that is behind, if this member is a selected responder
+   * or {@code isAddressed} is set. Returns false, and sends nothing, if it is too early to answer
+   * that peer.
    */
   private boolean answer(PeerId peer, View view, long pauseNanos, boolean isAddressed) {
     Sighting last = sightings.get(peer);
@@ -225,7 +240,9 @@ final class Laggards {
   }
 
   /**
-   * Sends the highest certificates to a peer. If the peer would take them for this leader's heartbeat, the leader stops idling instead, and its proposal carries them. A member that skips its turns as leader sends them only to non-members, and leaves the members to the others.
+   * Sends the highest certificates to a peer. If the peer would take them for this leader's
+   * heartbeat, the leader stops idling instead, and its proposal carries them. A member that skips
+   * its turns as leader sends them only to non-members, and leaves the members to the others.
    */
   private void sendCertificates(PeerId peer) {
     if (wouldLookLikeHeartbeat(peer)) {

@@ -7,7 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates the time from proposal to certificate that honest members need. A view's leader and its vote collector can each lengthen that time, so a member's stake counts once in each role. Samples that weigh more than two thirds of the stake then include one in which both were honest (L12).
+ * Estimates the time from proposal to certificate that honest members need. A view's leader and its
+ * vote collector can each lengthen that time, so a member's stake counts once in each role. Samples
+ * that weigh more than two thirds of the stake then include one in which both were honest (L12).
  */
 final class Latency {
   private record Sample(int leader, int collector, long nanos) {}
@@ -16,7 +18,8 @@ final class Latency {
   private final long totalStake;
 
   /**
-   * The latest sample for each member as leader, by member index, followed by the latest for each member as vote collector.
+   * The latest sample for each member as leader, by member index, followed by the latest for each
+   * member as vote collector.
    */
   private final @Nullable Sample[] samples;
 
@@ -36,7 +39,9 @@ final class Latency {
   }
 
   /**
-   * Returns the proven latency once it is known and as many views as there are members have been measured. Until then, returns an estimate that faulty members can raise, or -1 before the first measurement.
+   * Returns the proven latency once it is known and as many views as there are members have been
+   * measured. Until then, returns an estimate that faulty members can raise, or -1 before the first
+   * measurement.
    */
   long guessedNanos() {
     return provenNanos >= 0 && measuredViews >= stakes.length ? provenNanos : guessedNanos;
@@ -49,7 +54,8 @@ final class Latency {
   }
 
   /**
-   * Copies the previous epoch's samples. {@code seats} maps each previous member index to the new one, or to -1 for a member that has left.
+   * Copies the previous epoch's samples. {@code seats} maps each previous member index to the new
+   * one, or to -1 for a member that has left.
    */
   void inherit(Latency previous, int[] seats) {
     for (int slot = 0; slot < previous.samples.length; slot++) {

@@ -43,7 +43,8 @@ final class Leader {
   }
 
   /**
-   * Makes the following leader the target of forwarded transactions. Called when an observer has waited too long for the current target to propose them.
+   * Makes the following leader the target of forwarded transactions. Called when an observer has
+   * waited too long for the current target to propose them.
    */
   void passOver() {
     pipeline.passOver();

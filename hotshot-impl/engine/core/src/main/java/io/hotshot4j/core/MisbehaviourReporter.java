@@ -35,7 +35,8 @@ final class MisbehaviourReporter {
   }
 
   /**
-   * Reports that a member has signed two conflicting statements of a kind in one view, unless that view or a later one has been reported for this member and kind.
+   * Reports that a member has signed two conflicting statements of a kind in one view, unless that
+   * view or a later one has been reported for this member and kind.
    */
   void equivocation(Kind kind, int member, View view, Message first, Message second) {
     View[] views = told.get(kind);
@@ -45,9 +46,7 @@ final class MisbehaviourReporter {
     }
   }
 
-  /**
-   * Reports that a proposal gets no vote because it breaks a rule, at most once per view.
-   */
+  /** Reports that a proposal gets no vote because it breaks a rule, at most once per view. */
   void notVoted(Proposal proposal, String why) {
     if (proposal.view().isAfter(notVoted)) {
       notVoted = proposal.view();

@@ -19,11 +19,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Fetches blocks from observers between a forced rejoin and the first vote, because all members may have lost them (L7f). Blocks are fetched only by hash, from the locked block down to its ancestors. An observer's range of blocks is used only to raise the lock, because it may be from a branch that an earlier forced rejoin abandoned. Dispersed payloads are retrieved only from members, so their blocks are not fetched here.
+ * Fetches blocks from observers between a forced rejoin and the first vote, because all members may
+ * have lost them (L7f). Blocks are fetched only by hash, from the locked block down to its
+ * ancestors. An observer's range of blocks is used only to raise the lock, because it may be from a
+ * branch that an earlier forced rejoin abandoned. Dispersed payloads are retrieved only from
+ * members, so their blocks are not fetched here.
  */
 final class ObserverBlocks {
   /**
-   * The maximum number of observers that are tracked. Only the latest are kept, because anyone can create observer keys.
+   * The maximum number of observers that are tracked. Only the latest are kept, because anyone can
+   * create observer keys.
    */
   private static final int MAX_OBSERVERS = 32;
 
@@ -61,14 +66,16 @@ final class ObserverBlocks {
   }
 
   /**
-   * Returns whether a timeout certificate above the signing floor is known. A quorum has then reported its locks since the rejoin, so this member's lock is at least as high.
+   * Returns whether a timeout certificate above the signing floor is known. A quorum has then
+   * reported its locks since the rejoin, so this member's lock is at least as high.
    */
   private boolean knowsMembersLocks() {
     return state.record.highTc().filter(tc -> tc.view().isAfter(state.record.floor())).isPresent();
   }
 
   /**
-   * Requests decided blocks from an observer that has connected or sent certificates, or stops tracking one that has disconnected.
+   * Requests decided blocks from an observer that has connected or sent certificates, or stops
+   * tracking one that has disconnected.
    */
   void onPeer(PeerId peer, boolean present) {
     if (!present) {
@@ -89,7 +96,8 @@ final class ObserverBlocks {
   }
 
   /**
-   * Returns whether the first vote should wait for observers that have not answered yet. Voting would abandon any blocks that only they have.
+   * Returns whether the first vote should wait for observers that have not answered yet. Voting
+   * would abandon any blocks that only they have.
    */
   boolean delaysVote() {
     return !unanswered.isEmpty() && state.now - startNanos < VOTE_DELAY_NANOS && isActive();

@@ -7,7 +7,8 @@ package io.hotshot4j.core;
  */
 final class OwnTurns {
   /**
-   * The minimum delay at which this member counts as slow. Skipping a turn costs a failed view in each round, which is not worthwhile for a shorter delay.
+   * The minimum delay at which this member counts as slow. Skipping a turn costs a failed view in
+   * each round, which is not worthwhile for a shorter delay.
    */
   private static final long LEAST_DELAY_NANOS = 25_000_000L;
 
@@ -36,7 +37,8 @@ final class OwnTurns {
   }
 
   /**
-   * Lets this member lead once even if it is slow. It gets two attempts, because its first turn may come before the others have received its heartbeat.
+   * Lets this member lead once even if it is slow. It gets two attempts, because its first turn may
+   * come before the others have received its heartbeat.
    */
   void requestTurn() {
     attempts = 2;
@@ -45,7 +47,8 @@ final class OwnTurns {
   }
 
   /**
-   * Updates whether this member is too slow to lead, at the start of a view. Returns true if it is that view's leader and skips its turn.
+   * Updates whether this member is too slow to lead, at the start of a view. Returns true if it is
+   * that view's leader and skips its turn.
    */
   boolean onViewEntered() {
     int self = state.self.orElse(-1);

@@ -26,7 +26,8 @@ final class Pipeline {
   private final boolean leadersWait;
 
   /**
-   * The first view whose block may not have been built yet. Transactions are forwarded to its leader.
+   * The first view whose block may not have been built yet. Transactions are forwarded to its
+   * leader.
    */
   private View open = View.GENESIS;
 
@@ -45,7 +46,8 @@ final class Pipeline {
   // ---------------------------------------------------------------- the next proposer
 
   /**
-   * Updates the next proposer at the start of a view. After a failed view, that is the current leader again, because a block that it built early is useless.
+   * Updates the next proposer at the start of a view. After a failed view, that is the current
+   * leader again, because a block that it built early is useless.
    */
   void onViewEntered(EntryReason reason) {
     boolean failed = reason == EntryReason.TC || reason == EntryReason.JOIN || passedOver;
@@ -136,7 +138,8 @@ final class Pipeline {
   }
 
   /**
-   * Returns the header of the block built early for this view and parent, if its payload has been sent.
+   * Returns the header of the block built early for this view and parent, if its payload has been
+   * sent.
    */
   Optional<BlockHeader> sent(View of, Hash on) {
     return isFor(of, on) ? sent : Optional.empty();

@@ -7,16 +7,19 @@ import io.hotshot4j.core.pacemaker.ProposeTiming;
 import java.util.OptionalLong;
 
 /**
- * Computes when the leader of the current view proposes, and when the other members expect its proposal.
+ * Computes when the leader of the current view proposes, and when the other members expect its
+ * proposal.
  */
 final class ProposalTime {
   /**
-   * The minimum duration of an idle view, even if a member asks for a block. This limits the rate of empty blocks. It does not apply after a failed view, when the timeout may be shorter.
+   * The minimum duration of an idle view, even if a member asks for a block. This limits the rate
+   * of empty blocks. It does not apply after a failed view, when the timeout may be shorter.
    */
   private static final long SHORTEST_IDLE_NANOS = 250_000_000L;
 
   /**
-   * The tolerance for a leader with a slow clock: its proposal may be late by the block period divided by this.
+   * The tolerance for a leader with a slow clock: its proposal may be late by the block period
+   * divided by this.
    */
   private static final int DRIFT_DIVISOR = 20;
 
@@ -26,9 +29,7 @@ final class ProposalTime {
   private final Pacing pacing;
   private final BlockRate rate;
 
-  /**
-   * The number of pending transactions that count towards the minimum that triggers a proposal.
-   */
+  /** The number of pending transactions that count towards the minimum that triggers a proposal. */
   private int pending;
 
   private long pendingSinceNanos;
@@ -60,7 +61,8 @@ final class ProposalTime {
   }
 
   /**
-   * Records that another member has expected a proposal since the given time. Returns false, and changes nothing, if such a demand is already recorded for this view.
+   * Records that another member has expected a proposal since the given time. Returns false, and
+   * changes nothing, if such a demand is already recorded for this view.
    */
   boolean demand(long nanos) {
     if (demandedNanos.isPresent()) {
@@ -119,7 +121,9 @@ final class ProposalTime {
   }
 
   /**
-   * Returns whether a trailing block is needed: one is configured, and the last decided block has transactions. The leader delays it like an idle block, so that no empty block is needed if more transactions arrive.
+   * Returns whether a trailing block is needed: one is configured, and the last decided block has
+   * transactions. The leader delays it like an idle block, so that no empty block is needed if more
+   * transactions arrive.
    */
   boolean needsTrailingBlock() {
     return pacing.trailingBlock() && state.tree.decided().header().transactionCount() > 0;
@@ -131,7 +135,11 @@ final class ProposalTime {
   }
 
   /**
-   * Returns when this replica expects the leader's proposal, or empty if the leader may stay idle. A proposal is expected if the leader has failed before, the epoch is closing, transactions are waiting here, a trailing block is needed, blocks have a fixed period, or another member has demanded one. A demand counts only if no other reason applies. Otherwise a member that times out at once could shorten the wait that the timing settings give a leader.
+   * Returns when this replica expects the leader's proposal, or empty if the leader may stay idle.
+   * A proposal is expected if the leader has failed before, the epoch is closing, transactions are
+   * waiting here, a trailing block is needed, blocks have a fixed period, or another member has
+   * demanded one. A demand counts only if no other reason applies. Otherwise a member that times
+   * out at once could shorten the wait that the timing settings give a leader.
    */
   OptionalLong dueNanos() {
     long entered = state.pacemaker.enteredNanos();
@@ -156,7 +164,9 @@ final class ProposalTime {
   }
 
   /**
-   * Returns when the next block is due if its ancestors contain undecided transactions. While commit votes decide blocks promptly, a block whose only purpose is to decide those ancestors waits until the commit votes are overdue.
+   * Returns when the next block is due if its ancestors contain undecided transactions. While
+   * commit votes decide blocks promptly, a block whose only purpose is to decide those ancestors
+   * waits until the commit votes are overdue.
    */
   private long childNanos() {
     long due = timing.dueNanos(state.pacemaker.enteredNanos(), pending, true);

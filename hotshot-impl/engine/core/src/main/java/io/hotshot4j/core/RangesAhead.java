@@ -14,7 +14,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Requests ranges of decided blocks during catch-up, and buffers those that arrive early. The source, the member whose turn it is to supply blocks, always has a request to answer, and never waits for another member. Other members are asked for the following ranges, one each at a time, because latency would otherwise dominate catch-up. No peer can raise the limits of the buffer.
+ * Requests ranges of decided blocks during catch-up, and buffers those that arrive early. The
+ * source, the member whose turn it is to supply blocks, always has a request to answer, and never
+ * waits for another member. Other members are asked for the following ranges, one each at a time,
+ * because latency would otherwise dominate catch-up. No peer can raise the limits of the buffer.
  *
  * <p>A range's end is unknown until it arrives, so requests assume that it is as long as the
  * previous ones. An ordinary request closes any remaining gap.
@@ -40,7 +43,8 @@ final class RangesAhead {
   private long keptBytes;
 
   /**
-   * The estimated number of blocks and bytes per range, from recent responses, and the highest decided height that a peer has reported.
+   * The estimated number of blocks and bytes per range, from recent responses, and the highest
+   * decided height that a peer has reported.
    */
   private int stride;
 
@@ -48,12 +52,14 @@ final class RangesAhead {
   private long highest;
 
   /**
-   * The first height of the last range that was prefetched from the source while a lower range was still missing.
+   * The first height of the last range that was prefetched from the source while a lower range was
+   * still missing.
    */
   private long sourceAhead;
 
   /**
-   * The first height of the buffered range that was last redelivered to the replica, and the time of that redelivery.
+   * The first height of the buffered range that was last redelivered to the replica, and the time
+   * of that redelivery.
    */
   private long redelivered;
 
@@ -88,9 +94,7 @@ final class RangesAhead {
     redelivered = 0;
   }
 
-  /**
-   * Returns how long to wait for the response to a range request.
-   */
+  /** Returns how long to wait for the response to a range request. */
   long answerNanos() {
     return Math.max(ANSWER_NANOS, suppliers.answers().waitNanos(state.now));
   }
@@ -164,7 +168,8 @@ final class RangesAhead {
   }
 
   /**
-   * Redelivers the buffered range that contains the next block, if any, and sends the range requests that are due.
+   * Redelivers the buffered range that contains the next block, if any, and sends the range
+   * requests that are due.
    */
   void fetch(int source, long next) {
     redeliver(next);
@@ -212,9 +217,7 @@ final class RangesAhead {
     }
   }
 
-  /**
-   * Returns the lowest height, starting at {@code from}, that no buffered range contains.
-   */
+  /** Returns the lowest height, starting at {@code from}, that no buffered range contains. */
   private long firstMissing(long from) {
     long missing = from;
     for (Input.Received each : kept.values()) {
@@ -226,7 +229,8 @@ final class RangesAhead {
   }
 
   /**
-   * Returns the first height that is neither buffered nor covered by a pending request, or empty if no further range may be prefetched.
+   * Returns the first height that is neither buffered nor covered by a pending request, or empty if
+   * no further range may be prefetched.
    */
   private OptionalLong unrequested(long missing) {
     if (suppliers.indexOf(state.config.self().toPeerId()) < 0 // Non-members are rate-limited.
@@ -252,7 +256,8 @@ final class RangesAhead {
   }
 
   /**
-   * Requests a range from the next reachable member, other than the source, that has no pending request. Returns false if there is no such member.
+   * Requests a range from the next reachable member, other than the source, that has no pending
+   * request. Returns false if there is no such member.
    */
   private boolean askAnother(int source, long from) {
     int size = suppliers.size();

@@ -68,7 +68,9 @@ public record Recovered(
   }
 
   /**
-   * Returns the part of this stored chain that belongs to an epoch, with the safety guard's record for that epoch. If the guard is in a later epoch, the replica only follows the chain and asks for no reports.
+   * Returns the part of this stored chain that belongs to an epoch, with the safety guard's record
+   * for that epoch. If the guard is in a later epoch, the replica only follows the chain and asks
+   * for no reports.
    *
    * @param guard the safety guard, which has {@linkplain SafetyGuard#enter entered} the epoch
    * @param nonce supplies a new nonce if the node has no safety record

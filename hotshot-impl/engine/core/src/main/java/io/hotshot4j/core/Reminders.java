@@ -32,7 +32,8 @@ final class Reminders {
   private boolean canBuild = true;
 
   /**
-   * Whether this member announces that it can lead again after a missed turn even though it cannot build a block yet, so that the others wait for it once more.
+   * Whether this member announces that it can lead again after a missed turn even though it cannot
+   * build a block yet, so that the others wait for it once more.
    */
   private boolean isCatchingUp;
 
@@ -49,7 +50,8 @@ final class Reminders {
   }
 
   /**
-   * Resets the reminders and heartbeats for a new view, and records whether this member has missed a turn as leader in the views that it has left or skipped.
+   * Resets the reminders and heartbeats for a new view, and records whether this member has missed
+   * a turn as leader in the views that it has left or skipped.
    */
   void onViewEntered() {
     long oldest = Math.max(view.value(), state.view().value() - state.committee.size());
@@ -69,7 +71,9 @@ final class Reminders {
   }
 
   /**
-   * Records whether the application can build a block now, and whether transactions wait that only this member can propose. The application may be unable to build because commit votes can decide a block that it has yet to validate or apply.
+   * Records whether the application can build a block now, and whether transactions wait that only
+   * this member can propose. The application may be unable to build because commit votes can decide
+   * a block that it has yet to validate or apply.
    */
   void setCanBuild(boolean can, boolean needsTurn) {
     canBuild = can;
@@ -121,7 +125,9 @@ final class Reminders {
   }
 
   /**
-   * Returns the certificates for a heartbeat or reminder. In a large committee, unless {@code areNeeded}, that is only the short root certificate, because the recipients probably have the highest ones.
+   * Returns the certificates for a heartbeat or reminder. In a large committee, unless {@code
+   * areNeeded}, that is only the short root certificate, because the recipients probably have the
+   * highest ones.
    */
   private Certificates certificates(boolean areNeeded) {
     return areNeeded || state.votesGoToEveryone()
@@ -130,7 +136,8 @@ final class Reminders {
   }
 
   /**
-   * Broadcasts a heartbeat and also applies it locally, so that this member does not time out before the others.
+   * Broadcasts a heartbeat and also applies it locally, so that this member does not time out
+   * before the others.
    */
   private void sendHeartbeat(boolean opensView) {
     hasShownItself = true;
@@ -140,7 +147,9 @@ final class Reminders {
   }
 
   /**
-   * Sends the leader a reminder 1, 2, 4 ... intervals after its proposal became due. In a large committee, most members include their highest certificates only in the second reminder, because those of a few members are enough.
+   * Sends the leader a reminder 1, 2, 4 ... intervals after its proposal became due. In a large
+   * committee, most members include their highest certificates only in the second reminder, because
+   * those of a few members are enough.
    */
   private void remind(long dueNanos) {
     if (state.now >= nextReminderNanos(dueNanos)) {

@@ -178,7 +178,9 @@ public final class Replica implements Input.Visitor {
   }
 
   /**
-   * Updates the recently measured round-trip time to honest members, and returns the effects as {@link #step} does. The view's timeouts allow for this time, so faulty members must be unable to raise it.
+   * Updates the recently measured round-trip time to honest members, and returns the effects as
+   * {@link #step} does. The view's timeouts allow for this time, so faulty members must be unable
+   * to raise it.
    */
   public List<Effect> onRoundTrip(long nowNanos, long nanos) {
     return step(nowNanos, new RoundTrip(nanos));
@@ -209,14 +211,16 @@ public final class Replica implements Input.Visitor {
   }
 
   /**
-   * Sets the members that the application has named for the next committee, or an empty set if no change is due. Returns the effects as {@link #step} does.
+   * Sets the members that the application has named for the next committee, or an empty set if no
+   * change is due. Returns the effects as {@link #step} does.
    */
   public List<Effect> onNamed(long nowNanos, Set<PeerId> named) {
     return step(nowNanos, new MembersNamed(named));
   }
 
   /**
-   * Copies the timing measurements of the members from the previous epoch's replica, and returns the effects as {@link #step} does.
+   * Copies the timing measurements of the members from the previous epoch's replica, and returns
+   * the effects as {@link #step} does.
    */
   public List<Effect> inherit(long nowNanos, Replica previous) {
     return step(nowNanos, new EpochBegun(previous.schedule));
@@ -229,7 +233,8 @@ public final class Replica implements Input.Visitor {
   }
 
   /**
-   * Ends a {@link #hold}, so that the replica may sign, and returns the effects as {@link #step} does.
+   * Ends a {@link #hold}, so that the replica may sign, and returns the effects as {@link #step}
+   * does.
    */
   public List<Effect> release(long nowNanos) {
     return step(nowNanos, new Released());
@@ -241,14 +246,17 @@ public final class Replica implements Input.Visitor {
   }
 
   /**
-   * Replaces the safety record with one that a joint recovery has derived from it, and returns the effects as {@link #step} does. The caller stores the record, and then passes {@link Input.Returned} if the member had none.
+   * Replaces the safety record with one that a joint recovery has derived from it, and returns the
+   * effects as {@link #step} does. The caller stores the record, and then passes {@link
+   * Input.Returned} if the member had none.
    */
   public List<Effect> adopt(long nowNanos, SafetyRecord record) {
     return step(nowNanos, record);
   }
 
   /**
-   * Enters a later view and times out in it, and returns the effects as {@link #step} does. This is safe only during a joint recovery (R6).
+   * Enters a later view and times out in it, and returns the effects as {@link #step} does. This is
+   * safe only during a joint recovery (R6).
    */
   public List<Effect> skipTo(long nowNanos, View view) {
     return step(nowNanos, view);

@@ -57,7 +57,8 @@ final class ReplicaState {
   OptionalInt self;
 
   /**
-   * Present while the host keeps the replica from signing. Contains the value that {@link #self} would have otherwise.
+   * Present while the host keeps the replica from signing. Contains the value that {@link #self}
+   * would have otherwise.
    */
   Optional<OptionalInt> hold = Optional.empty();
 
@@ -65,7 +66,8 @@ final class ReplicaState {
   SafetyRecord record;
 
   /**
-   * The highest view in which this member may have cast a commit vote, including before a restart (C2).
+   * The highest view in which this member may have cast a commit vote, including before a restart
+   * (C2).
    */
   View lastCommitView;
 
@@ -73,7 +75,8 @@ final class ReplicaState {
   boolean standsBack;
 
   /**
-   * The time from the start of the view to the last decision, if commit votes made that decision, and otherwise {@code Long.MAX_VALUE}.
+   * The time from the start of the view to the last decision, if commit votes made that decision,
+   * and otherwise {@code Long.MAX_VALUE}.
    */
   long commitNanos = Long.MAX_VALUE;
 
@@ -136,7 +139,8 @@ final class ReplicaState {
   }
 
   /**
-   * Returns whether the last decided block is at most one leader rotation (one view per member) old, not counting the view that has just ended.
+   * Returns whether the last decided block is at most one leader rotation (one view per member)
+   * old, not counting the view that has just ended.
    */
   boolean hasDecidedInLastRound() {
     return view().value() - tree.decided().view().value() <= committee.size() + 1;
@@ -154,14 +158,17 @@ final class ReplicaState {
   }
 
   /**
-   * Returns whether this member is in every quorum, and its lock predates the loss of its safety record. After a forced rejoin, it may then still learn of certified blocks above the QC that its timeout reports (L7c).
+   * Returns whether this member is in every quorum, and its lock predates the loss of its safety
+   * record. After a forced rejoin, it may then still learn of certified blocks above the QC that
+   * its timeout reports (L7c).
    */
   boolean isRegainingLock() {
     return record.floor().isAfter(record.highQc().view().next()) && isInEveryQuorum();
   }
 
   /**
-   * Ends the signing hold, and returns whether this member may now sign because nothing else prevented it.
+   * Ends the signing hold, and returns whether this member may now sign because nothing else
+   * prevented it.
    */
   boolean endHold() {
     boolean signs = hold.filter(OptionalInt::isPresent).isPresent() && !ending.isKnown();
@@ -180,7 +187,9 @@ final class ReplicaState {
   }
 
   /**
-   * Returns whether this node has no evidence that the network has started. Checks the decided height as well as the safety record, because a block can be decided without a QC in the record (C5).
+   * Returns whether this node has no evidence that the network has started. Checks the decided
+   * height as well as the safety record, because a block can be decided without a QC in the record
+   * (C5).
    */
   boolean knowsNoStart() {
     return record.knowsNoStart() && tree.decided().height().equals(BlockHeight.GENESIS);
@@ -259,7 +268,8 @@ final class ReplicaState {
   }
 
   /**
-   * Checks a verified timeout certificate for an unrecorded signature of this member, and records it as possible evidence of a fork.
+   * Checks a verified timeout certificate for an unrecorded signature of this member, and records
+   * it as possible evidence of a fork.
    */
   void witness(TimeoutCertificate tc) {
     forkDetector.onCertificate(tc);
@@ -275,9 +285,7 @@ final class ReplicaState {
     return index < 0 ? OptionalInt.empty() : OptionalInt.of(index);
   }
 
-  /**
-   * Returns a peer's index in the committee, like {@link #member}, but -1 for a non-member.
-   */
+  /** Returns a peer's index in the committee, like {@link #member}, but -1 for a non-member. */
   int indexOf(PeerId peer) {
     return peers.indexOf(peer);
   }
@@ -348,7 +356,8 @@ final class ReplicaState {
   }
 
   /**
-   * Returns a certificates message with the epoch's root certificate in place of the highest QC. That keeps the message short, because the root certificate has no signatures.
+   * Returns a certificates message with the epoch's root certificate in place of the highest QC.
+   * That keeps the message short, because the root certificate has no signatures.
    */
   Certificates rootCertificateAnd(Optional<TimeoutCertificate> tc) {
     return new Certificates(membership.rootCertificate(), tc);

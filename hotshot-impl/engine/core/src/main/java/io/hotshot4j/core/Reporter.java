@@ -30,7 +30,8 @@ final class Reporter {
   }
 
   /**
-   * Sets the named future members, whose report requests are answered too. Replaces the previous set.
+   * Sets the named future members, whose report requests are answered too. Replaces the previous
+   * set.
    */
   void onNamed(Collection<PeerId> peers) {
     named.clear();
@@ -70,7 +71,11 @@ final class Reporter {
   }
 
   /**
-   * Returns whether this member must not send a report now: it is in every quorum, and its lock has risen since it timed out in the current view. A report would store the new lock, and after a restart a timeout can be repeated only if it names the stored lock. The view cannot end without this member's timeout. The requester cannot help to end it either, because the report would put its signing floor above that view.
+   * Returns whether this member must not send a report now: it is in every quorum, and its lock has
+   * risen since it timed out in the current view. A report would store the new lock, and after a
+   * restart a timeout can be repeated only if it names the stored lock. The view cannot end without
+   * this member's timeout. The requester cannot help to end it either, because the report would put
+   * its signing floor above that view.
    */
   private boolean mustKeepTimeout() {
     return state.isInEveryQuorum()
@@ -83,7 +88,8 @@ final class Reporter {
   }
 
   /**
-   * Returns the report to sign for a requester, or empty if this member cannot give one. A member without a safety record gives a blank report, until it learns that the network has started.
+   * Returns the report to sign for a requester, or empty if this member cannot give one. A member
+   * without a safety record gives a blank report, until it learns that the network has started.
    */
   private Optional<UnsignedReport> report(Hash nonce, int requester) {
     int self = state.memberIndex.getAsInt();

@@ -39,7 +39,8 @@ final class Retransmitter {
   /**
    * Creates the retransmitter of a replica.
    *
-   * @param stored the safety record as it was stored. A timeout can only be repeated with the certificate that was signed in it, even if the decided blocks prove a higher one
+   * @param stored the safety record as it was stored. A timeout can only be repeated with the
+   *     certificate that was signed in it, even if the decided blocks prove a higher one
    */
   Retransmitter(
       ReplicaState state,
@@ -73,7 +74,8 @@ final class Retransmitter {
   }
 
   /**
-   * Returns when the next retransmission is due. In a large committee, the wait grows if the network proves slow in the meantime.
+   * Returns when the next retransmission is due. In a large committee, the wait grows if the
+   * network proves slow in the meantime.
    */
   private long dueNanos() {
     if (state.votesGoToEveryone()) {
@@ -227,7 +229,9 @@ final class Retransmitter {
   }
 
   /**
-   * Returns whether the payload or share for a recorded vote is held, which V6 requires for repeated votes too. If that data is not in the log, the vote was never signed: the runtime dropped it, because the data was lost in the same step.
+   * Returns whether the payload or share for a recorded vote is held, which V6 requires for
+   * repeated votes too. If that data is not in the log, the vote was never signed: the runtime
+   * dropped it, because the data was lost in the same step.
    */
   private boolean isKept(SafetyRecord.LeafChoice choice) {
     return !state.dispersed()

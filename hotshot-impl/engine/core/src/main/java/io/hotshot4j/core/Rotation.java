@@ -16,7 +16,8 @@ final class Rotation {
   private int current;
 
   /**
-   * Creates a rotation. Among members of equal stake, the first turn goes to the one that follows {@code start}.
+   * Creates a rotation. Among members of equal stake, the first turn goes to the one that follows
+   * {@code start}.
    */
   Rotation(Committee committee, int start) {
     this.committee = committee;

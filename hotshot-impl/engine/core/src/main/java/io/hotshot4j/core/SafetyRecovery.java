@@ -17,7 +17,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Lets a member without a safety record start signing safely. The member cannot know its earlier statements, so it asks the others for their latest views. With reports from a quorum, it signs only in views that it cannot have reached before. If no member has seen the network start, the network is bootstrapped. A named future member asks the current members in the same way, so it has a record when its epoch begins.
+ * Lets a member without a safety record start signing safely. The member cannot know its earlier
+ * statements, so it asks the others for their latest views. With reports from a quorum, it signs
+ * only in views that it cannot have reached before. If no member has seen the network start, the
+ * network is bootstrapped. A named future member asks the current members in the same way, so it
+ * has a record when its epoch begins.
  */
 final class SafetyRecovery {
   private static final long FIRST_REPEAT_NANOS = 1_000_000_000L;
@@ -36,7 +40,8 @@ final class SafetyRecovery {
   private final int self;
 
   /**
-   * Whether this member may bootstrap a new network. False if it has a decided block, or is known to have lost a safety record.
+   * Whether this member may bootstrap a new network. False if it has a decided block, or is known
+   * to have lost a safety record.
    */
   private final boolean mayFound;
 
@@ -64,7 +69,8 @@ final class SafetyRecovery {
   }
 
   /**
-   * Records the nodes that the application has named as the next committee. If this node is one of them and has no safety record, it starts to ask for reports.
+   * Records the nodes that the application has named as the next committee. If this node is one of
+   * them and has no safety record, it starts to ask for reports.
    */
   void onNamed(Collection<PeerId> peers) {
     boolean wasOpen = isOpen();
@@ -136,7 +142,8 @@ final class SafetyRecovery {
   }
 
   /**
-   * Answers a peer's report request. If this member still needs that peer's report, it also asks the peer again, which may have missed the earlier request.
+   * Answers a peer's report request. If this member still needs that peer's report, it also asks
+   * the peer again, which may have missed the earlier request.
    */
   void answer(PeerId from, Hash itsNonce) {
     boolean answered = reporter.answer(from, itsNonce);
@@ -163,7 +170,11 @@ final class SafetyRecovery {
   }
 
   /**
-   * Bootstraps the network or rejoins it, if the reports allow that. A member that reported no sign of a started network counts towards the bootstrap quorum while no certificate is known. Once one is, such a member counts only if it has since reported a safety record, which shows that the network started with it. The others may have lost their records in an older network, and would bootstrap it a second time.
+   * Bootstraps the network or rejoins it, if the reports allow that. A member that reported no sign
+   * of a started network counts towards the bootstrap quorum while no certificate is known. Once
+   * one is, such a member counts only if it has since reported a safety record, which shows that
+   * the network started with it. The others may have lost their records in an older network, and
+   * would bootstrap it a second time.
    */
   private void comeBackIfPossible() {
     boolean begun = !state.knowsNoStart();
@@ -199,7 +210,9 @@ final class SafetyRecovery {
   }
 
   /**
-   * Times out at once in a view at or below the signing floor, if this member joined before anything was certified. It may sign nothing else in those views, and the others may need its timeouts.
+   * Times out at once in a view at or below the signing floor, if this member joined before
+   * anything was certified. It may sign nothing else in those views, and the others may need its
+   * timeouts.
    */
   void giveUpToFloor() {
     View view = state.view();

@@ -14,7 +14,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The nodes that a replica asks for decided blocks. These are the members of its epoch. Once that epoch has ended they may all have left, so the members of the latest known epoch are added after them.
+ * The nodes that a replica asks for decided blocks. These are the members of its epoch. Once that
+ * epoch has ended they may all have left, so the members of the latest known epoch are added after
+ * them.
  */
 final class Suppliers {
   private final ReplicaState state;
@@ -22,9 +24,7 @@ final class Suppliers {
   private final AnswerTimes answers;
   private Committee all;
 
-  /**
-   * The committee whose stakes weight the suppliers' reports: that of the latest known epoch.
-   */
+  /** The committee whose stakes weight the suppliers' reports: that of the latest known epoch. */
   private Committee trusted;
 
   private long oneHonest;
@@ -93,9 +93,7 @@ final class Suppliers {
     state.send(Recipients.only(peer), request);
   }
 
-  /**
-   * Returns the measured response times of the suppliers.
-   */
+  /** Returns the measured response times of the suppliers. */
   AnswerTimes answers() {
     return answers;
   }
@@ -130,9 +128,7 @@ final class Suppliers {
     return index.isPresent() ? trusted.member(index.getAsInt()).stake() : 0;
   }
 
-  /**
-   * Returns the minimum combined stake of suppliers that must include an honest one.
-   */
+  /** Returns the minimum combined stake of suppliers that must include an honest one. */
   long oneHonest() {
     return oneHonest;
   }

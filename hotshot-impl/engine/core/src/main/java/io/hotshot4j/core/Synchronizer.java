@@ -30,13 +30,12 @@ final class Synchronizer {
   /** The longest wait for a payload, and before a view that lacks something counts as stalled. */
   private static final long LONGEST_PATIENCE_NANOS = 500_000_000L;
 
-  /**
-   * The gap, in heights, above which the node catches up with range requests.
-   */
+  /** The gap, in heights, above which the node catches up with range requests. */
   private static final int RANGE_GAP = 8;
 
   /**
-   * The time after which a gap of at most {@code RANGE_GAP} heights is also closed with range requests, if requests for single blocks have not closed it.
+   * The time after which a gap of at most {@code RANGE_GAP} heights is also closed with range
+   * requests, if requests for single blocks have not closed it.
    */
   private static final long GAP_PATIENCE_NANOS = 4_000_000_000L;
 
@@ -75,7 +74,8 @@ final class Synchronizer {
   }
 
   /**
-   * Returns the certified block if it and its undecided ancestors are known and accepted by the application. Otherwise requests what is missing and returns empty.
+   * Returns the certified block if it and its undecided ancestors are known and accepted by the
+   * application. Otherwise requests what is missing and returns empty.
    */
   Optional<Block> judged(QuorumCertificate qc) {
     if (qc.leaf().equals(state.tree.decided().commitment())) {
@@ -124,7 +124,9 @@ final class Synchronizer {
   }
 
   /**
-   * Returns whether validation of a proposal must wait for its whole payload (W2). This wait must not count as validation, which stops the view's clock: a leader could then prolong its view by withholding the payload.
+   * Returns whether validation of a proposal must wait for its whole payload (W2). This wait must
+   * not count as validation, which stops the view's clock: a leader could then prolong its view by
+   * withholding the payload.
    */
   private boolean awaitsWholePayload(Entry entry) {
     return !holdsWholePayload(entry) && !isCertified(entry) && needsPayload.test(entry.block());
@@ -145,7 +147,8 @@ final class Synchronizer {
   }
 
   /**
-   * Schedules a request for a block's whole payload. A member that keeps only shares asks at once, because no payload is on its way to it.
+   * Schedules a request for a block's whole payload. A member that keeps only shares asks at once,
+   * because no payload is on its way to it.
    */
   private void wantWholePayload(Entry entry) {
     View view = entry.block().view();
@@ -365,7 +368,9 @@ final class Synchronizer {
   }
 
   /**
-   * Returns whether to suspend requests for single blocks, because catch-up fetches the same blocks by ranges and already fills the link. This requires a gap longer than a round of leaders, which faulty leaders cannot open, so no view depends on this node then.
+   * Returns whether to suspend requests for single blocks, because catch-up fetches the same blocks
+   * by ranges and already fills the link. This requires a gap longer than a round of leaders, which
+   * faulty leaders cannot open, so no view depends on this node then.
    */
   private boolean leavesToRanges() {
     long gap = waitingHeight - state.tree.decided().height().value();
@@ -373,7 +378,12 @@ final class Synchronizer {
   }
 
   /**
-   * Speeds up block requests if the current view has stalled for lack of this member's vote or proposal, so that faulty members that are asked first cannot make an honest leader's view fail. A voter asks the leader, which has every ancestor of its block, after a fixed wait that {@link TimeoutRule} subtracts from its measurements. A leader knows of no member that must have the block, so it doubles its requests. It begins before its proposal is due, because a missing block may already make the proposal due for the other members.
+   * Speeds up block requests if the current view has stalled for lack of this member's vote or
+   * proposal, so that faulty members that are asked first cannot make an honest leader's view fail.
+   * A voter asks the leader, which has every ancestor of its block, after a fixed wait that {@link
+   * TimeoutRule} subtracts from its measurements. A leader knows of no member that must have the
+   * block, so it doubles its requests. It begins before its proposal is due, because a missing
+   * block may already make the proposal due for the other members.
    *
    * @return when to call this again
    */
@@ -410,7 +420,8 @@ final class Synchronizer {
   }
 
   /**
-   * Returns whether a block is certified: its certificate is known, or the proven end of the epoch names it.
+   * Returns whether a block is certified: its certificate is known, or the proven end of the epoch
+   * names it.
    */
   private boolean isCertified(Entry entry) {
     return entry.certificate().isPresent() || state.ending.isAt(entry.commitment());

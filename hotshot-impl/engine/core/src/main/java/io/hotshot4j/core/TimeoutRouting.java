@@ -18,7 +18,8 @@ final class TimeoutRouting {
   private static final int DRAWS = 32;
 
   /**
-   * The number of certificate broadcasts whose transit time is added to the wait for each collector: twice the number of certificates per member that a collector receives and sends.
+   * The number of certificate broadcasts whose transit time is added to the wait for each
+   * collector: twice the number of certificates per member that a collector receives and sends.
    */
   private static final int BROADCASTS = 6;
 
@@ -35,7 +36,9 @@ final class TimeoutRouting {
   private @Nullable View lastRepeatedWith;
 
   /**
-   * The value of {@code lastRepeatedWith} in the last earlier view in which the timeout had to be repeated. The leader of this certified view failed as a collector, and is not asked first again.
+   * The value of {@code lastRepeatedWith} in the last earlier view in which the timeout had to be
+   * repeated. The leader of this certified view failed as a collector, and is not asked first
+   * again.
    */
   private @Nullable View failedToCollect;
 
@@ -51,7 +54,8 @@ final class TimeoutRouting {
   }
 
   /**
-   * Returns the first recipients of this member's timeout: everyone in a small committee, otherwise one collector. The leader also broadcasts, because its timeout ends every member's wait.
+   * Returns the first recipients of this member's timeout: everyone in a small committee, otherwise
+   * one collector. The leader also broadcasts, because its timeout ends every member's wait.
    */
   Recipients first() {
     return state.votesGoToEveryone() || state.leads(state.view())
@@ -66,7 +70,8 @@ final class TimeoutRouting {
   }
 
   /**
-   * Returns the wait before the timeout is next repeated. It includes the transit time of the traffic that the last transmission causes.
+   * Returns the wait before the timeout is next repeated. It includes the transit time of the
+   * traffic that the last transmission causes.
    */
   long waitNanos() {
     long transit = BROADCASTS * Transit.certificateBroadcastNanos(state.committee.size());
@@ -81,7 +86,8 @@ final class TimeoutRouting {
   }
 
   /**
-   * Returns whether other members may by now be sending their timeouts to this member as a collector.
+   * Returns whether other members may by now be sending their timeouts to this member as a
+   * collector.
    */
   boolean collects(int member) {
     return !state.votesGoToEveryone()
@@ -117,7 +123,9 @@ final class TimeoutRouting {
   }
 
   /**
-   * Returns the candidates for collector, in order of preference. The leader of the highest certified block comes first, because it has just been working. The others are drawn pseudorandomly, because the next leaders may all be silent.
+   * Returns the candidates for collector, in order of preference. The leader of the highest
+   * certified block comes first, because it has just been working. The others are drawn
+   * pseudorandomly, because the next leaders may all be silent.
    */
   private IntStream preferred() {
     View certified = state.record.highQc().view();

@@ -9,26 +9,31 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * Computes the adaptive view timeout and related waits from the outcome of each leader's last view. A wait grows only on evidence that faulty members cannot produce. {@code doc/spec/safety.md} has the proof (L12).
+ * Computes the adaptive view timeout and related waits from the outcome of each leader's last view.
+ * A wait grows only on evidence that faulty members cannot produce. {@code doc/spec/safety.md} has
+ * the proof (L12).
  */
 final class TimeoutRule {
   /** The ratio of a timeout to the duration that it is derived from. */
   static final int FACTOR = 4;
 
   /**
-   * The shortest view timeout. It is also how long a voter waits for a missing ancestor before it asks the leader.
+   * The shortest view timeout. It is also how long a voter waits for a missing ancestor before it
+   * asks the leader.
    */
   static final long SHORTEST_NANOS = 100_000_000L;
 
   private static final long SECOND = 1_000_000_000L;
 
   /**
-   * The number of consecutive silent views after which members may stop waiting for a leader. One is not enough, because the leader's link may only be busy with a payload.
+   * The number of consecutive silent views after which members may stop waiting for a leader. One
+   * is not enough, because the leader's link may only be busy with a payload.
    */
   private static final int SILENT_VIEWS = 3;
 
   /**
-   * How long the duration of a view with a large payload is remembered. It must expire, because its leader may never propose another large payload.
+   * How long the duration of a view with a large payload is remembered. It must expire, because its
+   * leader may never propose another large payload.
    */
   private static final long PAYLOAD_MEMORY_NANOS = 300 * SECOND;
 
@@ -69,16 +74,15 @@ final class TimeoutRule {
   private final Latency latency;
 
   /**
-   * The last recorded outcome of each leader, encoded as twice the view number, plus 1 if the view failed. A failure is new only if its code is higher.
+   * The last recorded outcome of each leader, encoded as twice the view number, plus 1 if the view
+   * failed. A failure is new only if its code is higher.
    */
   private final long[] outcomes;
 
   private long slowNanos;
   private int grants;
 
-  /**
-   * The latency estimated from a measured round trip.
-   */
+  /** The latency estimated from a measured round trip. */
   private long probedNanos;
 
   /** Creates a rule without measurements. No timeout exceeds {@code maximumNanos}. */
@@ -108,7 +112,9 @@ final class TimeoutRule {
   }
 
   /**
-   * Returns the minimum timeout for a leader. It is halved with each failed view, but still covers the leader's last view duration, a first heartbeat, and the two further certificates in the proposal.
+   * Returns the minimum timeout for a leader. It is halved with each failed view, but still covers
+   * the leader's last view duration, a first heartbeat, and the two further certificates in the
+   * proposal.
    */
   private long minimumNanos(Turn turn, int failedViews) {
     long least =
@@ -122,7 +128,8 @@ final class TimeoutRule {
   }
 
   /**
-   * Returns the base timeout: the minimum plus a multiple of the latency. It suffices for a view in which everything that faulty members can withhold must be fetched.
+   * Returns the base timeout: the minimum plus a multiple of the latency. It suffices for a view in
+   * which everything that faulty members can withhold must be fetched.
    */
   private long baseNanos(long minimum) {
     return minimum + 2 * FACTOR * latencyNanos();
@@ -133,7 +140,8 @@ final class TimeoutRule {
   }
 
   /**
-   * Records a measured round-trip time, so that a view's timeout covers {@link #FACTOR} round trips.
+   * Records a measured round-trip time, so that a view's timeout covers {@link #FACTOR} round
+   * trips.
    */
   void setRoundTrip(long nanos) {
     probedNanos = Math.max(0, Math.min(nanos, maximumNanos) - SHORTEST_NANOS) / 2;
@@ -186,7 +194,8 @@ final class TimeoutRule {
   }
 
   /**
-   * Returns the time to allow for voting at this latency. Small latencies get a higher multiple, because the views of distant leaders take several times as long as the estimate.
+   * Returns the time to allow for voting at this latency. Small latencies get a higher multiple,
+   * because the views of distant leaders take several times as long as the estimate.
    */
   private static long votingNanos(long latencyNanos) {
     return 5 * latencyNanos + Math.min(15 * latencyNanos, 2 * SHORTEST_NANOS);
@@ -210,7 +219,9 @@ final class TimeoutRule {
   }
 
   /**
-   * Records whether a leader's build overran its view, and by how much the view exceeded its deadline. Once overruns prove that builds are slow, that proof lasts for two more overrunning views, enough to decide a block, and is then cleared.
+   * Records whether a leader's build overran its view, and by how much the view exceeded its
+   * deadline. Once overruns prove that builds are slow, that proof lasts for two more overrunning
+   * views, enough to decide a block, and is then cleared.
    */
   void ended(int leader, boolean overran, long excessNanos) {
     turns[leader].excessNanos = excessNanos;
@@ -242,7 +253,8 @@ final class TimeoutRule {
   }
 
   /**
-   * Returns whether this leader has been silent in so many consecutive views that members may stop waiting for it.
+   * Returns whether this leader has been silent in so many consecutive views that members may stop
+   * waiting for it.
    */
   boolean staysSilent(int leader) {
     return turns[leader].silentViews == SILENT_VIEWS;
@@ -258,7 +270,8 @@ final class TimeoutRule {
   }
 
   /**
-   * Records that members did not wait for this leader's view, so it does not count as slow. Otherwise faulty leaders could add their own slow views to it and raise the timeout.
+   * Records that members did not wait for this leader's view, so it does not count as slow.
+   * Otherwise faulty leaders could add their own slow views to it and raise the timeout.
    */
   void waived(int leader) {
     turns[leader].slowNanos = 0;
@@ -344,7 +357,8 @@ final class TimeoutRule {
   }
 
   /**
-   * Returns the longest duration that is reached or exceeded by leaders with more than a third of the stake, and thus by an honest one.
+   * Returns the longest duration that is reached or exceeded by leaders with more than a third of
+   * the stake, and thus by an honest one.
    */
   private long provenNanos(ToLongFunction<Turn> duration) {
     long proven = 0;

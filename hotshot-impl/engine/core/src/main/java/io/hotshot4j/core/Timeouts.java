@@ -55,7 +55,8 @@ final class Timeouts {
   }
 
   /**
-   * Times out in the current view: has this member's timeout signed and sent, unless it has already timed out.
+   * Times out in the current view: has this member's timeout signed and sent, unless it has already
+   * timed out.
    */
   void giveUp() {
     schedule.onGivenUp();
@@ -80,7 +81,10 @@ final class Timeouts {
   }
 
   /**
-   * Resends the statements that the replica could not repeat at startup because signing was on hold. A member that is in every quorum only times out, so that no vote from before the hold completes a certificate. It stays in its view, because a signing floor covers only views that a certificate opened (J2).
+   * Resends the statements that the replica could not repeat at startup because signing was on
+   * hold. A member that is in every quorum only times out, so that no vote from before the hold
+   * completes a certificate. It stays in its view, because a signing floor covers only views that a
+   * certificate opened (J2).
    */
   void afterHold() {
     if (!state.maySign()) {
@@ -140,7 +144,10 @@ final class Timeouts {
   }
 
   /**
-   * Rebroadcasts a timeout that this member has received as a collector, at most once per view, so that idle members start their view clocks. If it has already seen a timeout for this view, everyone probably has, so it rebroadcasts only if the view still has not ended two timeouts later.
+   * Rebroadcasts a timeout that this member has received as a collector, at most once per view, so
+   * that idle members start their view clocks. If it has already seen a timeout for this view,
+   * everyone probably has, so it rebroadcasts only if the view still has not ended two timeouts
+   * later.
    */
   private void announce(Timeout timeout, boolean isCollected) {
     boolean isOwn = state.isSelf(state.peer(timeout.signer()));
@@ -180,7 +187,8 @@ final class Timeouts {
   }
 
   /**
-   * Enters a view in which at least one honest member has timed out, and times out too. A replica that is validating votes first: the others may have timed out only because they were faster.
+   * Enters a view in which at least one honest member has timed out, and times out too. A replica
+   * that is validating votes first: the others may have timed out only because they were faster.
    */
   void join(View view) {
     if (view.isAfter(state.view())) {

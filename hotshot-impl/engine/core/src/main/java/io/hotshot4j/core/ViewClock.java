@@ -42,7 +42,8 @@ final class ViewClock {
   }
 
   /**
-   * Limits the extra time that the deadline allows for members that validate this view's block more slowly than this one.
+   * Limits the extra time that the deadline allows for members that validate this view's block more
+   * slowly than this one.
    */
   void limitSpread(long nanos) {
     mostSpreadNanos = nanos;
@@ -65,7 +66,8 @@ final class ViewClock {
   }
 
   /**
-   * Records that the application rejected the block. This replica will not vote, so the deadline no longer allows for members that validate more slowly.
+   * Records that the application rejected the block. This replica will not vote, so the deadline no
+   * longer allows for members that validate more slowly.
    */
   void onRejected() {
     isRejected = true;

@@ -18,7 +18,8 @@ import java.util.OptionalLong;
  */
 final class ViewSchedule {
   /**
-   * The most that validation adds to the maximum view duration, in configured view timeouts: one for the block and one for its parent.
+   * The most that validation adds to the maximum view duration, in configured view timeouts: one
+   * for the block and one for its parent.
    */
   private static final int VIEW_TIMEOUTS_FOR_VALIDATION = 2;
 
@@ -56,18 +57,18 @@ final class ViewSchedule {
   private Optional<Hash> rejected = Optional.empty();
 
   /**
-   * The time until which an observer waits for the later leader that it has switched to in this view.
+   * The time until which an observer waits for the later leader that it has switched to in this
+   * view.
    */
   private OptionalLong passedOverUntilNanos = OptionalLong.empty();
 
   /**
-   * Whether the chain had undecided transactions when the timers were last set. A late payload or block may decide them, and the timers must then be set again.
+   * Whether the chain had undecided transactions when the timers were last set. A late payload or
+   * block may decide them, and the timers must then be set again.
    */
   private boolean hadUndecided;
 
-  /**
-   * Whether a trailing block was needed when the timers were last set.
-   */
+  /** Whether a trailing block was needed when the timers were last set. */
   private boolean neededTrailing;
 
   private boolean changed;
@@ -117,14 +118,17 @@ final class ViewSchedule {
   }
 
   /**
-   * Makes the proposal due now. Called when a member has timed out in the current view, or has sent this leader a reminder.
+   * Makes the proposal due now. Called when a member has timed out in the current view, or has sent
+   * this leader a reminder.
    */
   void onDemand() {
     changed |= proposal.demand(state.now);
   }
 
   /**
-   * Handles a member's {@code Certificates} message, which shows that the member is not silent. From the leader it is a heartbeat, and to the leader it is a reminder to propose, unless it arrives just after the view began.
+   * Handles a member's {@code Certificates} message, which shows that the member is not silent.
+   * From the leader it is a heartbeat, and to the leader it is a reminder to propose, unless it
+   * arrives just after the view began.
    */
   void onCertificates(int sender) {
     boolean late = !hasJustBegun();
@@ -149,7 +153,8 @@ final class ViewSchedule {
   }
 
   /**
-   * Records the arrival of a proposal with a payload of this length. It shows that its leader is not silent even if its view has ended.
+   * Records the arrival of a proposal with a payload of this length. It shows that its leader is
+   * not silent even if its view has ended.
    */
   void onProposal(View view, int bytes) {
     if (state.view().isAfter(view)) {
@@ -167,9 +172,7 @@ final class ViewSchedule {
     }
   }
 
-  /**
-   * Records that the application has rejected the proposal, and treats the leader as silent.
-   */
+  /** Records that the application has rejected the proposal, and treats the leader as silent. */
   void onRejected(Hash leaf) {
     rejected = Optional.of(leaf);
     clock.onRejected();
@@ -201,7 +204,8 @@ final class ViewSchedule {
   }
 
   /**
-   * Restarts the view timer when an observer, which cannot time out, switches to the next leader. That leader gets the same timeout.
+   * Restarts the view timer when an observer, which cannot time out, switches to the next leader.
+   * That leader gets the same timeout.
    */
   void onPassedOver() {
     long until = state.now + timeoutNanos();
@@ -248,14 +252,16 @@ final class ViewSchedule {
   }
 
   /**
-   * Returns whether the leader's heartbeats show that it is building a block. That takes three, because an honest leader may send its certificates twice for other reasons.
+   * Returns whether the leader's heartbeats show that it is building a block. That takes three,
+   * because an honest leader may send its certificates twice for other reasons.
    */
   private boolean isBuilding() {
     return heartbeats >= 3;
   }
 
   /**
-   * Handles the arrival of a block or its certificate. If the block is certified, records the views between it and its parent as failed.
+   * Handles the arrival of a block or its certificate. If the block is certified, records the views
+   * between it and its parent as failed.
    */
   void onBlock(Hash leaf) {
     Entry entry = state.tree.find(leaf).orElse(null);
@@ -265,7 +271,8 @@ final class ViewSchedule {
   }
 
   /**
-   * Records the views strictly between these two as failed. The caller has a certificate that proves that each of them has a timeout certificate.
+   * Records the views strictly between these two as failed. The caller has a certificate that
+   * proves that each of them has a timeout certificate.
    */
   void onSkipped(View before, View after) {
     // In a committee of one, each failed view doubles the timeout anyway.
@@ -356,7 +363,8 @@ final class ViewSchedule {
   }
 
   /**
-   * Returns whether to time out without waiting for the leader: it has been silent for several views or has itself timed out, and the other leaders keep the chain deciding without it.
+   * Returns whether to time out without waiting for the leader: it has been silent for several
+   * views or has itself timed out, and the other leaders keep the chain deciding without it.
    */
   private boolean isWaitWaived() {
     return (rule.staysSilent(state.leader()) || leaderHasGivenUp && !clock.hasProposal())
@@ -402,7 +410,9 @@ final class ViewSchedule {
   }
 
   /**
-   * Returns the extra time to wait for a proposal's payload before requesting it. A second copy would queue behind the first, so on links that have proved slow it is requested as late as still lets it arrive within the view.
+   * Returns the extra time to wait for a proposal's payload before requesting it. A second copy
+   * would queue behind the first, so on links that have proved slow it is requested as late as
+   * still lets it arrive within the view.
    */
   long transitNanos(Block proposed) {
     long timeout = proposed.view().equals(state.view()) ? payloadTimeoutNanos : 0;

@@ -40,7 +40,8 @@ final class VoteRouting {
   }
 
   /**
-   * Sends this member's vote to the collector, if that is not the next leader, which has already been sent it.
+   * Sends this member's vote to the collector, if that is not the next leader, which has already
+   * been sent it.
    */
   void onVoted(Vote vote) {
     int collector = collector(vote.view());

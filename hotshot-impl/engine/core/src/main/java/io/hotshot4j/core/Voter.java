@@ -96,7 +96,9 @@ final class Voter {
   }
 
   /**
-   * Returns whether the proposal extends a certificate below this member's highest one while the member is regaining its lock after a forced rejoin. V4 does not cover this: it relies on timeouts to report the locks, and the timeout of such a member may not.
+   * Returns whether the proposal extends a certificate below this member's highest one while the
+   * member is regaining its lock after a forced rejoin. V4 does not cover this: it relies on
+   * timeouts to report the locks, and the timeout of such a member may not.
    */
   private boolean isBelowRegainedLock(Proposal proposal) {
     return state.record.highQc().view().isAfter(proposal.justify().view())
@@ -104,7 +106,8 @@ final class Voter {
   }
 
   /**
-   * Returns the reason not to vote that follows from the header alone, if any. This is the part of V5 that does not need the application.
+   * Returns the reason not to vote that follows from the header alone, if any. This is the part of
+   * V5 that does not need the application.
    */
   private Optional<String> objectionToHeader(BlockHeader header, Block parent) {
     Genesis genesis = state.config.genesis();

@@ -7,17 +7,18 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Verifies a few Ed25519 signatures together. Each is checked with its own equation, so no result depends on the others. They share the field inversion needed to encode a point, which is a fifth of the work. Not thread-safe.
+ * Verifies a few Ed25519 signatures together. Each is checked with its own equation, so no result
+ * depends on the others. They share the field inversion needed to encode a point, which is a fifth
+ * of the work. Not thread-safe.
  */
 final class Batch {
   /**
-   * The number of signatures per batch. More would save little, and a forged certificate costs one batch before it is rejected.
+   * The number of signatures per batch. More would save little, and a forged certificate costs one
+   * batch before it is rejected.
    */
   static final int SIZE = 8;
 
-  /**
-   * A key, message and signature to verify. They may be malformed.
-   */
+  /** A key, message and signature to verify. They may be malformed. */
   record Signed(PublicKey key, Bytes message, Bytes signature) {}
 
   private record Open(int index, KnownKey key, EdwardsSum expected) {}
@@ -25,7 +26,8 @@ final class Batch {
   private Batch() {}
 
   /**
-   * Returns the indices of the signatures that are certainly valid. The others must be verified individually.
+   * Returns the indices of the signatures that are certainly valid. The others must be verified
+   * individually.
    */
   static BitSet accepted(KeyCache keys, List<Signed> batch) {
     BitSet accepted = new BitSet();

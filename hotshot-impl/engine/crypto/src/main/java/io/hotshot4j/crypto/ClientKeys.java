@@ -6,7 +6,10 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the public keys of clients, and caches up to 262,144 valid ones with their x coordinate, in 64 bytes each. A new key evicts at most the oldest of its bucket. Keys are compared in full, so the cache never changes a result. Thread-safe: a bucket is immutable, and a race only loses an entry.
+ * Validates the public keys of clients, and caches up to 262,144 valid ones with their x
+ * coordinate, in 64 bytes each. A new key evicts at most the oldest of its bucket. Keys are
+ * compared in full, so the cache never changes a result. Thread-safe: a bucket is immutable, and a
+ * race only loses an entry.
  */
 final class ClientKeys {
   static final int BUCKETS = 16_384;

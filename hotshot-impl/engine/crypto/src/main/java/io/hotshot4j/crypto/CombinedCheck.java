@@ -10,7 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batch-verifies the signatures of keys that have no precomputed table, in one equation that shares the point doublings.
+ * Batch-verifies the signatures of keys that have no precomputed table, in one equation that shares
+ * the point doublings.
  *
  * <p>With a factor z of 128 bits for each signature, it checks that [8] of the sum of [z]([k]A + R
  * - [S]B) is neutral. That holds if each signature satisfies the cofactored equation of {@code
@@ -18,9 +19,7 @@ import org.jspecify.annotations.Nullable;
  * because the factors are hashes of all inputs. A failure says nothing about any one signature.
  */
 final class CombinedCheck {
-  /**
-   * The smallest batch. Fewer signatures are verified faster individually.
-   */
+  /** The smallest batch. Fewer signatures are verified faster individually. */
   private static final int FEWEST = 4;
 
   /**
@@ -39,7 +38,8 @@ final class CombinedCheck {
   private CombinedCheck() {}
 
   /**
-   * Returns the indices of the signatures that are certainly valid. The others must be verified individually.
+   * Returns the indices of the signatures that are certainly valid. The others must be verified
+   * individually.
    *
    * @param done the signatures to leave out
    */

@@ -12,9 +12,7 @@ import java.util.BitSet;
 import java.util.List;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/**
- * Verifies Ed25519 signatures strictly. A malformed key or signature yields false.
- */
+/** Verifies Ed25519 signatures strictly. A malformed key or signature yields false. */
 final class Ed25519Verifier implements Verifier, SignatureList.Check {
   static final int SIGNATURE_LENGTH = Ed25519.SIGNATURE_SIZE;
 
@@ -72,7 +70,8 @@ final class Ed25519Verifier implements Verifier, SignatureList.Check {
   }
 
   /**
-   * Returns the indices of the valid signatures. If {@code untilInvalid}, stops at the first invalid one.
+   * Returns the indices of the valid signatures. If {@code untilInvalid}, stops at the first
+   * invalid one.
    */
   BitSet valid(List<Batch.Signed> all, boolean untilInvalid) {
     BitSet valid = new BitSet(all.size());

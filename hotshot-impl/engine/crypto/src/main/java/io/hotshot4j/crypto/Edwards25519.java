@@ -4,7 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The curve -x^2 + y^2 = 1 + d x^2 y^2: its constants, its base point, and the decoding and validation of points.
+ * The curve -x^2 + y^2 = 1 + d x^2 y^2: its constants, its base point, and the decoding and
+ * validation of points.
  */
 final class Edwards25519 {
   /** d = -121665/121666. */
@@ -23,15 +24,11 @@ final class Edwards25519 {
   /** The A of the Montgomery form v^2 = u^3 + A u^2 + u. */
   private static final int MONTGOMERY_A = 486_662;
 
-  /**
-   * A square root of -(A + 2), which converts to the Montgomery form: v = SCALE u / x.
-   */
+  /** A square root of -(A + 2), which converts to the Montgomery form: v = SCALE u / x. */
   private static final FieldElement SCALE =
       number(0x0f26edf460a006bbL, 0xd27b08dc03fc4f7eL, 0xc5a1d3d14b7d1a82L, 0xcc6e04aaff457e06L);
 
-  /**
-   * The slope of the tangent in {@link #hasPrimeOrder}: sqrt(A + 2) - 2.
-   */
+  /** The slope of the tangent in {@link #hasPrimeOrder}: sqrt(A + 2) - 2. */
   private static final FieldElement SLOPE =
       number(0x6be4f497f9a9c2afL, 0xc21fa77ad7f4a6efL, 0x635a11c7284a9363L, 0xe9a248ef9c884413L);
 
@@ -41,9 +38,7 @@ final class Edwards25519 {
 
   private Edwards25519() {}
 
-  /**
-   * Returns the field element made of four 64-bit words, most significant first.
-   */
+  /** Returns the field element made of four 64-bit words, most significant first. */
   private static FieldElement number(long w3, long w2, long w1, long w0) {
     return new FieldElement().read(new long[] {w0, w1, w2, w3});
   }
@@ -80,7 +75,8 @@ final class Edwards25519 {
   }
 
   /**
-   * Returns whether a decoded point has order L, using two field exponentiations in place of a multiplication by L.
+   * Returns whether a decoded point has order L, using two field exponentiations in place of a
+   * multiplication by L.
    *
    * <p>The group is Z8 x ZL. Its doubles are the points whose u = (1 + y) / (1 - y) is a square
    * w^2. They are the images of the 2-isogenous curve Y^2 = X (X - A - 2) (X - A + 2), whose group
@@ -112,17 +108,13 @@ final class Edwards25519 {
     return pairing.setSquare(pairing).setProduct(pairing, base).isSame(ONE);
   }
 
-  /**
-   * Returns -a, with its limbs in the range of a product.
-   */
+  /** Returns -a, with its limbs in the range of a product. */
   static FieldElement minus(FieldElement a) {
     FieldElement minus = new FieldElement().setDifference(new FieldElement(), a);
     return minus.setProduct(minus, ONE);
   }
 
-  /**
-   * Returns one of the two x coordinates for y: a square root of (y^2 - 1) / (d y^2 + 1).
-   */
+  /** Returns one of the two x coordinates for y: a square root of (y^2 - 1) / (d y^2 + 1). */
   private static FieldElement x(FieldElement y) {
     FieldElement u = new FieldElement().setSquare(y);
     FieldElement v = new FieldElement().setProduct(u, D);

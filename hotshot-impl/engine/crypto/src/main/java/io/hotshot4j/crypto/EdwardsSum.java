@@ -1,11 +1,14 @@
 package io.hotshot4j.crypto;
 
 /**
- * A mutable point of edwards25519 that accumulates a sum. It uses extended coordinates, (X/Z, Y/Z) with T = XY/Z, and the complete addition formulas (Hisil, Wong, Carter and Dawson 2008). For public data only.
+ * A mutable point of edwards25519 that accumulates a sum. It uses extended coordinates, (X/Z, Y/Z)
+ * with T = XY/Z, and the complete addition formulas (Hisil, Wong, Carter and Dawson 2008). For
+ * public data only.
  */
 final class EdwardsSum {
   /**
-   * The number of limbs in a term, the form of a point (x, y) that {@link #add} takes: y + x, y - x and 2dxy.
+   * The number of limbs in a term, the form of a point (x, y) that {@link #add} takes: y + x, y - x
+   * and 2dxy.
    */
   static final int TERM_LIMBS = 3 * FieldElement.LIMBS;
 
@@ -17,7 +20,8 @@ final class EdwardsSum {
   final FieldElement z = new FieldElement();
 
   /**
-   * A sink for the values of prefetching loads, which the compiler would otherwise remove. Its value is meaningless.
+   * A sink for the values of prefetching loads, which the compiler would otherwise remove. Its
+   * value is meaningless.
    */
   long prefetched;
 
@@ -29,9 +33,7 @@ final class EdwardsSum {
   private final FieldElement d = new FieldElement();
   private final FieldElement e = new FieldElement();
 
-  /**
-   * Sets this point to the neutral element.
-   */
+  /** Sets this point to the neutral element. */
   EdwardsSum setNeutral() {
     x.setSmall(0);
     y.setSmall(1);
@@ -40,9 +42,7 @@ final class EdwardsSum {
     return this;
   }
 
-  /**
-   * Sets this point to the given affine coordinates.
-   */
+  /** Sets this point to the given affine coordinates. */
   EdwardsSum set(FieldElement pointX, FieldElement pointY) {
     x.set(pointX);
     y.set(pointY);
@@ -59,25 +59,19 @@ final class EdwardsSum {
     return this;
   }
 
-  /**
-   * Negates this point in place.
-   */
+  /** Negates this point in place. */
   EdwardsSum negate() {
     x.set(Edwards25519.minus(x));
     t.set(Edwards25519.minus(t));
     return this;
   }
 
-  /**
-   * Returns the canonical encoding as four words: y, with the lowest bit of x in bit 255.
-   */
+  /** Returns the canonical encoding as four words: y, with the lowest bit of x in bit 255. */
   long[] encoded() {
     return encoded(new FieldElement().setInverse(z));
   }
 
-  /**
-   * Returns the canonical encoding, given the already computed inverse of Z.
-   */
+  /** Returns the canonical encoding, given the already computed inverse of Z. */
   long[] encoded(FieldElement inverse) {
     long[] words = new long[4];
     long[] encoded = new long[4];
@@ -88,7 +82,8 @@ final class EdwardsSum {
   }
 
   /**
-   * Returns the inverse of each point's Z, which is never zero, with a single inversion (Montgomery's trick).
+   * Returns the inverse of each point's Z, which is never zero, with a single inversion
+   * (Montgomery's trick).
    */
   static FieldElement[] inverses(EdwardsSum[] points) {
     FieldElement[] results = new FieldElement[points.length];
@@ -106,7 +101,9 @@ final class EdwardsSum {
   }
 
   /**
-   * Adds or subtracts the point stored in {@code terms} at offset {@code at}. Subtraction swaps the term's first two parts and negates the third. It uses no branch, because the processor could not predict the sign.
+   * Adds or subtracts the point stored in {@code terms} at offset {@code at}. Subtraction swaps the
+   * term's first two parts and negates the third. It uses no branch, because the processor could
+   * not predict the sign.
    *
    * @param sign 0 to add, -1 to subtract
    */
@@ -131,9 +128,7 @@ final class EdwardsSum {
     z.setProduct(e, d);
   }
 
-  /**
-   * Doubles this point in place.
-   */
+  /** Doubles this point in place. */
   void twice() {
     a.setSquare(x);
     b.setSquare(y);

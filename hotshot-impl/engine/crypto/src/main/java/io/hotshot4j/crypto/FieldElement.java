@@ -21,14 +21,16 @@ final class FieldElement {
   private static final long MASK = (1L << BITS) - 1;
 
   /**
-   * The lowest limb of 2p; {@code TWO_P} is each of the other limbs. They exceed the limbs of any product, so adding 2p leaves no limb negative.
+   * The lowest limb of 2p; {@code TWO_P} is each of the other limbs. They exceed the limbs of any
+   * product, so adding 2p leaves no limb negative.
    */
   private static final long TWO_P_0 = 2 * (MASK - 18);
 
   private static final long TWO_P = 2 * MASK;
 
   /**
-   * A rounding constant: adding it to a number between -2^112 and 2^112 leaves that number in the mantissa, in units of 2^61.
+   * A rounding constant: adding it to a number between -2^112 and 2^112 leaves that number in the
+   * mantissa, in units of 2^61.
    */
   private static final double ALIGN = 0x1.8p113;
 
@@ -53,9 +55,7 @@ final class FieldElement {
     return this;
   }
 
-  /**
-   * Sets this element to the five limbs at offset {@code at} of an array.
-   */
+  /** Sets this element to the five limbs at offset {@code at} of an array. */
   FieldElement set(long[] limbs, int at) {
     return set(limbs[at], limbs[at + 1], limbs[at + 2], limbs[at + 3], limbs[at + 4]);
   }
@@ -72,23 +72,17 @@ final class FieldElement {
     limbs[at + 4] = l4;
   }
 
-  /**
-   * Sets this element to a + b, without propagating carries.
-   */
+  /** Sets this element to a + b, without propagating carries. */
   FieldElement setSum(FieldElement a, FieldElement b) {
     return set(a.l0 + b.l0, a.l1 + b.l1, a.l2 + b.l2, a.l3 + b.l3, a.l4 + b.l4);
   }
 
-  /**
-   * Sets this element to a - b, without propagating carries.
-   */
+  /** Sets this element to a - b, without propagating carries. */
   FieldElement setDifference(FieldElement a, FieldElement b) {
     return set(a.l0 - b.l0, a.l1 - b.l1, a.l2 - b.l2, a.l3 - b.l3, a.l4 - b.l4);
   }
 
-  /**
-   * Negates this element if {@code sign} is -1, and leaves it unchanged if {@code sign} is 0.
-   */
+  /** Negates this element if {@code sign} is -1, and leaves it unchanged if {@code sign} is 0. */
   FieldElement negateIf(long sign) {
     return set(
         (l0 ^ sign) - sign,
@@ -162,15 +156,17 @@ final class FieldElement {
         high(2 * (x0 * x4 + x1 * x3) + x2 * x2));
   }
 
-  /**
-   * Returns approximately {@code sum / 2^51}, rounded to a multiple of 2^10.
-   */
+  /** Returns approximately {@code sum / 2^51}, rounded to a multiple of 2^10. */
   private static long high(double sum) {
     return (Double.doubleToRawLongBits(sum + ALIGN) - ALIGN_BITS) << (61 - BITS);
   }
 
   /**
-   * Sets this element from the five limb sums of a product, and propagates the carries. Each sum is {@code high * 2^51 + rest}, and {@code low} gives the rest modulo 2^64, so exactly if it fits a {@code long}. It does: the terms of a sum are together below 77 * 10 * 2^102, and each is rounded at most eight times by a part in 2^53: that makes 2^61.7. {@link #high} rounds by 2^60 more. This method adds less than 2^61 to the rest.
+   * Sets this element from the five limb sums of a product, and propagates the carries. Each sum is
+   * {@code high * 2^51 + rest}, and {@code low} gives the rest modulo 2^64, so exactly if it fits a
+   * {@code long}. It does: the terms of a sum are together below 77 * 10 * 2^102, and each is
+   * rounded at most eight times by a part in 2^53: that makes 2^61.7. {@link #high} rounds by 2^60
+   * more. This method adds less than 2^61 to the rest.
    */
   private FieldElement reduce(
       long low0,
@@ -197,7 +193,8 @@ final class FieldElement {
   }
 
   /**
-   * Sets this element to the inverse of a, computed as a^(p - 2) (Fermat). In binary, the exponent is 250 ones followed by 01011.
+   * Sets this element to the inverse of a, computed as a^(p - 2) (Fermat). In binary, the exponent
+   * is 250 ones followed by 01011.
    */
   FieldElement setInverse(FieldElement a) {
     FieldElement max = new FieldElement().setPowerOfOnes(a);
@@ -207,15 +204,14 @@ final class FieldElement {
   }
 
   /**
-   * Sets this element to a^((p - 5) / 8), the main step in computing a square root. In binary, the exponent is 250 ones followed by 01.
+   * Sets this element to a^((p - 5) / 8), the main step in computing a square root. In binary, the
+   * exponent is 250 ones followed by 01.
    */
   FieldElement setRootPower(FieldElement a) {
     return setAppended(new FieldElement().setPowerOfOnes(a), a, 2);
   }
 
-  /**
-   * Sets this element to a^(2^250 - 1), whose exponent is 250 ones in binary.
-   */
+  /** Sets this element to a^(2^250 - 1), whose exponent is 250 ones in binary. */
   private FieldElement setPowerOfOnes(FieldElement a) {
     FieldElement two = new FieldElement().setAppended(a, a, 1);
     FieldElement five = new FieldElement().setAppended(two, two, 2);
@@ -230,7 +226,8 @@ final class FieldElement {
   }
 
   /**
-   * Sets this element to a^(2^places) * b. If a and b are powers of one base, this appends the binary exponent of b to that of a.
+   * Sets this element to a^(2^places) * b. If a and b are powers of one base, this appends the
+   * binary exponent of b to that of a.
    */
   private FieldElement setAppended(FieldElement a, FieldElement b, int places) {
     FieldElement power = new FieldElement().setSquare(a);
@@ -241,7 +238,8 @@ final class FieldElement {
   }
 
   /**
-   * Returns whether both elements are equal modulo p. The limbs of both must be in the range of a product.
+   * Returns whether both elements are equal modulo p. The limbs of both must be in the range of a
+   * product.
    */
   boolean isSame(FieldElement other) {
     long[] words = new long[4];
@@ -252,7 +250,8 @@ final class FieldElement {
   }
 
   /**
-   * Writes the canonical value, below p, as 255 bits in four words, least significant first. The limbs must be in the range of a product.
+   * Writes the canonical value, below p, as 255 bits in four words, least significant first. The
+   * limbs must be in the range of a product.
    */
   void write(long[] words) {
     long t0 = l0 + TWO_P_0;
@@ -291,9 +290,7 @@ final class FieldElement {
     words[3] = t3 >>> 39 | t4 << 12;
   }
 
-  /**
-   * Sets this element from 255 bits in four words, least significant first. Bit 255 is ignored.
-   */
+  /** Sets this element from 255 bits in four words, least significant first. Bit 255 is ignored. */
   FieldElement read(long[] words) {
     return set(
         words[0] & MASK,

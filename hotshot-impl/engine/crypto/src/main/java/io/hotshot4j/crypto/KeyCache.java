@@ -21,12 +21,14 @@ final class KeyCache {
   static final int CAPACITY = 8192;
 
   /**
-   * The maximum number of keys with a precomputed table. Signatures of further keys are verified more slowly.
+   * The maximum number of keys with a precomputed table. Signatures of further keys are verified
+   * more slowly.
    */
   static final int MAX_TABLES = 512;
 
   /**
-   * The number of tables that are large; later ones are small. In total, the large tables take 25 MB and the small ones 10 MB.
+   * The number of tables that are large; later ones are small. In total, the large tables take 25
+   * MB and the small ones 10 MB.
    */
   static final int LARGE_TABLES = 100;
 
@@ -58,7 +60,8 @@ final class KeyCache {
   }
 
   /**
-   * Returns the cached key, decoding and adding it if necessary, or null unless it is a canonical encoding of a point of prime order.
+   * Returns the cached key, decoding and adding it if necessary, or null unless it is a canonical
+   * encoding of a point of prime order.
    */
   @Nullable KnownKey find(PublicKey key) {
     KnownKey known = keys.get(key);
@@ -80,16 +83,12 @@ final class KeyCache {
         first -> new KnownKey(new KeyCheck(first.encoded(), point, this::newTable), !isForClients));
   }
 
-  /**
-   * Returns the key if it is already cached, and null otherwise.
-   */
+  /** Returns the key if it is already cached, and null otherwise. */
   @Nullable KnownKey known(PublicKey key) {
     return keys.get(key);
   }
 
-  /**
-   * Builds a precomputed table for a key, or returns empty if {@code MAX_TABLES} are in use.
-   */
+  /** Builds a precomputed table for a key, or returns empty if {@code MAX_TABLES} are in use. */
   Optional<KeyTable> newTable(Bytes key) {
     boolean isLarge;
     synchronized (this) {

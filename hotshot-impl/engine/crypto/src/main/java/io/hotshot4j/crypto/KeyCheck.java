@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyCheck implements KnownKey.Check {
   /**
-   * The number of valid signatures after which a key gets a table. Building one takes about as long as verifying this many without it.
+   * The number of valid signatures after which a key gets a table. Building one takes about as long
+   * as verifying this many without it.
    */
   static final int TABLE_AFTER = 8;
 
@@ -36,9 +37,7 @@ final class KeyCheck implements KnownKey.Check {
     this.tables = tables;
   }
 
-  /**
-   * Returns whether a signature, which must have 64 bytes, is valid for the message.
-   */
+  /** Returns whether a signature, which must have 64 bytes, is valid for the message. */
   @Override
   public boolean test(Bytes message, Bytes signature) {
     KeyTable quick = table;

@@ -118,7 +118,8 @@ public final class KeyFiles {
   }
 
   /**
-   * Returns whether the password begins or ends with white space. Editors and Windows leave some at the end of a line, and it is rarely intended.
+   * Returns whether the password begins or ends with white space. Editors and Windows leave some at
+   * the end of a line, and it is rarely intended.
    */
   private static boolean hasSpaceAround(char[] password) {
     return password.length > 0

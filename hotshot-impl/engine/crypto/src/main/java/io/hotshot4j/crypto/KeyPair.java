@@ -23,9 +23,7 @@ public final class KeyPair {
     this.publicKey = new PublicKey(Bytes.wrap(encodedPublicKey));
   }
 
-  /**
-   * Returns the key pair for an RFC 8032 private key, and copies the array.
-   */
+  /** Returns the key pair for an RFC 8032 private key, and copies the array. */
   static KeyPair ofSeed(byte[] seed) {
     if (seed.length != SEED_LENGTH) {
       throw new IllegalArgumentException(

@@ -7,9 +7,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A precomputed table of {@link Multiples} for a valid public key A, which makes verification four to five times as fast. It pays off for members, which sign repeatedly. For public data only. Thread-safe.
+ * A precomputed table of {@link Multiples} for a valid public key A, which makes verification four
+ * to five times as fast. It pays off for members, which sign repeatedly. For public data only.
+ * Thread-safe.
  *
- * <p>It accepts a signature (R, S) if R is the encoding of [S]B - [k]A. Every such signature satisfies {@code doc/spec/protocol.md#ed25519-validation-rules}, but a signer can make other valid ones with a component of small order. A signature that the table does not accept must therefore be checked against the full rule.
+ * <p>It accepts a signature (R, S) if R is the encoding of [S]B - [k]A. Every such signature
+ * satisfies {@code doc/spec/protocol.md#ed25519-validation-rules}, but a signer can make other
+ * valid ones with a component of small order. A signature that the table does not accept must
+ * therefore be checked against the full rule.
  */
 final class KeyTable {
 
@@ -17,14 +22,16 @@ final class KeyTable {
   private final Multiples ofNegative;
 
   /**
-   * Builds a table of 246 KB for a valid key: 16 digit positions with 128 multiples of 120 bytes each.
+   * Builds a table of 246 KB for a valid key: 16 digit positions with 128 multiples of 120 bytes
+   * each.
    */
   static KeyTable large(Bytes key) {
     return new KeyTable(key, 8, 2);
   }
 
   /**
-   * Builds a table of 25 KB for a valid key: 13 digit positions with 16 multiples. It is a quarter slower than a large one.
+   * Builds a table of 25 KB for a valid key: 13 digit positions with 16 multiples. It is a quarter
+   * slower than a large one.
    */
   static KeyTable small(Bytes key) {
     return new KeyTable(key, 5, 4);
@@ -37,7 +44,8 @@ final class KeyTable {
   }
 
   /**
-   * Returns whether R is the encoding of [S]B - [k]A, which proves the signature valid. False is inconclusive.
+   * Returns whether R is the encoding of [S]B - [k]A, which proves the signature valid. False is
+   * inconclusive.
    *
    * @param signature 64 bytes
    */
@@ -52,7 +60,8 @@ final class KeyTable {
   }
 
   /**
-   * Returns the point [S]B - [k]A that the signature's R should encode, or null if S is out of range.
+   * Returns the point [S]B - [k]A that the signature's R should encode, or null if S is out of
+   * range.
    */
   @Nullable EdwardsSum expected(Bytes message, Bytes signature) {
     byte[] both = signature.toByteArray();
@@ -67,7 +76,8 @@ final class KeyTable {
   }
 
   /**
-   * Returns the SHA-512 hash of R, the key and the message. Reduced modulo L, it is the challenge k.
+   * Returns the SHA-512 hash of R, the key and the message. Reduced modulo L, it is the challenge
+   * k.
    */
   static byte[] challenge(byte[] signature, Bytes key, Bytes message) {
     MessageDigest digest = sha512();
@@ -85,9 +95,7 @@ final class KeyTable {
     }
   }
 
-  /**
-   * Lazily holds the table for the base point, which takes 492 KB.
-   */
+  /** Lazily holds the table for the base point, which takes 492 KB. */
   static final class Base {
     static final Multiples MULTIPLES = new Multiples(Edwards25519.base(), 8, 1);
 

@@ -15,13 +15,12 @@ import org.jspecify.annotations.Nullable;
  * signatures can at most cause newer ones to be verified again. Any thread.
  */
 final class KnownKey {
-  /**
-   * The number of valid signatures cached per key: as many as a member signs in two views.
-   */
+  /** The number of valid signatures cached per key: as many as a member signs in two views. */
   static final int REMEMBERED = 8;
 
   /**
-   * The maximum length in bytes of a message whose signature is cached. No statement of the protocol is longer.
+   * The maximum length in bytes of a message whose signature is cached. No statement of the
+   * protocol is longer.
    */
   static final int LONGEST_MESSAGE = 256;
 
@@ -30,7 +29,8 @@ final class KnownKey {
   /** Verifies a message and a signature of 64 bytes. */
   interface Check extends BiPredicate<Bytes, Bytes> {
     /**
-     * Returns a point such that the signature is valid if its R encodes that point, or null if no such shortcut is available.
+     * Returns a point such that the signature is valid if its R encodes that point, or null if no
+     * such shortcut is available.
      */
     default @Nullable EdwardsSum expected(Bytes message, Bytes signature) {
       return null;
@@ -39,9 +39,7 @@ final class KnownKey {
 
   final Check check;
 
-  /**
-   * The cached valid signatures, each followed by its message, latest first. Guarded by itself.
-   */
+  /** The cached valid signatures, each followed by its message, latest first. Guarded by itself. */
   private final ArrayDeque<Bytes> valid = new ArrayDeque<>(REMEMBERED);
 
   private final boolean remembers;
@@ -86,7 +84,8 @@ final class KnownKey {
   }
 
   /**
-   * Caches a valid signature with its message. Copies both, since they may be slices of a large frame.
+   * Caches a valid signature with its message. Copies both, since they may be slices of a large
+   * frame.
    */
   void remember(Bytes message, Bytes signature) {
     if (!remembers || message.length() > LONGEST_MESSAGE) {

@@ -1,12 +1,13 @@
 package io.hotshot4j.crypto;
 
 /**
- * A precomputed table of multiples of one point, for fast fixed-base scalar multiplication. A scalar is written in signed digits of w bits, from -2^(w-1) to 2^(w-1). For every n-th digit position, the table holds the point's multiples by 1 to 2^(w-1) at that position. Each offset between those positions costs w doublings, which all digits share.
+ * A precomputed table of multiples of one point, for fast fixed-base scalar multiplication. A
+ * scalar is written in signed digits of w bits, from -2^(w-1) to 2^(w-1). For every n-th digit
+ * position, the table holds the point's multiples by 1 to 2^(w-1) at that position. Each offset
+ * between those positions costs w doublings, which all digits share.
  */
 final class Multiples {
-  /**
-   * The maximum number of bits in a scalar.
-   */
+  /** The maximum number of bits in a scalar. */
   static final int SCALAR_BITS = 253;
 
   private final int width;
@@ -15,7 +16,8 @@ final class Multiples {
   private final int perColumn;
 
   /**
-   * The table's points in the form that {@link EdwardsSum#add} takes, ordered by digit position, then by multiple.
+   * The table's points in the form that {@link EdwardsSum#add} takes, ordered by digit position,
+   * then by multiple.
    */
   private final long[] terms;
 
@@ -81,7 +83,8 @@ final class Multiples {
   }
 
   /**
-   * Adds {@code scalar} times the table's point to a sum. Unless the spacing is 1, the sum must be the neutral element.
+   * Adds {@code scalar} times the table's point to a sum. Unless the spacing is 1, the sum must be
+   * the neutral element.
    *
    * @param scalar four words, least significant first
    */
@@ -101,9 +104,7 @@ final class Multiples {
     }
   }
 
-  /**
-   * Reads the table entries for these digits in advance, so that their cache misses overlap.
-   */
+  /** Reads the table entries for these digits in advance, so that their cache misses overlap. */
   private long prefetch(byte[] written) {
     long any = 0;
     for (int place = 0; place < spacing; place++) {
@@ -119,9 +120,7 @@ final class Multiples {
     return (column * perColumn + multiple - 1) * EdwardsSum.TERM_LIMBS;
   }
 
-  /**
-   * Returns the scalar as signed digits of {@code width} bits, least significant first.
-   */
+  /** Returns the scalar as signed digits of {@code width} bits, least significant first. */
   private static byte[] digits(long[] scalar, int width) {
     int perColumn = 1 << (width - 1);
     byte[] result = new byte[SCALAR_BITS / width + 1];

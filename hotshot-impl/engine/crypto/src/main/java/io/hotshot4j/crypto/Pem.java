@@ -38,15 +38,14 @@ record Pem(String label, byte[] content) {
     return text.getBytes(StandardCharsets.US_ASCII);
   }
 
-  /**
-   * Parses the first PEM block of a file. Its label must be {@code PLAIN} or {@code ENCRYPTED}.
-   */
+  /** Parses the first PEM block of a file. Its label must be {@code PLAIN} or {@code ENCRYPTED}. */
   static Pem parse(byte[] file) throws Pkcs8Exception {
     return parse(text(file), PLAIN, ENCRYPTED);
   }
 
   /**
-   * Like {@link #parse(byte[])} for these labels. Skips the EC PARAMETERS block that OpenSSL may write first.
+   * Like {@link #parse(byte[])} for these labels. Skips the EC PARAMETERS block that OpenSSL may
+   * write first.
    */
   static Pem parse(String text, String... labels) throws Pkcs8Exception {
     int begin = text.indexOf(BEGIN);
@@ -77,7 +76,8 @@ record Pem(String label, byte[] content) {
   }
 
   /**
-   * Returns UTF-16 if the file starts with its byte order mark, as when saved on Windows, and otherwise Latin-1, since a PEM block is ASCII.
+   * Returns UTF-16 if the file starts with its byte order mark, as when saved on Windows, and
+   * otherwise Latin-1, since a PEM block is ASCII.
    */
   private static Charset charset(byte[] file) {
     boolean wide =

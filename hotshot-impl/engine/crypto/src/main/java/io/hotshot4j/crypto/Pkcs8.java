@@ -55,9 +55,7 @@ final class Pkcs8 {
     return pair;
   }
 
-  /**
-   * Returns whether the bytes parse as a PKCS#8 private key of any algorithm.
-   */
+  /** Returns whether the bytes parse as a PKCS#8 private key of any algorithm. */
   static boolean isPrivateKey(byte[] der) {
     try {
       parse(der);

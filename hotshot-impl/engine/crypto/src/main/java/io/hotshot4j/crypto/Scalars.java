@@ -21,24 +21,18 @@ final class Scalars {
   private static final BigInteger L =
       BigInteger.TWO.pow(252).add(new BigInteger("14def9dea2f79cd65812631a5cf5d3ed", 16));
 
-  /**
-   * The bits per limb, chosen so that nine limbs hold exactly 252 bits.
-   */
+  /** The bits per limb, chosen so that nine limbs hold exactly 252 bits. */
   private static final int LIMB_BITS = 28;
 
   private static final long MASK = (1L << LIMB_BITS) - 1;
   private static final int LOW_LIMBS = 9;
 
-  /**
-   * The constant c = L - 2^252, in limbs.
-   */
+  /** The constant c = L - 2^252, in limbs. */
   private static final long[] C = {217437165, 19280293, 127719000, 262007343, 5342};
 
   private Scalars() {}
 
-  /**
-   * Reads 32 little-endian bytes at an offset as four words, without reducing them.
-   */
+  /** Reads 32 little-endian bytes at an offset as four words, without reducing them. */
   static long[] read(byte[] bytes, int at) {
     long[] words = new long[4];
     for (int i = 0; i < 4; i++) {
@@ -47,9 +41,7 @@ final class Scalars {
     return words;
   }
 
-  /**
-   * Reads an unsigned little-endian number of any length.
-   */
+  /** Reads an unsigned little-endian number of any length. */
   static BigInteger number(byte[] bytes) {
     byte[] reversed = new byte[bytes.length];
     for (int i = 0; i < bytes.length; i++) {
@@ -117,7 +109,8 @@ final class Scalars {
   }
 
   /**
-   * Clears the limbs {@code from} to {@code to}, highest first, and subtracts c times each one 252 bits lower. The value stays the same modulo L.
+   * Clears the limbs {@code from} to {@code to}, highest first, and subtracts c times each one 252
+   * bits lower. The value stays the same modulo L.
    */
   private static void fold(long[] limbs, int from, int to) {
     for (int i = to; i >= from; i--) {
@@ -130,7 +123,8 @@ final class Scalars {
   }
 
   /**
-   * Propagates carries so that each limb below {@code top} has 28 bits. Limb {@code top} takes the excess and the sign.
+   * Propagates carries so that each limb below {@code top} has 28 bits. Limb {@code top} takes the
+   * excess and the sign.
    */
   private static void carry(long[] limbs, int top) {
     for (int i = 0; i < top; i++) {

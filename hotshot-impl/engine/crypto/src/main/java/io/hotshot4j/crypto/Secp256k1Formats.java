@@ -55,7 +55,8 @@ final class Secp256k1Formats {
   }
 
   /**
-   * Converts a SEC1 key to PKCS#8, keeping the curve that it names for the PKCS#8 decoder to check. Wipes the input.
+   * Converts a SEC1 key to PKCS#8, keeping the curve that it names for the PKCS#8 decoder to check.
+   * Wipes the input.
    */
   private static byte[] ofSec1(byte[] der) throws Pkcs8Exception {
     try {

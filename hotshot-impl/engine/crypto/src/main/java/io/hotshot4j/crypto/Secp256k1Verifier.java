@@ -23,7 +23,8 @@ final class Secp256k1Verifier implements Verifier, SignatureList.Check {
   private static final BigInteger MAX_S = CURVE.getN().shiftRight(1);
 
   /**
-   * The decoded keys that have made a valid signature, cached because BouncyCastle keeps its precomputed tables with each point.
+   * The decoded keys that have made a valid signature, cached because BouncyCastle keeps its
+   * precomputed tables with each point.
    */
   private final Map<PublicKey, ECPublicKeyParameters> known = new ConcurrentHashMap<>();
 

@@ -146,7 +146,9 @@ public final class BlockTree {
   }
 
   /**
-   * Appends the audit path of entry {@code index} within the subtree of {@code count} entries that starts at {@code first}, which must be a multiple of a power of two no smaller than {@code count}.
+   * Appends the audit path of entry {@code index} within the subtree of {@code count} entries that
+   * starts at {@code first}, which must be a multiple of a power of two no smaller than {@code
+   * count}.
    */
   private static void collect(long index, long first, long count, Nodes nodes, List<Hash> path) {
     if (count == 1) {

@@ -108,7 +108,9 @@ public record CertifiedStateProof(
   }
 
   /**
-   * Returns why the block is not proven final, or empty if it is. A block of an ended epoch must be linked to the last epoch end, because a former committee can certify any block of its epoch but cannot forge that link.
+   * Returns why the block is not proven final, or empty if it is. A block of an ended epoch must be
+   * linked to the last epoch end, because a former committee can certify any block of its epoch but
+   * cannot forge that link.
    */
   private Optional<String> objectionToBlock(FinalityVerifier verifier) {
     if (finality.isPresent()) {

@@ -13,7 +13,8 @@ import java.util.Optional;
  */
 public final class EpochFollower {
   /**
-   * The maximum size of the epoch ends held before the checkpoint is reached. It limits the memory that former committees can fill with a forged chain.
+   * The maximum size of the epoch ends held before the checkpoint is reached. It limits the memory
+   * that former committees can fill with a forged chain.
    */
   private static final int MAX_UNCONFIRMED_BYTES = 64 << 20;
 
@@ -86,7 +87,8 @@ public final class EpochFollower {
   }
 
   /**
-   * Passes the ends that have reached the checkpoint to the verifier, unless another source has already done so.
+   * Passes the ends that have reached the checkpoint to the verifier, unless another source has
+   * already done so.
    */
   private void confirm() {
     synchronized (accepted) {

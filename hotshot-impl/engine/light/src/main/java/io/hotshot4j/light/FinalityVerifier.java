@@ -25,7 +25,8 @@ public final class FinalityVerifier {
   private final Epochs epochs;
 
   /**
-   * Creates a verifier that trusts the genesis, and trusts each epoch's committee until it has learned the end of that epoch.
+   * Creates a verifier that trusts the genesis, and trusts each epoch's committee until it has
+   * learned the end of that epoch.
    */
   public FinalityVerifier(Genesis genesis, QuorumScheme quorums) {
     this(genesis, quorums, Optional.empty());
@@ -48,7 +49,8 @@ public final class FinalityVerifier {
   }
 
   /**
-   * Returns a follower that verifies the ends of epochs from one untrusted source and adds them to this verifier. Use a new follower for each source.
+   * Returns a follower that verifies the ends of epochs from one untrusted source and adds them to
+   * this verifier. Use a new follower for each source.
    */
   public EpochFollower follow() {
     return new EpochFollower(this, epochs, new Epochs(genesis, quorums));
@@ -81,7 +83,8 @@ public final class FinalityVerifier {
   }
 
   /**
-   * Returns why an epoch end is invalid, if it differs from the known end of that epoch. {@link EpochFollower} compares only their blocks, so this verifies the rest.
+   * Returns why an epoch end is invalid, if it differs from the known end of that epoch. {@link
+   * EpochFollower} compares only their blocks, so this verifies the rest.
    */
   Optional<String> objectionToCopy(EpochEnd end) {
     return epochs
@@ -91,9 +94,7 @@ public final class FinalityVerifier {
         .map(reason -> "the " + end + " is refused: " + reason);
   }
 
-  /**
-   * Returns the latest known epoch root at or below the checkpoint's height.
-   */
+  /** Returns the latest known epoch root at or below the checkpoint's height. */
   private Block root(Checkpoint wanted) {
     return epochs.at(wanted.height().next()).root();
   }

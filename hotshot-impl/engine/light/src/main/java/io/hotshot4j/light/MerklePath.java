@@ -76,9 +76,7 @@ public final class MerklePath {
     return left;
   }
 
-  /**
-   * Returns the hash of the inner node with these two children.
-   */
+  /** Returns the hash of the inner node with these two children. */
   static Hash node(Hash left, Hash right) {
     return new CanonicalWriter(1 + 2 * Hash.LENGTH).u8(1).hash(left).hash(right).sha256();
   }

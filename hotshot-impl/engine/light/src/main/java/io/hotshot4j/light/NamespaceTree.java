@@ -52,7 +52,8 @@ public final class NamespaceTree {
   }
 
   /**
-   * Returns whether the namespaces are nonzero and strictly ascending. That proves the payload well-ordered, because a transaction that is too short counts as namespace 0.
+   * Returns whether the namespaces are nonzero and strictly ascending. That proves the payload
+   * well-ordered, because a transaction that is too short counts as namespace 0.
    */
   private static boolean ascendAboveZero(List<NamespaceEntry> entries) {
     long previous = 0;

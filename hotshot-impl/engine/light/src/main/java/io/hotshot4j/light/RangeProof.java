@@ -49,7 +49,9 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
     }
 
     /**
-     * Returns whether this claims that the block is void, which means that its shares reconstruct no valid payload. The claim is a proof for the empty payload, although the header commits to another.
+     * Returns whether this claims that the block is void, which means that its shares reconstruct
+     * no valid payload. The claim is a proof for the empty payload, although the header commits to
+     * another.
      */
     public boolean claimsVoid() {
       return proof.entries().isEmpty()
@@ -147,7 +149,9 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
   }
 
   /**
-   * Returns the blocks that a {@link SettlementProof} must cover in a network with a DA committee, in order: each block with transactions of the namespace, and the empty stand-in for each block that is claimed to have no valid payload.
+   * Returns the blocks that a {@link SettlementProof} must cover in a network with a DA committee,
+   * in order: each block with transactions of the namespace, and the empty stand-in for each block
+   * that is claimed to have no valid payload.
    */
   public List<Block> settledForms() {
     return blocks.stream()

@@ -13,16 +13,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Proves the value of a key in the state of a replicated state machine, or that the key is absent. A state has exactly one valid proof for each key. A proof of absence may contain another entry.
+ * Proves the value of a key in the state of a replicated state machine, or that the key is absent.
+ * A state has exactly one valid proof for each key. A proof of absence may contain another entry.
  *
  * @param size the total length of the state's keys and values
  * @param nodes the encoded nodes of the trie that a lookup of the key visits, from the root down
  * @param regime the encoded nodes that a lookup of the state machine's version visits
  */
 public record StateProof(long size, List<Bytes> nodes, List<Bytes> regime) {
-  /**
-   * The maximum length of a key, including the byte that selects the key space.
-   */
+  /** The maximum length of a key, including the byte that selects the key space. */
   private static final int MAX_KEY_BYTES = 257;
 
   private static final int SLOTS = 17;
@@ -95,7 +94,9 @@ public record StateProof(long size, List<Bytes> nodes, List<Bytes> regime) {
   }
 
   /**
-   * Looks up a key along the proof's nodes, checking each child's hash, and returns its value or empty if it is absent. It ignores the prefixes of branches and compares the whole key at the leaf, because a key that is present is below its slot in each branch.
+   * Looks up a key along the proof's nodes, checking each child's hash, and returns its value or
+   * empty if it is absent. It ignores the prefixes of branches and compares the whole key at the
+   * leaf, because a key that is present is below its slot in each branch.
    */
   private static Optional<Bytes> lookUp(Bytes key, Iterator<Bytes> path) throws DecodeException {
     CanonicalReader node = new CanonicalReader(path.next());

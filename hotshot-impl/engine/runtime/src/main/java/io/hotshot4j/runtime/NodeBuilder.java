@@ -282,7 +282,10 @@ public final class NodeBuilder {
   }
 
   /**
-   * Sets how long a committee change waits for each member of the next committee to be ready, counted from when that member is named. After that, a quorum of them is enough. If further members keep being named, the change waits at most twice as long. Use the same value on all members. A restart starts the wait again.
+   * Sets how long a committee change waits for each member of the next committee to be ready,
+   * counted from when that member is named. After that, a quorum of them is enough. If further
+   * members keep being named, the change waits at most twice as long. Use the same value on all
+   * members. A restart starts the wait again.
    *
    * @param patience from zero to one year
    */
@@ -308,7 +311,12 @@ public final class NodeBuilder {
   }
 
   /**
-   * Excludes certain members from the count of ready members during a committee change. This node {@linkplain io.hotshot4j.api.EpochStatus.Change#heldBack holds back} the end of an epoch while the ready members of the current or the next committee are a quorum only with the excluded ones. Given a committee, the function returns the members to exclude, each with a reason for operators. It is called on any thread, and must neither block nor call the node. The functions of repeated calls all apply.
+   * Excludes certain members from the count of ready members during a committee change. This node
+   * {@linkplain io.hotshot4j.api.EpochStatus.Change#heldBack holds back} the end of an epoch while
+   * the ready members of the current or the next committee are a quorum only with the excluded
+   * ones. Given a committee, the function returns the members to exclude, each with a reason for
+   * operators. It is called on any thread, and must neither block nor call the node. The functions
+   * of repeated calls all apply.
    */
   public NodeBuilder discountInChanges(Function<Committee, Map<PublicKey, String>> members) {
     Objects.requireNonNull(members, "members");
@@ -348,7 +356,8 @@ public final class NodeBuilder {
   }
 
   /**
-   * Sets a condition that keeps this member from signing until it is met (default none). A node that settles on L1 sets its own.
+   * Sets a condition that keeps this member from signing until it is met (default none). A node
+   * that settles on L1 sets its own.
    */
   public NodeBuilder hold(SigningHold condition) {
     hold = Optional.of(condition);
@@ -356,9 +365,13 @@ public final class NodeBuilder {
   }
 
   /**
-   * Describes the blocks that the application keeps in the log through {@link Application#oldestNeededBlock}. A member that starts from a peer's snapshot fetches these blocks, like those that {@link NodeOptions#retainedBlocks} covers, and reports the ones that no member supplies. It stops fetching if the application lets them be pruned meanwhile.
+   * Describes the blocks that the application keeps in the log through {@link
+   * Application#oldestNeededBlock}. A member that starts from a peer's snapshot fetches these
+   * blocks, like those that {@link NodeOptions#retainedBlocks} covers, and reports the ones that no
+   * member supplies. It stops fetching if the application lets them be pruned meanwhile.
    *
-   * @param isKept tests whether its first argument is kept when its second is the latest block. If it holds for a block, it must hold for all later ones. It must not block or throw
+   * @param isKept tests whether its first argument is kept when its second is the latest block. If
+   *     it holds for a block, it must hold for all later ones. It must not block or throw
    */
   public NodeBuilder retainedHistory(BiPredicate<Block, Block> isKept) {
     history = Optional.of(RetainedHistory.of(isKept));

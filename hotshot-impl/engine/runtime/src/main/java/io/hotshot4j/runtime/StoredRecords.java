@@ -144,7 +144,8 @@ public final class StoredRecords {
   }
 
   /**
-   * Returns the data that a streamed snapshot's record holds besides the state, such as a pending change of members.
+   * Returns the data that a streamed snapshot's record holds besides the state, such as a pending
+   * change of members.
    */
   public static Bytes attachment(Bytes encoded) throws DecodeException {
     return SnapshotRecord.decode(encoded).attachment();

@@ -37,7 +37,8 @@ public final class MemoryStorage implements ConsensusStorage {
   private static final long DEFAULT_DECIDED_BYTES = 256L << 20;
 
   /**
-   * A stored block. An undecided block is kept in {@code parts}; a decided block is kept in the history queue at {@code position}, followed by its proof.
+   * A stored block. An undecided block is kept in {@code parts}; a decided block is kept in the
+   * history queue at {@code position}, followed by its proof.
    */
   private record Held(
       Hash leaf,
@@ -60,7 +61,8 @@ public final class MemoryStorage implements ConsensusStorage {
     }
 
     /**
-     * Returns this block as a decided block below the lowest retained height. Its bytes stay in {@code parts}, because the history queue is ordered by height.
+     * Returns this block as a decided block below the lowest retained height. Its bytes stay in
+     * {@code parts}, because the history queue is ordered by height.
      */
     Held prepended() {
       return new Held(leaf, view, List.of(join(parts)), 0, 0, 0, length);
@@ -91,7 +93,8 @@ public final class MemoryStorage implements ConsensusStorage {
   private final Map<Hash, Held> blocks = new HashMap<>();
 
   /**
-   * The undecided subset of {@code blocks}, kept separately so that pruning need not scan all blocks.
+   * The undecided subset of {@code blocks}, kept separately so that pruning need not scan all
+   * blocks.
    */
   private final Map<Hash, Held> undecided = new HashMap<>();
 

@@ -22,7 +22,8 @@ import java.util.function.LongConsumer;
  */
 public final class StorageView implements AutoCloseable {
   /**
-   * The number of attempts to open a directory that is in use. A write in progress can briefly look torn.
+   * The number of attempts to open a directory that is in use. A write in progress can briefly look
+   * torn.
    */
   private static final int ATTEMPTS = 20;
 

@@ -9,7 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A Merkle tree over the members' shares, which provides inclusion proofs. Its shape and inner nodes follow RFC 6962.
+ * A Merkle tree over the members' shares, which provides inclusion proofs. Its shape and inner
+ * nodes follow RFC 6962.
  */
 final class ShareTree {
   private final List<List<Hash>> levels = new ArrayList<>();
@@ -48,7 +49,8 @@ final class ShareTree {
   }
 
   /**
-   * Returns whether {@code path} proves that {@code leaf} is at {@code index} in a tree with this root and number of leaves.
+   * Returns whether {@code path} proves that {@code leaf} is at {@code index} in a tree with this
+   * root and number of leaves.
    */
   static boolean leadsTo(Hash root, Hash leaf, int index, int leaves, List<Hash> path) {
     Hash node = leaf;
@@ -68,7 +70,8 @@ final class ShareTree {
   }
 
   /**
-   * Returns the leaf hash of a member's shares. It covers the member's number, so that equal shares of two members have different hashes.
+   * Returns the leaf hash of a member's shares. It covers the member's number, so that equal shares
+   * of two members have different hashes.
    */
   static Hash leaf(int member, Bytes shares) {
     MessageDigest digest = Sha256.digest();

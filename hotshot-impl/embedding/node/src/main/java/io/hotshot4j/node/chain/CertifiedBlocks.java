@@ -24,7 +24,9 @@ final class CertifiedBlocks {
   private CertifiedBlocks() {}
 
   /**
-   * Returns the records of the undecided blocks that the last commit proof certifies. Returns none unless some member of the current epoch is in every quorum, and so could need a forced rejoin. An epoch that begins right after the last block builds on that block and needs none either.
+   * Returns the records of the undecided blocks that the last commit proof certifies. Returns none
+   * unless some member of the current epoch is in every quorum, and so could need a forced rejoin.
+   * An epoch that begins right after the last block builds on that block and needs none either.
    */
   static List<Bytes> toBackUp(StoredState state) {
     List<Bytes> records = new ArrayList<>();
@@ -49,7 +51,8 @@ final class CertifiedBlocks {
   }
 
   /**
-   * Verifies block records against the proof of the last decided block, and returns the batch that stores them.
+   * Verifies block records against the proof of the last decided block, and returns the batch that
+   * stores them.
    */
   static WriteBatch toRestore(List<Bytes> records, CommitProof proof, ChainCheck check) {
     List<WriteBatch.BlockRecord> blocks = new ArrayList<>();
@@ -74,7 +77,8 @@ final class CertifiedBlocks {
   }
 
   /**
-   * Returns why a block's payload is invalid, if it is. A closing block without a payload is accepted unchecked, because it commits to no payload, not even to the empty one.
+   * Returns why a block's payload is invalid, if it is. A closing block without a payload is
+   * accepted unchecked, because it commits to no payload, not even to the empty one.
    */
   private static Optional<String> objectionToPayload(ChainCheck check, StoredRecords.Kept kept) {
     return kept.block().header().isClosing() && kept.payload().orElse(Bytes.EMPTY).isEmpty()

@@ -39,12 +39,14 @@ final class ChainCheck {
   private @Nullable Leaf last;
 
   /**
-   * The highest block that any commit proof so far makes final. It may be above the last block received.
+   * The highest block that any commit proof so far makes final. It may be above the last block
+   * received.
    */
   private @Nullable Leaf proven;
 
   /**
-   * Begins a check. {@code epochs} must already contain every epoch end that occurs among the blocks to check.
+   * Begins a check. {@code epochs} must already contain every epoch end that occurs among the
+   * blocks to check.
    *
    * @param parent the block before the first one, if it is known to be in the chain
    */
@@ -116,7 +118,8 @@ final class ChainCheck {
   }
 
   /**
-   * Returns whether a proof holds only the highest closing leaves of an epoch end. The last blocks of an epoch have such a proof if the end has more closing leaves than a proof can hold.
+   * Returns whether a proof holds only the highest closing leaves of an epoch end. The last blocks
+   * of an epoch have such a proof if the end has more closing leaves than a proof can hold.
    */
   private static boolean isTopOfAnEnd(CommitProof proof) {
     return proof.quorumCertificate().isPresent()
@@ -169,7 +172,8 @@ final class ChainCheck {
   }
 
   /**
-   * Checks that a block continues the chain at this height, and advances to it. Returns the reason if the block is rejected.
+   * Checks that a block continues the chain at this height, and advances to it. Returns the reason
+   * if the block is rejected.
    */
   Optional<String> follow(long height, ChainBlock next) {
     Block block = next.block();
@@ -201,7 +205,8 @@ final class ChainCheck {
   }
 
   /**
-   * Returns whether all blocks so far are proven final. False while the last ones rely on the proof of a later block that has not been received yet.
+   * Returns whether all blocks so far are proven final. False while the last ones rely on the proof
+   * of a later block that has not been received yet.
    */
   boolean isProven() {
     Leaf awaited = proven;

@@ -20,7 +20,8 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * Writes the chain in a home to a stream. It checks the headers and one payload as an import would, so that wrong settings are detected now and not when the file is needed.
+ * Writes the chain in a home to a stream. It checks the headers and one payload as an import would,
+ * so that wrong settings are detected now and not when the file is needed.
  */
 final class ChainExport {
   private final StoredState state;
@@ -82,7 +83,8 @@ final class ChainExport {
   }
 
   /**
-   * Throws if {@code key.pem} is not the node's key, because a restore would install it as the node's key.
+   * Throws if {@code key.pem} is not the node's key, because a restore would install it as the
+   * node's key.
    */
   private void requireOwnKey() throws IOException {
     // Ignore the key in a safety record that is marked as lost: another node may take over a
@@ -111,7 +113,8 @@ final class ChainExport {
   }
 
   /**
-   * Returns the home's block tree, or empty if it is missing or unreadable. Without it, only the proofs of the blocks below the snapshot are lost.
+   * Returns the home's block tree, or empty if it is missing or unreadable. Without it, only the
+   * proofs of the blocks below the snapshot are lost.
    */
   private Optional<BlockTree> blockTree() {
     try {

@@ -28,12 +28,14 @@ final class ChainFile {
   static final String BLOCK_TREE_FILE = "block-tree";
 
   /**
-   * The bytes that a block record may have besides its payload: a header, and a commit proof with its leaves and signatures.
+   * The bytes that a block record may have besides its payload: a header, and a commit proof with
+   * its leaves and signatures.
    */
   private static final int MAX_BESIDE_PAYLOAD = 2 << 20;
 
   /**
-   * The bytes allowed for the closing leaves of one epoch end, or for the signatures on all epoch ends.
+   * The bytes allowed for the closing leaves of one epoch end, or for the signatures on all epoch
+   * ends.
    */
   private static final int MAX_ABOUT_ENDS = 64 << 20;
 

@@ -62,15 +62,14 @@ final class ChainFileReader {
   private Bytes data = Bytes.EMPTY;
 
   /**
-   * Receives the home files that a backup contains. An implementation must call each content's {@code writeTo} exactly once.
+   * Receives the home files that a backup contains. An implementation must call each content's
+   * {@code writeTo} exactly once.
    */
   interface FileSink {
     void accept(String name, DurableFiles.Content content) throws IOException;
   }
 
-  /**
-   * Creates a reader that verifies the home files in a backup and discards them.
-   */
+  /** Creates a reader that verifies the home files in a backup and discards them. */
   ChainFileReader(String name, InputStream in, ChainFile.Kind kind, Settings settings) {
     this(
         name,

@@ -46,7 +46,8 @@ final class ChainFileWriter {
   }
 
   /**
-   * Copies a file of the home into the backup, up to its current length. Does nothing if the file has just been deleted.
+   * Copies a file of the home into the backup, up to its current length. Does nothing if the file
+   * has just been deleted.
    */
   void file(String name, Path source) throws IOException {
     if (!HomeTable.mayCopy(name)) {
@@ -71,9 +72,7 @@ final class ChainFileWriter {
     }
   }
 
-  /**
-   * Writes a record. Throws if it exceeds the size that a reader accepts.
-   */
+  /** Writes a record. Throws if it exceeds the size that a reader accepts. */
   void record(byte type, Bytes data) throws IOException {
     long limit = ChainFile.limit(type, genesis, settings);
     if (data.length() > limit) {

@@ -45,7 +45,8 @@ final class ChainImport {
   private static final int AT_ONCE = 256;
 
   /**
-   * The total size of the blocks that are verified in parallel. The last block of a batch may exceed it.
+   * The total size of the blocks that are verified in parallel. The last block of a batch may
+   * exceed it.
    */
   private static final long BYTES_AT_ONCE = 8 << 20;
 
@@ -63,9 +64,7 @@ final class ChainImport {
   private final ChainCheck check;
   private final RecoveredState before;
 
-  /**
-   * The height of the highest block that was stored before this import, or 0.
-   */
+  /** The height of the highest block that was stored before this import, or 0. */
   private final long present;
 
   /** The first epoch whose end is not in the storage. */
@@ -78,12 +77,14 @@ final class ChainImport {
   private Optional<Snapshot> snapshot = Optional.empty();
 
   /**
-   * The error that stopped the reading of the file. It is thrown once the blocks read before it are written.
+   * The error that stopped the reading of the file. It is thrown once the blocks read before it are
+   * written.
    */
   private @Nullable NodeException early;
 
   /**
-   * A final step that writes the home's other files. It runs once the chain is durable, and before any node may start on the home.
+   * A final step that writes the home's other files. It runs once the chain is durable, and before
+   * any node may start on the home.
    */
   interface Completion {
     void run() throws IOException;
@@ -167,7 +168,8 @@ final class ChainImport {
   }
 
   /**
-   * Throws unless the storage is empty or holds only earlier imports. An import must never replace the safety record of a node that may have signed.
+   * Throws unless the storage is empty or holds only earlier imports. An import must never replace
+   * the safety record of a node that may have signed.
    */
   private static void requireImported(NodeHome home, StorageView view) {
     boolean isImported =
@@ -218,7 +220,8 @@ final class ChainImport {
   }
 
   /**
-   * Adds the file's epoch ends to the known epochs, and throws if one conflicts with the stored blocks or ends. A former committee could sign a second, different end of its epoch.
+   * Adds the file's epoch ends to the known epochs, and throws if one conflicts with the stored
+   * blocks or ends. A former committee could sign a second, different end of its epoch.
    */
   private void addEnds() {
     for (EpochEnd end : file.epochs.ends(Epoch.FIRST, Integer.MAX_VALUE)) {
@@ -234,7 +237,8 @@ final class ChainImport {
   }
 
   /**
-   * Stores the ends of the epochs that end at or below this height. Each end is thus stored just before its block, and only once the import has reached that block.
+   * Stores the ends of the epochs that end at or below this height. Each end is thus stored just
+   * before its block, and only once the import has reached that block.
    */
   private void keepEnds(BlockHeight reached) throws IOException {
     while (epochs.at(reached.next()).epoch().compareTo(unended) > 0) {
@@ -335,7 +339,8 @@ final class ChainImport {
   }
 
   /**
-   * Returns the previous unproven block's proof instance if it equals this proof, and otherwise this proof. Blocks that the same later block proves thus share one long proof in memory.
+   * Returns the previous unproven block's proof instance if it equals this proof, and otherwise
+   * this proof. Blocks that the same later block proves thus share one long proof in memory.
    */
   private Bytes sameAsBefore(Bytes proof) {
     Bytes previous = unproven.isEmpty() ? proof : unproven.get(unproven.size() - 1).proof();
@@ -350,7 +355,8 @@ final class ChainImport {
   }
 
   /**
-   * Reads the rest of the file, and stores the chunks of its streamed snapshot if the node needs that snapshot.
+   * Reads the rest of the file, and stores the chunks of its streamed snapshot if the node needs
+   * that snapshot.
    */
   private void keepChunks() throws IOException {
     SnapshotStore store = storage.snapshotStore().orElseThrow();
@@ -367,7 +373,8 @@ final class ChainImport {
   }
 
   /**
-   * Stores the snapshot record and the block tree, if the snapshot's block is among the file's blocks below this height.
+   * Stores the snapshot record and the block tree, if the snapshot's block is among the file's
+   * blocks below this height.
    */
   private void keepSnapshot(long reached) throws IOException {
     long height = snapshot.map(it -> it.block().height().value()).orElse(0L);

@@ -37,7 +37,8 @@ import java.util.function.Function;
  */
 public final class ChainTools {
   /**
-   * The maximum number of attempts of a job. A job starts over if the running node prunes one of its blocks; a few attempts suffice, because reading is faster than pruning.
+   * The maximum number of attempts of a job. A job starts over if the running node prunes one of
+   * its blocks; a few attempts suffice, because reading is faster than pruning.
    */
   private static final int ATTEMPTS = 10;
 
@@ -62,7 +63,8 @@ public final class ChainTools {
   }
 
   /**
-   * Sets the function that computes payload commitments. Needed only if the application overrides {@link io.hotshot4j.api.app.Application#commit}.
+   * Sets the function that computes payload commitments. Needed only if the application overrides
+   * {@link io.hotshot4j.api.app.Application#commit}.
    */
   public ChainTools commitment(Function<Payload, Hash> commit) {
     settings.commitment = Objects.requireNonNull(commit, "commit");
@@ -100,7 +102,9 @@ public final class ChainTools {
   }
 
   /**
-   * Sets a trusted checkpoint: the last block of an epoch, which the file must contain. This protects against a chain that former members have forged. No node starts from the blocks of such a job until the job succeeds.
+   * Sets a trusted checkpoint: the last block of an epoch, which the file must contain. This
+   * protects against a chain that former members have forged. No node starts from the blocks of
+   * such a job until the job succeeds.
    */
   public ChainTools checkpoint(BlockHeight height, Hash leaf) {
     settings.checkpoint = Optional.of(new Checkpoint(height, leaf));
@@ -142,7 +146,8 @@ public final class ChainTools {
   }
 
   /**
-   * Returns the names of the files and directories in the home that no node writes. Backups omit them, because they may be secrets or open databases.
+   * Returns the names of the files and directories in the home that no node writes. Backups omit
+   * them, because they may be secrets or open databases.
    */
   public List<String> unknownFiles() {
     return run(1, () -> HomeTable.unknown(home.requireReadable()));

@@ -67,7 +67,9 @@ final class HomeCheck {
   }
 
   /**
-   * Throws if a pruned chain lacks a required snapshot, or if the settlement tree in a complete chain's snapshot is not certified. A complete chain needs no snapshot, but its node serves the snapshot to others.
+   * Throws if a pruned chain lacks a required snapshot, or if the settlement tree in a complete
+   * chain's snapshot is not certified. A complete chain needs no snapshot, but its node serves the
+   * snapshot to others.
    */
   private static void checkSnapshot(StoredState state, Settings settings) throws IOException {
     if (state.storage.snapshot().isEmpty() && state.first() > 1 && settings.needsSnapshot) {
@@ -87,7 +89,8 @@ final class HomeCheck {
   }
 
   /**
-   * Verifies one block. Returns a supplier that yields the block without its payload or throws its error, so that the caller reports the error at the lowest height.
+   * Verifies one block. Returns a supplier that yields the block without its payload or throws its
+   * error, so that the caller reports the error at the lowest height.
    */
   private static Supplier<ChainBlock> verify(StoredState state, ChainCheck check, long height) {
     try {

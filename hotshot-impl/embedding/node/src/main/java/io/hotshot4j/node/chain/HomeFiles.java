@@ -23,7 +23,8 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Reads and checks the files of a home other than its chain: the key, the timing and the block tree.
+ * Reads and checks the files of a home other than its chain: the key, the timing and the block
+ * tree.
  */
 final class HomeFiles {
   private HomeFiles() {}
@@ -63,7 +64,8 @@ final class HomeFiles {
   }
 
   /**
-   * Checks the key, timing and block tree files, and throws at the first damaged one. The blocks must have been verified.
+   * Checks the key, timing and block tree files, and throws at the first damaged one. The blocks
+   * must have been verified.
    */
   static void check(
       Optional<StoredRecords.Signed> signed, NodeHome home, LongFunction<Optional<Block>> blocks)
@@ -96,7 +98,9 @@ final class HomeFiles {
   }
 
   /**
-   * Checks the stored tree's root against the state commitment of the following block. An empty block may repeat its parent's root, so the tree is extended block by block until a header matches. Throws if a non-empty block does not match.
+   * Checks the stored tree's root against the state commitment of the following block. An empty
+   * block may repeat its parent's root, so the tree is extended block by block until a header
+   * matches. Throws if a non-empty block does not match.
    */
   private static void verify(BlockTree stored, LongFunction<Optional<Block>> blocks)
       throws DecodeException {

@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Classifies every file of a home by how it is backed up and restored. The table covers all kinds of node, so that the tools make a complete backup without being told the kind.
+ * Classifies every file of a home by how it is backed up and restored. The table covers all kinds
+ * of node, so that the tools make a complete backup without being told the kind.
  */
 final class HomeTable {
   private static final String EXITS_MARK = "exits/copied";
@@ -24,9 +25,7 @@ final class HomeTable {
 
   /** How a restored node gets a file. A name that ends with a slash covers a whole directory. */
   enum Origin {
-    /**
-     * Files whose content is in the backup's chain records, which a restore verifies.
-     */
+    /** Files whose content is in the backup's chain records, which a restore verifies. */
     CHAIN(
         "genesis.json",
         "block-tree",
@@ -36,7 +35,9 @@ final class HomeTable {
         "consensus/snapshot-*"),
 
     /**
-     * Files that are copied unchanged, in this order, after the range of blocks has been chosen. A node writes exit proofs, then their mark, then the tree, and then prunes its log. The backup reads them in the reverse order, so it contains everything that each copied file relies on.
+     * Files that are copied unchanged, in this order, after the range of blocks has been chosen. A
+     * node writes exit proofs, then their mark, then the tree, and then prunes its log. The backup
+     * reads them in the reverse order, so it contains everything that each copied file relies on.
      */
     COPIED(
         "executed-block-tree",
@@ -55,13 +56,12 @@ final class HomeTable {
     KEY("key.pem"),
 
     /**
-     * Files that are never backed up. An old copy would let the node sign twice, or submit decided transactions again.
+     * Files that are never backed up. An old copy would let the node sign twice, or submit decided
+     * transactions again.
      */
     NEVER("consensus/safety", "accepted.log", "accepted.size"),
 
-    /**
-     * Files that are not backed up because the node rebuilds them or does not need them.
-     */
+    /** Files that are not backed up because the node rebuilds them or does not need them. */
     REBUILT(
         "query/",
         "machine-state.db*",
@@ -96,7 +96,8 @@ final class HomeTable {
   private HomeTable() {}
 
   /**
-   * Returns how the file with this slash-separated relative name is restored, or empty if the table does not list it.
+   * Returns how the file with this slash-separated relative name is restored, or empty if the table
+   * does not list it.
    */
   static Optional<Origin> origin(String name) {
     if (isScratch(name)) {
@@ -108,7 +109,9 @@ final class HomeTable {
   }
 
   /**
-   * Returns whether a name is in {@code lost+found}, hidden (starts with a dot) or temporary (ends with {@code .new}). Extensions choose their own names, so their files never count as hidden or temporary.
+   * Returns whether a name is in {@code lost+found}, hidden (starts with a dot) or temporary (ends
+   * with {@code .new}). Extensions choose their own names, so their files never count as hidden or
+   * temporary.
    */
   private static boolean isScratch(String name) {
     List<String> parts = List.of(name.split("/", -1));
@@ -124,7 +127,8 @@ final class HomeTable {
   }
 
   /**
-   * Returns whether a backup may contain a file with this name. The name must be listed as {@code COPIED}, and must not be able to point outside the home on any file system.
+   * Returns whether a backup may contain a file with this name. The name must be listed as {@code
+   * COPIED}, and must not be able to point outside the home on any file system.
    */
   static boolean mayCopy(String name) {
     return Stream.of(name.split("/", -1))

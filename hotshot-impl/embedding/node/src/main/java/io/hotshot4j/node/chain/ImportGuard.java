@@ -17,7 +17,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Prevents a node from starting on the blocks of an import with a checkpoint until the import has succeeded. Blocks are stored as they are read, and a forgery by a former committee is detected only at the checkpoint. A marker file is created before the first write, so a killed import is covered too. A restore is always guarded, because a partly restored backup lacks blocks and proofs.
+ * Prevents a node from starting on the blocks of an import with a checkpoint until the import has
+ * succeeded. Blocks are stored as they are read, and a forgery by a former committee is detected
+ * only at the checkpoint. A marker file is created before the first write, so a killed import is
+ * covered too. A restore is always guarded, because a partly restored backup lacks blocks and
+ * proofs.
  */
 final class ImportGuard {
   private final NodeHome home;
@@ -30,7 +34,8 @@ final class ImportGuard {
   private final boolean hadGenesis;
 
   /**
-   * The {@code consensus/} directory and its entries, if it existed without a chain before this job, for example as a mount point. Undoing the job keeps them.
+   * The {@code consensus/} directory and its entries, if it existed without a chain before this
+   * job, for example as a mount point. Undoing the job keeps them.
    */
   private final List<Path> foreign;
 
@@ -78,7 +83,11 @@ final class ImportGuard {
   }
 
   /**
-   * Throws unless the committee with which a node would start from the snapshot is linked to the checkpoint. Former members can sign false epoch ends and with them certify the real checkpoint, so an end below the checkpoint is trusted only if its block is in the file. Other ends may describe past epochs, as for a node that fetches a snapshot, but must not define that committee.
+   * Throws unless the committee with which a node would start from the snapshot is linked to the
+   * checkpoint. Former members can sign false epoch ends and with them certify the real checkpoint,
+   * so an end below the checkpoint is trusted only if its block is in the file. Other ends may
+   * describe past epochs, as for a node that fetches a snapshot, but must not define that
+   * committee.
    */
   private static void requireLinked(
       ChainFileReader file, Checkpoint trusted, BlockHeight snapshot) {

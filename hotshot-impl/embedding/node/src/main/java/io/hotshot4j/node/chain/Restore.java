@@ -19,16 +19,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Restores a backup, and holds the result. A backup has no safety record, because the node may have signed more afterwards. The restored storage marks the record as lost, so a member rejoins before it signs.
+ * Restores a backup, and holds the result. A backup has no safety record, because the node may have
+ * signed more afterwards. The restored storage marks the record as lost, so a member rejoins before
+ * it signs.
  */
 record Restore(ChainReport chain, Membership present, Optional<PublicKey> member, boolean hasKey)
     implements Restored {
   private static final Set<String> HARMLESS =
       Set.of("key.pem", "genesis.json", "lost+found", "lock", "lock.jvm");
 
-  /**
-   * Verifies all checksums of a backup, then restores it into a home in which no node has run.
-   */
+  /** Verifies all checksums of a backup, then restores it into a home in which no node has run. */
   static Restored run(NodeHome home, Settings settings, Path file) throws IOException {
     requireNoState(home);
     boolean hadKey = Files.exists(home.keyFile());
@@ -71,7 +71,8 @@ record Restore(ChainReport chain, Membership present, Optional<PublicKey> member
   }
 
   /**
-   * Throws if the home contains node state. The key and the genesis are allowed, because an operator keeps them separately from the backups.
+   * Throws if the home contains node state. The key and the genesis are allowed, because an
+   * operator keeps them separately from the backups.
    */
   private static void requireNoState(NodeHome home) throws IOException {
     if (home.isUnused()) {
@@ -94,7 +95,8 @@ record Restore(ChainReport chain, Membership present, Optional<PublicKey> member
   }
 
   /**
-   * Throws if the home's key is not that of the node that was backed up. An encrypted key can be compared only if its password is known, or with a copy in the backup.
+   * Throws if the home's key is not that of the node that was backed up. An encrypted key can be
+   * compared only if its password is known, or with a copy in the backup.
    */
   private static void requireSameKey(NodeHome home, ChainFileReader backup) throws IOException {
     Optional<Bytes> copy = backup.extra(ChainFile.KEY);

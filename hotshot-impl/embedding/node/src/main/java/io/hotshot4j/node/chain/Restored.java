@@ -19,7 +19,10 @@ public interface Restored {
   boolean hasKey();
 
   /**
-   * Returns whether this node is in every quorum of the epoch that follows the last block. It then cannot rejoin normally, because the other members alone are not a quorum. Prefer a joint recovery or a recovery from backups to {@link io.hotshot4j.runtime.NodeBuilder#forceRejoin}; see doc/embedding/recovery.md.
+   * Returns whether this node is in every quorum of the epoch that follows the last block. It then
+   * cannot rejoin normally, because the other members alone are not a quorum. Prefer a joint
+   * recovery or a recovery from backups to {@link io.hotshot4j.runtime.NodeBuilder#forceRejoin};
+   * see doc/embedding/recovery.md.
    */
   boolean needsForce();
 }

@@ -14,14 +14,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Restores the settlement tree from a backup. A member signs what its tree holds, so only the entries that the snapshot's certificate proves are restored. The node computes the later ones from its log.
+ * Restores the settlement tree from a backup. A member signs what its tree holds, so only the
+ * entries that the snapshot's certificate proves are restored. The node computes the later ones
+ * from its log.
  */
 final class RestoredTree {
   private static final NodeLog LOG = new NodeLog(RestoredTree.class);
 
-  /**
-   * The staging directory for the backup's unverified tree files. No node reads it.
-   */
+  /** The staging directory for the backup's unverified tree files. No node reads it. */
   private static final String UNVERIFIED = TreeFiles.NAME + ".new";
 
   private RestoredTree() {}
@@ -34,7 +34,9 @@ final class RestoredTree {
   }
 
   /**
-   * Copies the staged entries up to the certified tree into the home's settlement tree, and deletes the staging directory. The tree stays empty if there is no certified tree or the entries do not match it.
+   * Copies the staged entries up to the certified tree into the home's settlement tree, and deletes
+   * the staging directory. The tree stays empty if there is no certified tree or the entries do not
+   * match it.
    */
   static void install(Path home, Optional<CertifiedTree> certified) throws IOException {
     Path unverified = home.resolve(UNVERIFIED);
@@ -63,7 +65,9 @@ final class RestoredTree {
   }
 
   /**
-   * Copies the entries up to the certified height, and returns whether their root is the certified one. Entries are appended one by one, because each source file also holds an unverified summary of the tree below it.
+   * Copies the entries up to the certified height, and returns whether their root is the certified
+   * one. Entries are appended one by one, because each source file also holds an unverified summary
+   * of the tree below it.
    */
   private static boolean copy(TreeFiles source, TreeFiles target, CertifiedTree certified) {
     long until = certified.height();

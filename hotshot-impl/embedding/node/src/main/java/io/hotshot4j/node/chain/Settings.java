@@ -32,7 +32,8 @@ final class Settings {
   Progress progress = (step, done, total) -> {};
 
   /**
-   * Returns an epoch history that holds only the first epoch. Throws if the members' keys are not of the configured signature scheme, because valid blocks would then look damaged.
+   * Returns an epoch history that holds only the first epoch. Throws if the members' keys are not
+   * of the configured signature scheme, because valid blocks would then look damaged.
    */
   Epochs firstEpoch(Genesis network) {
     for (Member member : network.committee().members()) {

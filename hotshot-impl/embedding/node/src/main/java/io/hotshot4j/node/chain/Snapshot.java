@@ -12,7 +12,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * A snapshot record. It contains the state, or names a file that holds the state as length-prefixed chunks.
+ * A snapshot record. It contains the state, or names a file that holds the state as length-prefixed
+ * chunks.
  */
 record Snapshot(Bytes encoded, Block block, Optional<StoredRecords.Streamed> file) {
   interface Source {
@@ -63,7 +64,8 @@ record Snapshot(Bytes encoded, Block block, Optional<StoredRecords.Streamed> fil
   }
 
   /**
-   * Returns the settlement tree that is appended to the snapshot's state, if any. Throws unless the tree is certified.
+   * Returns the settlement tree that is appended to the snapshot's state, if any. Throws unless the
+   * tree is certified.
    */
   Optional<CertifiedTree> certifiedTree(EpochHistory epochs) {
     if (file.isPresent() || !epochs.at(block.height()).hasSettlementTree()) {

@@ -70,7 +70,8 @@ final class StoredEnds {
   }
 
   /**
-   * Returns the epochs that a node would start with. Like a node, this method recovers epoch ends that are missing from the {@code ends} file from the decided blocks.
+   * Returns the epochs that a node would start with. Like a node, this method recovers epoch ends
+   * that are missing from the {@code ends} file from the decided blocks.
    *
    * @throws IOException if the file is damaged
    * @throws NodeException if an end is invalid or lost
@@ -105,16 +106,15 @@ final class StoredEnds {
         .filter(end -> end.epoch().equals(epoch));
   }
 
-  /**
-   * Returns whether the epoch ends at or below this block.
-   */
+  /** Returns whether the epoch ends at or below this block. */
   private static boolean isPast(ChainBlock stored, Epoch epoch) {
     int order = stored.block().leaf().epoch().compareTo(epoch);
     return order > 0 || order == 0 && stored.block().header().end().isPresent();
   }
 
   /**
-   * Returns the decided block at a height, or empty if it is missing or damaged. Damage is reported later, when the block itself is needed.
+   * Returns the decided block at a height, or empty if it is missing or damaged. Damage is reported
+   * later, when the block itself is needed.
    */
   private static Optional<ChainBlock> block(StorageView storage, long height) {
     try {

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 /** A read-only view of the chain in a home that may be in use. Any thread may read blocks. */
 final class StoredState implements Closeable {
   /**
-   * The maximum number of attempts to open a matching log and snapshot. A running node may meanwhile replace its snapshot and prune the blocks below it.
+   * The maximum number of attempts to open a matching log and snapshot. A running node may
+   * meanwhile replace its snapshot and prune the blocks below it.
    */
   private static final int ATTEMPTS = 10;
 
@@ -41,7 +42,8 @@ final class StoredState implements Closeable {
   final Optional<Snapshot> snapshot;
 
   /**
-   * The chunk file of a streamed snapshot, or an empty stream. Opened in the constructor, because a running node deletes the file after its next snapshot.
+   * The chunk file of a streamed snapshot, or an empty stream. Opened in the constructor, because a
+   * running node deletes the file after its next snapshot.
    */
   private final DataInputStream chunks;
 
@@ -158,7 +160,8 @@ final class StoredState implements Closeable {
   }
 
   /**
-   * Returns the block at a height. If it is missing or damaged, throws an exception that names the height and the file.
+   * Returns the block at a height. If it is missing or damaged, throws an exception that names the
+   * height and the file.
    */
   ChainBlock block(long height) {
     try {
@@ -206,9 +209,7 @@ final class StoredState implements Closeable {
     }
   }
 
-  /**
-   * Throws if a rejection reason is given for the block at a height.
-   */
+  /** Throws if a rejection reason is given for the block at a height. */
   void require(long height, Optional<String> objection) {
     if (objection.isPresent()) {
       throw fault(height, objection.get());

@@ -29,7 +29,8 @@ public record CertifiedTree(BlockTree below, TreeCertificate certificate) {
   }
 
   /**
-   * Throws unless this is the tree up to the given decided block, with a valid certificate of that block's epoch.
+   * Throws unless this is the tree up to the given decided block, with a valid certificate of that
+   * block's epoch.
    */
   public void verify(Block at, EpochHistory epochs) throws DecodeException {
     if (height() != at.height().value()
@@ -50,7 +51,8 @@ public record CertifiedTree(BlockTree below, TreeCertificate certificate) {
   }
 
   /**
-   * Returns whether a tree entry is the commitment of a block, or of the empty block that replaces it if its shares reconstruct no valid payload.
+   * Returns whether a tree entry is the commitment of a block, or of the empty block that replaces
+   * it if its shares reconstruct no valid payload.
    */
   public static boolean isEntryOf(Block block, Hash entry) {
     return entry.equals(block.commitment())

@@ -17,9 +17,7 @@ public record Ownership(Path consensus, Path keyFile, Path genesisFile) {
   public static final String GENESIS_REMEDY =
       "replace it with a copy from another node of this network";
 
-  /**
-   * The end of a message about a key file that cannot be used.
-   */
+  /** The end of a message about a key file that cannot be used. */
   public static final String KEY_REMEDY = "restore it from your backup of the key";
 
   /** Throws if the record is of another network. */

@@ -10,7 +10,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The services that a node takes from its machine, apart from time: cryptography, storage and disk monitoring. A simulator's extension replaces them.
+ * The services that a node takes from its machine, apart from time: cryptography, storage and disk
+ * monitoring. A simulator's extension replaces them.
  */
 public interface Platform {
   /** The real machine. */
@@ -31,9 +32,7 @@ public interface Platform {
     return transport;
   }
 
-  /**
-   * Returns whether the node should monitor free disk space on a background thread.
-   */
+  /** Returns whether the node should monitor free disk space on a background thread. */
   default boolean watchesDisk() {
     return true;
   }

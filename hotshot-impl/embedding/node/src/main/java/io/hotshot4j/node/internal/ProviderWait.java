@@ -6,7 +6,9 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
- * The time budget that all checks of L1 contracts share when a node starts on a stored chain. A working L1 provider can still reveal a wrong setting within it, and an unresponsive one hardly delays the node. Used only on the thread that starts the run.
+ * The time budget that all checks of L1 contracts share when a node starts on a stored chain. A
+ * working L1 provider can still reveal a wrong setting within it, and an unresponsive one hardly
+ * delays the node. Used only on the thread that starts the run.
  */
 public final class ProviderWait {
   private static final Duration TOTAL = Duration.ofSeconds(2);
@@ -14,15 +16,14 @@ public final class ProviderWait {
   private final LongSupplier nanoTime;
   private OptionalLong firstNanos = OptionalLong.empty();
 
-  /**
-   * Creates the budget for one start. It begins to run with the first check.
-   */
+  /** Creates the budget for one start. It begins to run with the first check. */
   public ProviderWait(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
   }
 
   /**
-   * Returns how long the next check may take: the rest of the budget, or {@code ofNewNode} if {@code wait} is empty, as it is on a new node.
+   * Returns how long the next check may take: the rest of the budget, or {@code ofNewNode} if
+   * {@code wait} is empty, as it is on a new node.
    */
   public static Duration limit(Optional<ProviderWait> wait, Duration ofNewNode) {
     return wait.map(ProviderWait::remaining).orElse(ofNewNode);

@@ -35,7 +35,8 @@ public final class TreeFiles {
   private static final int SEGMENT_ENTRIES = 2_048;
 
   /**
-   * The maximum number of cached segments. An audit path reads up to two segments for each doubling of the total number of segments.
+   * The maximum number of cached segments. An audit path reads up to two segments for each doubling
+   * of the total number of segments.
    */
   private static final int MAX_CACHED = 48;
 
@@ -81,9 +82,7 @@ public final class TreeFiles {
     return open.tree().size();
   }
 
-  /**
-   * Appends an entry if the height is the next one, and otherwise does nothing.
-   */
+  /** Appends an entry if the height is the next one, and otherwise does nothing. */
   public synchronized void append(long height, Hash entry) {
     if (height == size()) {
       if (height % segmentEntries == 0 && height > open.start()) {
@@ -100,7 +99,8 @@ public final class TreeFiles {
   }
 
   /**
-   * Returns the tree of the entries below a height, or empty unless that height is between {@link #first} and {@link #size}.
+   * Returns the tree of the entries below a height, or empty unless that height is between {@link
+   * #first} and {@link #size}.
    */
   public synchronized Optional<BlockTree> below(long height) {
     return height == size()
@@ -109,7 +109,8 @@ public final class TreeFiles {
   }
 
   /**
-   * Returns the audit path of the entry at {@code height} in the tree of the entries below {@code until}.
+   * Returns the audit path of the entry at {@code height} in the tree of the entries below {@code
+   * until}.
    */
   public synchronized Optional<List<Hash>> path(long height, long until) {
     BlockTree.Nodes nodes =
@@ -172,7 +173,8 @@ public final class TreeFiles {
   }
 
   /**
-   * Reopens the last intact segment that starts below a height, and deletes all later segments. Deletes from the top down, so that a crash leaves no gap.
+   * Reopens the last intact segment that starts below a height, and deletes all later segments.
+   * Deletes from the top down, so that a crash leaves no gap.
    */
   private void reopenBelow(long height) {
     cached.clear();

@@ -53,7 +53,8 @@ final class TreeSegment implements BlockTree.Nodes {
   }
 
   /**
-   * Returns the root of the subtree at this level and index. The subtree must end in this segment, or be a peak of the tree that precedes the segment.
+   * Returns the root of the subtree at this level and index. The subtree must end in this segment,
+   * or be a peak of the tree that precedes the segment.
    */
   @Override
   public Hash at(int level, long index) {

@@ -19,7 +19,8 @@ record Approval(int member, Signature signature) {
   static final int SIGNATURE_BYTES = 64;
 
   /**
-   * Verifies the approvals, which are in ascending order of their members, and throws at the first invalid one.
+   * Verifies the approvals, which are in ascending order of their members, and throws at the first
+   * invalid one.
    */
   static void verify(
       List<Approval> approvals, Committee committee, Statement statement, Verifier verifier) {

@@ -13,21 +13,30 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The layout in which a chain's headers and snapshots carry the state of membership changes. The format is part of the rules for valid blocks, so all nodes of a network need the same one.
+ * The layout in which a chain's headers and snapshots carry the state of membership changes. The
+ * format is part of the rules for valid blocks, so all nodes of a network need the same one.
  */
 public enum ChainFormat {
   /**
-   * The format for any application. Each header that the application builds repeats the state of membership changes, followed by the application's own data.
+   * The format for any application. Each header that the application builds repeats the state of
+   * membership changes, followed by the application's own data.
    */
   GENERAL,
 
   /**
-   * The format of the example sequencer, whose state commitment is the root of the block tree. Its snapshots are {@link TreeSnapshots}. Its transactions start with a namespace, and it can {@linkplain Members#followL1 follow L1}.
+   * The format of the example sequencer, whose state commitment is the root of the block tree. Its
+   * snapshots are {@link TreeSnapshots}. Its transactions start with a namespace, and it can
+   * {@linkplain Members#followL1 follow L1}.
    */
   BLOCK_TREE,
 
   /**
-   * The format of the example EVM node, whose state commitment changes only in blocks with a payload. The application's snapshot must be an encoded block tree, or empty. The application's data in a header is empty or an {@link L1Position#headerPrefix}, which precedes the membership data. The application must validate that position, and confirm this by accepting the block with the position as the {@code reference} of its state. Otherwise a header with a prefix is invalid.
+   * The format of the example EVM node, whose state commitment changes only in blocks with a
+   * payload. The application's snapshot must be an encoded block tree, or empty. The application's
+   * data in a header is empty or an {@link L1Position#headerPrefix}, which precedes the membership
+   * data. The application must validate that position, and confirm this by accepting the block with
+   * the position as the {@code reference} of its state. Otherwise a header with a prefix is
+   * invalid.
    */
   EXECUTED;
 
@@ -46,7 +55,8 @@ public enum ChainFormat {
   }
 
   /**
-   * Combines the membership data and the wrapped application's data into a header's application field.
+   * Combines the membership data and the wrapped application's data into a header's application
+   * field.
    */
   Bytes join(Bytes members, Bytes own) {
     if (this == GENERAL) {
@@ -63,7 +73,8 @@ public enum ChainFormat {
   }
 
   /**
-   * Throws if the application writes an L1 position at the start of headers, but this format does not allow that.
+   * Throws if the application writes an L1 position at the start of headers, but this format does
+   * not allow that.
    */
   @SuppressWarnings("deprecation")
   void requireSupport(Application inner) {
@@ -80,9 +91,7 @@ public enum ChainFormat {
     return new CanonicalWriter(first.length() + second.length()).raw(first).raw(second).toBytes();
   }
 
-  /**
-   * Returns whether a header has no membership data and does not end its epoch.
-   */
+  /** Returns whether a header has no membership data and does not end its epoch. */
   boolean isSilent(BlockHeader header) {
     return this == GENERAL
         ? isBare(header)
@@ -90,7 +99,8 @@ public enum ChainFormat {
   }
 
   /**
-   * Returns whether a header announces an L1 entry in its payload (rule W3). {@link L1Delivery} validates the announcement.
+   * Returns whether a header announces an L1 entry in its payload (rule W3). {@link L1Delivery}
+   * validates the announcement.
    */
   boolean announcesEntry(BlockHeader header) {
     return this == BLOCK_TREE
@@ -99,7 +109,8 @@ public enum ChainFormat {
   }
 
   /**
-   * Returns the membership data in a header. In a header that ends an epoch, this data comes first, because contracts need it there.
+   * Returns the membership data in a header. In a header that ends an epoch, this data comes first,
+   * because contracts need it there.
    */
   Bytes membersData(BlockHeader header) {
     Bytes all = header.application();
@@ -134,7 +145,8 @@ public enum ChainFormat {
   }
 
   /**
-   * Returns whether a header starts with an L1 position that the application's accepted state does not confirm.
+   * Returns whether a header starts with an L1 position that the application's accepted state does
+   * not confirm.
    */
   boolean hasUncheckedPosition(BlockHeader header, StateRef accepted) {
     Bytes own = this == EXECUTED ? ownData(header) : Bytes.EMPTY;
@@ -144,7 +156,8 @@ public enum ChainFormat {
   }
 
   /**
-   * Returns whether a block may be a fallback block: an empty one that the engine has built in place of the application.
+   * Returns whether a block may be a fallback block: an empty one that the engine has built in
+   * place of the application.
    */
   boolean isFallback(Block block, Hash parentState) {
     return this == BLOCK_TREE

@@ -23,12 +23,11 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * A proposed change of members and its approvals. Each approval signs all of the change except the approvals.
+ * A proposed change of members and its approvals. Each approval signs all of the change except the
+ * approvals.
  */
 public final class Change {
-  /**
-   * An upper bound on the length of any change's {@linkplain #encoded encoding}, in bytes.
-   */
+  /** An upper bound on the length of any change's {@linkplain #encoded encoding}, in bytes. */
   public static final int MAX_BYTES = 1 << 20;
 
   private final SigningDomain domain;
@@ -41,7 +40,8 @@ public final class Change {
   private final List<Approval> approvals;
 
   /**
-   * Creates a change without approvals. {@link Members#propose} takes these arguments from a running node instead.
+   * Creates a change without approvals. {@link Members#propose} takes these arguments from a
+   * running node instead.
    *
    * @throws IllegalArgumentException if a header cannot hold the expiry
    */
@@ -75,7 +75,8 @@ public final class Change {
   }
 
   /**
-   * Returns the network's signing domain, with the protocol version of the epoch that the change ends.
+   * Returns the network's signing domain, with the protocol version of the epoch that the change
+   * ends.
    */
   public SigningDomain domain() {
     return domain;
@@ -86,9 +87,7 @@ public final class Change {
     return epoch;
   }
 
-  /**
-   * Returns the committee of the epoch that the change ends.
-   */
+  /** Returns the committee of the epoch that the change ends. */
   public Committee current() {
     return current;
   }
@@ -192,9 +191,7 @@ public final class Change {
     return new Change(this, List.copyOf(all.values()));
   }
 
-  /**
-   * Verifies the signatures of the approvals, without requiring a quorum.
-   */
+  /** Verifies the signatures of the approvals, without requiring a quorum. */
   void verifyApprovals(Verifier verifier) {
     Approval.verify(approvals, current, statement(), verifier);
   }
@@ -214,9 +211,7 @@ public final class Change {
     }
   }
 
-  /**
-   * Returns the binary encoding in which the change is submitted to a node.
-   */
+  /** Returns the binary encoding in which the change is submitted to a node. */
   public Bytes encoded() {
     CanonicalWriter writer =
         new CanonicalWriter(1024)

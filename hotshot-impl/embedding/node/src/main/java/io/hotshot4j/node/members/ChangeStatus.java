@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The members and the state of a membership change, after a node's latest applied block. {@link io.hotshot4j.api.HotShotNode#epochStatus} reports the members that are not ready or unreachable, and whether the node may leave.
+ * The members and the state of a membership change, after a node's latest applied block. {@link
+ * io.hotshot4j.api.HotShotNode#epochStatus} reports the members that are not ready or unreachable,
+ * and whether the node may leave.
  */
 public interface ChangeStatus {
   /**
@@ -33,7 +35,8 @@ public interface ChangeStatus {
   Optional<Hash> lastChange();
 
   /**
-   * Returns the change that was submitted to this node, until decided blocks have carried it in full.
+   * Returns the change that was submitted to this node, until decided blocks have carried it in
+   * full.
    */
   Optional<Change> held();
 
@@ -41,7 +44,8 @@ public interface ChangeStatus {
   List<PublicKey> notUpgraded();
 
   /**
-   * Returns whether a quorum of members is known to run a release that accepts headers with a change.
+   * Returns whether a quorum of members is known to run a release that accepts headers with a
+   * change.
    */
   boolean isUnderstood();
 

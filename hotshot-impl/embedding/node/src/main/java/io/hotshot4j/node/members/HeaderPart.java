@@ -22,14 +22,16 @@ sealed interface HeaderPart {
   long number();
 
   /**
-   * Returns the height of the latest earlier block that carries an installment (a part of a change) or ends an epoch, or 0. A node that starts follows these links instead of reading every block.
+   * Returns the height of the latest earlier block that carries an installment (a part of a change)
+   * or ends an epoch, or 0. A node that starts follows these links instead of reading every block.
    */
   long link();
 
   Bytes encoded();
 
   /**
-   * The part of a header that does not end its epoch. It repeats the state of membership changes, in the headers from an epoch's first installment to its end.
+   * The part of a header that does not end its epoch. It repeats the state of membership changes,
+   * in the headers from an epoch's first installment to its end.
    *
    * @param change the hash of the epoch's latest complete change, or zero
    * @param transfer the hash of the incomplete changes, or zero
@@ -47,7 +49,8 @@ sealed interface HeaderPart {
   }
 
   /**
-   * The part of a header that ends its epoch. It names the Ethereum addresses of the next epoch's members.
+   * The part of a header that ends its epoch. It names the Ethereum addresses of the next epoch's
+   * members.
    *
    * @param ethereum the hash by which contracts know the committee
    * @param hash the hash of the roster
@@ -79,9 +82,7 @@ sealed interface HeaderPart {
       return new Ending(ethereum, number, link, hash, roster, other);
     }
 
-    /**
-     * Decodes the membership data of a header that ends its epoch.
-     */
+    /** Decodes the membership data of a header that ends its epoch. */
     static Ending of(ChainFormat format, BlockHeader header) throws DecodeException {
       CanonicalReader reader = new CanonicalReader(format.membersData(header));
       if (reader.u8() != ENDING) {

@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Warns when the application names a committee, which has no effect because {@link Members} overrides it. The check affects no block.
+ * Warns when the application names a committee, which has no effect because {@link Members}
+ * overrides it. The check affects no block.
  */
 final class IgnoredCommittee {
   private static final NodeLog LOG = new NodeLog(IgnoredCommittee.class);
@@ -22,15 +23,15 @@ final class IgnoredCommittee {
   private Optional<Committee> named = Optional.empty();
   private Epoch checkedIn = Epoch.FIRST;
 
-  /**
-   * Returns the current warning about an ignored committee, if any. Thread-safe.
-   */
+  /** Returns the current warning about an ignored committee, if any. Thread-safe. */
   Optional<String> problem() {
     return problem;
   }
 
   /**
-   * Sets or clears the warning, depending on whether the applied state names another committee than the current one. A state keeps naming a committee after that has served, so a later change of members does not raise the warning again.
+   * Sets or clears the warning, depending on whether the applied state names another committee than
+   * the current one. A state keeps naming a committee after that has served, so a later change of
+   * members does not raise the warning again.
    */
   void check(Application application, StateRef state, Membership current, EpochHistory epochs) {
     Optional<Committee> now;

@@ -16,9 +16,7 @@ import java.util.List;
  * @param rest the hash of the members that follow; zero if there are none
  */
 record Installment(Terms terms, List<Approval> approvals, List<Seat> seats, Hash rest) {
-  /**
-   * The most approvals in one header. An installment with fewer must complete a quorum.
-   */
+  /** The most approvals in one header. An installment with fewer must complete a quorum. */
   static final int FULL = 230;
 
   /** The space for approvals and seats in a header, after everything of fixed length. */

@@ -34,7 +34,8 @@ record L1Content(List<Transaction> transactions) {
   private static final int FRAMING = Integer.BYTES;
 
   /**
-   * Returns the entry's transaction and a copy of each of its messages. Messages to the reserved namespace are not copied, because such a copy would be a second entry.
+   * Returns the entry's transaction and a copy of each of its messages. Messages to the reserved
+   * namespace are not copied, because such a copy would be a second entry.
    */
   static L1Content of(L1Entry entry) {
     Stream<Transaction> copies =
@@ -45,7 +46,8 @@ record L1Content(List<Transaction> transactions) {
   }
 
   /**
-   * Returns the largest length of a payload that holds only L1 content, for a committee of this size.
+   * Returns the largest length of a payload that holds only L1 content, for a committee of this
+   * size.
    */
   static int maxBytes(int members) {
     int copy = NamespacedTransaction.PREFIX_LENGTH + L1Message.MAX_DATA_BYTES;
@@ -59,7 +61,9 @@ record L1Content(List<Transaction> transactions) {
   }
 
   /**
-   * Returns the context in which the application builds the rest of a block, with the limits reduced by this content. A pending transaction that equals a copied L1 message is left out, because deciding the copy decides it too.
+   * Returns the context in which the application builds the rest of a block, with the limits
+   * reduced by this content. A pending transaction that equals a copied L1 message is left out,
+   * because deciding the copy decides it too.
    */
   BuildContext rest(BuildContext block) {
     return rest(block, block.maxTransactions() - transactions.size());
@@ -87,7 +91,8 @@ record L1Content(List<Transaction> transactions) {
   }
 
   /**
-   * Returns these transactions merged with the rest of the payload, sorted by namespace. The sort is stable, so the copies of L1 messages come first in their namespaces.
+   * Returns these transactions merged with the rest of the payload, sorted by namespace. The sort
+   * is stable, so the copies of L1 messages come first in their namespaces.
    */
   Payload addedTo(Payload rest) {
     if (transactions.isEmpty()) {

@@ -22,7 +22,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds and validates the L1 entries and positions in blocks of {@link ChainFormat#BLOCK_TREE}, as doc/spec/l1.md#l1-in-the-sequencer describes. In the other formats there is no position and no source, so this class changes nothing. Only {@code objectionToSubmitted} and {@code objectionToPending} may be called off the application thread.
+ * Builds and validates the L1 entries and positions in blocks of {@link ChainFormat#BLOCK_TREE}, as
+ * doc/spec/l1.md#l1-in-the-sequencer describes. In the other formats there is no position and no
+ * source, so this class changes nothing. Only {@code objectionToSubmitted} and {@code
+ * objectionToPending} may be called off the application thread.
  */
 final class L1Delivery {
   private static final NodeLog LOG = new NodeLog(L1Delivery.class);
@@ -46,7 +49,8 @@ final class L1Delivery {
   }
 
   /**
-   * Throws if this node reads L1, and the largest possible batch with this committee's signatures would not fit in a block.
+   * Throws if this node reads L1, and the largest possible batch with this committee's signatures
+   * would not fit in a block.
    */
   void requireCapacity(Committee committee) {
     if (source.isPresent()) {
@@ -72,7 +76,8 @@ final class L1Delivery {
   }
 
   /**
-   * Returns a rejection reason for a pending transaction in the reserved L1 namespace. Until the first batch is decided, such a transaction may still be included.
+   * Returns a rejection reason for a pending transaction in the reserved L1 namespace. Until the
+   * first batch is decided, such a transaction may still be included.
    */
   Optional<String> objectionToPending(Transaction transaction) {
     return decided.isPresent() && L1Entry.isIn(transaction) ? RESERVED : Optional.empty();
@@ -95,7 +100,8 @@ final class L1Delivery {
   }
 
   /**
-   * Chooses the L1 content and the header prefix for a new block. A block that ends its epoch gets neither; its L1 position is in {@code HeaderPart.Ending}.
+   * Chooses the L1 content and the header prefix for a new block. A block that ends its epoch gets
+   * neither; its L1 position is in {@code HeaderPart.Ending}.
    */
   Plan plan(BuildContext context, MembersState parent, boolean ends) {
     boolean mayHaveEntry =
@@ -124,7 +130,8 @@ final class L1Delivery {
   }
 
   /**
-   * Returns whether the entry's content fits in the block, and warns once if not. It can fail to fit only if the committee has grown since the node's start.
+   * Returns whether the entry's content fits in the block, and warns once if not. It can fail to
+   * fit only if the committee has grown since the node's start.
    */
   private boolean fits(L1Entry entry, L1Content content, BuildContext context) {
     boolean fits = L1Step.Size.of(content.transactions()).fits(context);

@@ -7,7 +7,9 @@ import io.hotshot4j.api.types.DecodeException;
 import java.util.List;
 
 /**
- * The encoding of a list whose items each have a key or a signature. If those all have Ed25519's length, they are written without a length. Otherwise a flag is set in the list's count, and each is prefixed with its length.
+ * The encoding of a list whose items each have a key or a signature. If those all have Ed25519's
+ * length, they are written without a length. Otherwise a flag is set in the list's count, and each
+ * is prefixed with its length.
  */
 record ListFormat(int count, int usualLength, boolean hasLengths) {
   private static final int FLAG = 1 << 30;

@@ -111,7 +111,9 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Puts an L1 source's entries into this node's blocks, and refuses submissions to their namespace. Call it before the node starts. The default source is {@link NodeRun#l1Source}. A node without a source still validates entries.
+   * Puts an L1 source's entries into this node's blocks, and refuses submissions to their
+   * namespace. Call it before the node starts. The default source is {@link NodeRun#l1Source}. A
+   * node without a source still validates entries.
    *
    * @throws IllegalStateException unless the format is {@link ChainFormat#BLOCK_TREE}
    */
@@ -123,7 +125,10 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Makes this node refuse to propose, accept or vote for a change that includes a member without an Ethereum address. This applies while the condition holds and all current members have an address. A chain with a bridge needs it: such a member cannot sign the end of its epoch, without which the funds stay locked.
+   * Makes this node refuse to propose, accept or vote for a change that includes a member without
+   * an Ethereum address. This applies while the condition holds and all current members have an
+   * address. A chain with a bridge needs it: such a member cannot sign the end of its epoch,
+   * without which the funds stay locked.
    */
   public void keepAddresses(BooleanSupplier condition) {
     keepsAddresses = Objects.requireNonNull(condition, "condition");
@@ -235,7 +240,8 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Returns the {@linkplain io.hotshot4j.api.app.BlockDraft#header data that the application has put} into a block's header, without the membership data that this extension adds.
+   * Returns the {@linkplain io.hotshot4j.api.app.BlockDraft#header data that the application has
+   * put} into a block's header, without the membership data that this extension adds.
    */
   public Bytes applicationData(BlockHeader header) {
     return format.ownData(header);
@@ -247,7 +253,9 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Returns a warning while the application names a committee other than the current one, which this extension ignores. The warning ends when those members take over, or the application names the current ones.
+   * Returns a warning while the application names a committee other than the current one, which
+   * this extension ignores. The warning ends when those members take over, or the application names
+   * the current ones.
    */
   public Optional<String> ignoredCommittee() {
     return ignored.problem();
@@ -349,7 +357,10 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Submits an approved change to this node, which must be a current member. A change that this node holds, or that is due, is accepted again; submit it again if the process restarts before it is due. The cheap checks come first, so that a caller without approvals costs one signature verification.
+   * Submits an approved change to this node, which must be a current member. A change that this
+   * node holds, or that is due, is accepted again; submit it again if the process restarts before
+   * it is due. The cheap checks come first, so that a caller without approvals costs one signature
+   * verification.
    *
    * @return false if the node has not started
    * @throws ChangeException if the change is refused
@@ -419,7 +430,9 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Requests a block for the change that this node holds, once a quorum is known to support changes; until then, polls the members for their support. Drops the change if headers can no longer carry it. Does not block.
+   * Requests a block for the change that this node holds, once a quorum is known to support
+   * changes; until then, polls the members for their support. Drops the change if headers can no
+   * longer carry it. Does not block.
    */
   void advance() {
     Change change = held.get();
@@ -446,7 +459,8 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Returns whether a quorum of members is known to run a release that accepts headers with a change.
+   * Returns whether a quorum of members is known to run a release that accepts headers with a
+   * change.
    */
   private boolean isUnderstood(MembersState state) {
     Committee committee = state.membership().committee();
@@ -460,7 +474,8 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Returns the membership data for a new header that does not end the epoch: the next installment of the held change if possible, and otherwise the unchanged state.
+   * Returns the membership data for a new header that does not end the epoch: the next installment
+   * of the held change if possible, and otherwise the unchanged state.
    */
   private Bytes partAfter(MembersState parent, BlockStamp stamp) {
     Change change = held.get();

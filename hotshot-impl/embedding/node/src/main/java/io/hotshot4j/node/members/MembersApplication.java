@@ -41,7 +41,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps an application to add changes of members. The wrapped application validates payloads and state commitments. This wrapper validates the membership data in headers and, through {@link L1Delivery}, the L1 content. The engine uses the methods for dispersed payloads only in a network that has them.
+ * Wraps an application to add changes of members. The wrapped application validates payloads and
+ * state commitments. This wrapper validates the membership data in headers and, through {@link
+ * L1Delivery}, the L1 content. The engine uses the methods for dispersed payloads only in a network
+ * that has them.
  */
 class MembersApplication extends ForwardingApplication implements DispersedApplication {
   private static final NodeLog LOG = new NodeLog(MembersApplication.class);
@@ -75,14 +78,16 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
   private EpochHistory epochs;
 
   /**
-   * The members' state after the latest decided block that was processed. It is ahead of the applied blocks while those below a snapshot are replayed.
+   * The members' state after the latest decided block that was processed. It is ahead of the
+   * applied blocks while those below a snapshot are replayed.
    */
   private volatile StoredMembers.At decided;
 
   private volatile boolean isRestored;
 
   /**
-   * Whether {@link #needsPayload} has been called. Stays false if an outer wrapper does not forward the engine's calls.
+   * Whether {@link #needsPayload} has been called. Stays false if an outer wrapper does not forward
+   * the engine's calls.
    */
   private volatile boolean isAskedForNeeds;
 
@@ -191,7 +196,9 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
   }
 
   /**
-   * Returns the draft without its transactions. This enforces rule W1 if the application ignores the limit of 0 transactions in a block that ends an epoch. The engine's own substitute block would lack the next members' addresses, so the epoch could never end.
+   * Returns the draft without its transactions. This enforces rule W1 if the application ignores
+   * the limit of 0 transactions in a block that ends an epoch. The engine's own substitute block
+   * would lack the next members' addresses, so the epoch could never end.
    */
   private BlockDraft emptied(BlockDraft draft, BuildContext context) {
     if (draft.payload().transactions().isEmpty()) {
@@ -254,7 +261,9 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
   }
 
   /**
-   * Validates a block's membership data and L1 content, then lets the application validate the block. The membership checks come first, because the application's stage may complete on another thread.
+   * Validates a block's membership data and L1 content, then lets the application validate the
+   * block. The membership checks come first, because the application's stage may complete on
+   * another thread.
    */
   private CompletionStage<Verdict> validate(
       Block block,

@@ -12,11 +12,16 @@ import io.hotshot4j.api.types.Hash;
 import java.util.Optional;
 
 /**
- * Encodes and decodes the members' state in a snapshot. Most of that state follows from the snapshot's header and the ends of epochs. Only what those name by a hash alone is stored; this <em>rest</em> is usually empty. The rest comes after the block tree in a snapshot that has one, comes before an application's own bytes, and is attached to a streamed snapshot. Without a rest, a snapshot is exactly the application's.
+ * Encodes and decodes the members' state in a snapshot. Most of that state follows from the
+ * snapshot's header and the ends of epochs. Only what those name by a hash alone is stored; this
+ * <em>rest</em> is usually empty. The rest comes after the block tree in a snapshot that has one,
+ * comes before an application's own bytes, and is attached to a streamed snapshot. Without a rest,
+ * a snapshot is exactly the application's.
  */
 final class MembersSnapshot {
   /**
-   * An empty block tree. It is written before the members' state if the application's snapshot is empty, as a bare executor's is.
+   * An empty block tree. It is written before the members' state if the application's snapshot is
+   * empty, as a bare executor's is.
    */
   private static final Bytes NO_TREE = Bytes.ofLong(0);
 
@@ -26,7 +31,9 @@ final class MembersSnapshot {
   private MembersSnapshot() {}
 
   /**
-   * Returns whether a snapshot can be taken at a block. Except in {@code BLOCK_TREE}, a header without a payload or data may be that of a fallback block, which does not show whether a change is due.
+   * Returns whether a snapshot can be taken at a block. Except in {@code BLOCK_TREE}, a header
+   * without a payload or data may be that of a fallback block, which does not show whether a change
+   * is due.
    */
   static boolean isPossibleAt(ChainFormat format, Block at) {
     return format == ChainFormat.BLOCK_TREE || !ChainFormat.isEmpty(at.header());
@@ -87,7 +94,8 @@ final class MembersSnapshot {
   }
 
   /**
-   * Verifies a snapshot's encoded membership data ({@code rest}) against its block, and returns the members' whole state.
+   * Verifies a snapshot's encoded membership data ({@code rest}) against its block, and returns the
+   * members' whole state.
    */
   static MembersState readRest(ChainFormat format, Block at, Bytes rest, EpochHistory epochs)
       throws DecodeException {

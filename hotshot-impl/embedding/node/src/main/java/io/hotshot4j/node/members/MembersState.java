@@ -22,7 +22,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of membership changes and the L1 position after a block: a function of the headers up to it. Most blocks leave it unchanged. Methods throw a {@link ChangeException} for anything that voters must reject.
+ * The state of membership changes and the L1 position after a block: a function of the headers up
+ * to it. Most blocks leave it unchanged. Methods throw a {@link ChangeException} for anything that
+ * voters must reject.
  */
 final class MembersState {
   /** How far a sequence number may jump, so that a mistake cannot use up the numbers. */
@@ -123,7 +125,8 @@ final class MembersState {
   }
 
   /**
-   * Returns the L1 position; empty before the first batch, and in formats other than {@code BLOCK_TREE}.
+   * Returns the L1 position; empty before the first batch, and in formats other than {@code
+   * BLOCK_TREE}.
    */
   Optional<L1Position> position() {
     return position;
@@ -148,9 +151,7 @@ final class MembersState {
     return link == membership().root().height().value();
   }
 
-  /**
-   * Returns whether every header so far is also valid for releases that do not support epochs.
-   */
+  /** Returns whether every header so far is also valid for releases that do not support epochs. */
   boolean isAsReleased() {
     return link == 0 && base.format() != ChainFormat.GENERAL;
   }

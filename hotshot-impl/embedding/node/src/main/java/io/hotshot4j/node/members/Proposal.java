@@ -33,7 +33,8 @@ public final class Proposal {
   }
 
   /**
-   * Starts with the current members. {@code convert} converts each key that the caller gives to the form that the network's signature scheme uses.
+   * Starts with the current members. {@code convert} converts each key that the caller gives to the
+   * form that the network's signature scheme uses.
    */
   Proposal(Genesis genesis, Roster current, UnaryOperator<PublicKey> convert) {
     this.convert = convert;
@@ -88,9 +89,7 @@ public final class Proposal {
     return new Member(convert.apply(member.key()), member.stake());
   }
 
-  /**
-   * Returns the next members. Throws if the network would refuse them.
-   */
+  /** Returns the next members. Throws if the network would refuse them. */
   public Roster roster() {
     if (next.isEmpty()) {
       throw ChangeException.invalid("the next committee would be empty: keep a member, or add one");
@@ -128,7 +127,8 @@ public final class Proposal {
   }
 
   /**
-   * Returns warnings about the risks of this next roster, for the members to read before they approve.
+   * Returns warnings about the risks of this next roster, for the members to read before they
+   * approve.
    */
   public List<String> warnings(Roster roster) {
     List<String> warnings = new ArrayList<>();

@@ -56,7 +56,8 @@ public final class Roster {
   }
 
   /**
-   * Returns the members of a network's genesis. If the Ethereum addresses in the genesis are invalid, no member gets an address.
+   * Returns the members of a network's genesis. If the Ethereum addresses in the genesis are
+   * invalid, no member gets an address.
    */
   public static Roster of(Genesis genesis) {
     List<Optional<MemberAddress>> addresses;
@@ -135,7 +136,8 @@ public final class Roster {
   }
 
   /**
-   * Verifies the key and the address proof of each given seat, unless this roster already has that key with the same address.
+   * Verifies the key and the address proof of each given seat, unless this roster already has that
+   * key with the same address.
    */
   void verifyNew(List<Seat> others, Verifier keys) {
     for (Seat seat : others) {

@@ -127,7 +127,8 @@ public record Seat(Member member, Optional<Bytes> ethereum) {
   }
 
   /**
-   * Returns a seat with a decoded address and proof. The bytes are copied, because a seat outlives the frame or snapshot that it came in.
+   * Returns a seat with a decoded address and proof. The bytes are copied, because a seat outlives
+   * the frame or snapshot that it came in.
    */
   static Seat decoded(Member member, Bytes ethereum) throws DecodeException {
     return new Seat(member, Optional.of(MemberAddress.decode(ethereum).encoded()));

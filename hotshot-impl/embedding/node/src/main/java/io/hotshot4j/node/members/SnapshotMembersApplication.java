@@ -27,7 +27,8 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
   }
 
   /**
-   * Returns the application's snapshot with the members' state added. Fails at the engine's fallback block, which does not commit to the members.
+   * Returns the application's snapshot with the members' state added. Fails at the engine's
+   * fallback block, which does not commit to the members.
    */
   @Override
   public CompletionStage<Bytes> snapshot(DecidedBlock at) {

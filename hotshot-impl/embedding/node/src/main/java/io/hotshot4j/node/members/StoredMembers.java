@@ -23,7 +23,9 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
- * Derives the members' state from what a node stores anyway: headers, the ends of epochs and its snapshot. There is thus no separate file that a crash, a restore or an import could leave inconsistent with the chain.
+ * Derives the members' state from what a node stores anyway: headers, the ends of epochs and its
+ * snapshot. There is thus no separate file that a crash, a restore or an import could leave
+ * inconsistent with the chain.
  */
 final class StoredMembers {
   private final ChainFormat format;
@@ -46,7 +48,8 @@ final class StoredMembers {
   record At(long height, MembersState state) {}
 
   /**
-   * Returns an epoch's roster, from the genesis, from the header that ended the previous epoch, or from {@code unlisted} by the hash in that header.
+   * Returns an epoch's roster, from the genesis, from the header that ended the previous epoch, or
+   * from {@code unlisted} by the hash in that header.
    */
   static Optional<Roster> roster(ChainFormat format, Membership membership, List<Roster> unlisted) {
     if (membership.epoch().equals(Epoch.FIRST)) {
@@ -121,7 +124,9 @@ final class StoredMembers {
   }
 
   /**
-   * Returns the state after the block at height {@code last}, which is in the epoch of {@code from}. Follows the headers' links back to {@code from}, and applies those blocks in ascending order.
+   * Returns the state after the block at height {@code last}, which is in the epoch of {@code
+   * from}. Follows the headers' links back to {@code from}, and applies those blocks in ascending
+   * order.
    */
   private MembersState replay(At from, long last) throws DecodeException {
     int members = from.state().membership().committee().size();

@@ -13,7 +13,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The parts of incomplete changes of members that headers have carried so far. The size is bounded by that of a committee: each proposer has one tally of approvals, and only one change, which a quorum has approved, has members here. No proposer can displace another's tally or add a member that was not approved.
+ * The parts of incomplete changes of members that headers have carried so far. The size is bounded
+ * by that of a committee: each proposer has one tally of approvals, and only one change, which a
+ * quorum has approved, has members here. No proposer can displace another's tally or add a member
+ * that was not approved.
  *
  * @param tallies the approvals that are not a quorum yet, by the index of their proposer
  * @param arriving the approved change whose members are arriving
@@ -27,11 +30,13 @@ record Transfer(SortedMap<Integer, Tally> tallies, Optional<Arriving> arriving) 
   record Tally(Terms terms, SignerSet signers) {}
 
   /**
-   * An approved change whose member list is still arriving: the seats received so far, and the hash of the remaining ones.
+   * An approved change whose member list is still arriving: the seats received so far, and the hash
+   * of the remaining ones.
    */
   record Arriving(Terms terms, List<Seat> seats, Hash rest) {
     /**
-     * Returns a copy with an installment's seats appended. Throws unless they are the approved ones.
+     * Returns a copy with an installment's seats appended. Throws unless they are the approved
+     * ones.
      */
     Arriving with(Installment more) {
       List<Seat> all = new ArrayList<>(seats);
@@ -84,9 +89,7 @@ record Transfer(SortedMap<Integer, Tally> tallies, Optional<Arriving> arriving) 
     return writer;
   }
 
-  /**
-   * Decodes a transfer without verifying it. The caller has to check it against a header.
-   */
+  /** Decodes a transfer without verifying it. The caller has to check it against a header. */
   static Transfer read(CanonicalReader reader, int members) throws DecodeException {
     SortedMap<Integer, Tally> tallies = new TreeMap<>();
     for (int i = reader.count(members, "number of tallies"); i > 0; i--) {

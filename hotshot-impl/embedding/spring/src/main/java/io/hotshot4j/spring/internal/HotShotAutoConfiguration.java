@@ -29,9 +29,7 @@ import org.springframework.context.annotation.Lazy;
 @ConditionalOnBean(StateMachine.class)
 @EnableConfigurationProperties(HotShotProperties.class)
 public final class HotShotAutoConfiguration {
-  /**
-   * Creates the JDBC backend. Spring must not close it, because the node does.
-   */
+  /** Creates the JDBC backend. Spring must not close it, because the node does. */
   @Bean(destroyMethod = "")
   @ConditionalOnMissingBean({StateBackend.class, ReplicatedState.class})
   StateBackend hotshotBackend(DataSource source) {
@@ -39,7 +37,8 @@ public final class HotShotAutoConfiguration {
   }
 
   /**
-   * Starts the node. The bean is never lazy, because a member must vote even before it gets a request.
+   * Starts the node. The bean is never lazy, because a member must vote even before it gets a
+   * request.
    */
   @Bean
   @Lazy(false)

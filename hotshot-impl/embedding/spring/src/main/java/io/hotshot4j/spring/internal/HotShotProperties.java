@@ -18,7 +18,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The {@code hotshot.*} configuration properties; see {@code doc/embedding/spring.md}. Paths are strings, because Spring would look for a relative {@code Path} among the application's resources.
+ * The {@code hotshot.*} configuration properties; see {@code doc/embedding/spring.md}. Paths are
+ * strings, because Spring would look for a relative {@code Path} among the application's resources.
  */
 @ConfigurationProperties(prefix = "hotshot", ignoreUnknownFields = false)
 record HotShotProperties(
@@ -33,7 +34,8 @@ record HotShotProperties(
     @DefaultValue L1 l1) {
 
   /**
-   * The {@code hotshot.l1.*} properties. The provider URL is a string, because Spring would print it in the report of a failed conversion, and it may contain a secret.
+   * The {@code hotshot.l1.*} properties. The provider URL is a string, because Spring would print
+   * it in the report of a failed conversion, and it may contain a secret.
    */
   record L1(@Nullable String inbox, @Nullable String provider, @Nullable Duration pollInterval) {
     void applyTo(StateBuilder<?> builder) {

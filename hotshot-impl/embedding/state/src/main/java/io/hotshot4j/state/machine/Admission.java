@@ -4,7 +4,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of {@link StateMachine#check}: either acceptance into the pool with a priority, or a refusal with a reason.
+ * The result of {@link StateMachine#check}: either acceptance into the pool with a priority, or a
+ * refusal with a reason.
  */
 public final class Admission {
   private static final Admission ORDINARY = new Admission(0, null);

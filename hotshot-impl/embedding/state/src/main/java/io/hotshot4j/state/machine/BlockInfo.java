@@ -8,7 +8,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Describes the block in which a transaction is executed, and the transaction's sender. The values are the same on every node.
+ * Describes the block in which a transaction is executed, and the transaction's sender. The values
+ * are the same on every node.
  */
 public interface BlockInfo {
   /** Returns the block's height. */

@@ -54,9 +54,7 @@ public interface StateMachine<R> {
    */
   default void beginBlock(Store state, BlockInfo block) throws Exception {}
 
-  /**
-   * Runs after the transactions of every block. Otherwise like {@link #beginBlock}.
-   */
+  /** Runs after the transactions of every block. Otherwise like {@link #beginBlock}. */
   default void endBlock(Store state, BlockInfo block) throws Exception {}
 
   /**

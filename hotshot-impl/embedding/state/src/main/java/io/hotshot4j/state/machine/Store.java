@@ -12,7 +12,8 @@ public interface Store extends StateView {
   int MAX_VALUE_BYTES = 1 << 20;
 
   /**
-   * The limit on the bytes that one transaction writes: 16 MiB. Once it is reached, further writes throw. Each put or delete counts 129 bytes more than its key and value.
+   * The limit on the bytes that one transaction writes: 16 MiB. Once it is reached, further writes
+   * throw. Each put or delete counts 129 bytes more than its key and value.
    */
   int MAX_WRITTEN_BYTES = 16 << 20;
 

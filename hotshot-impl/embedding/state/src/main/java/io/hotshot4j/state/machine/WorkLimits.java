@@ -7,9 +7,7 @@ package io.hotshot4j.state.machine;
  * computation with {@link Store#charge}.
  */
 public final class WorkLimits {
-  /**
-   * The default limits: 250,000 units for a call or a message, and 2,000,000 for a block.
-   */
+  /** The default limits: 250,000 units for a call or a message, and 2,000,000 for a block. */
   public static final WorkLimits DEFAULT = of(250_000, 2_000_000);
 
   private final long perCall;
@@ -23,7 +21,8 @@ public final class WorkLimits {
   }
 
   /**
-   * Returns the limits with these amounts of work for a call and for a block, which must both be positive. A message from L1 gets the limit of a call.
+   * Returns the limits with these amounts of work for a call and for a block, which must both be
+   * positive. A message from L1 gets the limit of a call.
    */
   public static WorkLimits of(long perCall, long perBlock) {
     if (perCall < 1 || perBlock < 1) {

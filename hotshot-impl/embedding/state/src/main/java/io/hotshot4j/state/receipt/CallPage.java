@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One page of results from a search through a node's receipts. The work for each page is limited, so a page can be empty although more follow.
+ * One page of results from a search through a node's receipts. The work for each page is limited,
+ * so a page can be empty although more follow.
  *
  * @param calls the matching calls, newest first
  * @param next the cursor of the next page, which is valid at any node; empty at the end

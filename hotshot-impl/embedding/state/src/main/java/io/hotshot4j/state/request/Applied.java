@@ -14,7 +14,9 @@ public interface Applied<R> {
   BlockHeight height();
 
   /**
-   * Returns whether this node has the result. Results are not part of the state, so a node lacks one if it has skipped the block with a snapshot, or has evicted the result before the request is retried.
+   * Returns whether this node has the result. Results are not part of the state, so a node lacks
+   * one if it has skipped the block with a snapshot, or has evicted the result before the request
+   * is retried.
    */
   boolean hasResult();
 

@@ -88,7 +88,8 @@ public final class Codec<T> {
   }
 
   /**
-   * Decodes a value like {@link #decode(Bytes)}, but refuses records and enum constants that {@link Since} assigns to a version after {@code machineVersion}.
+   * Decodes a value like {@link #decode(Bytes)}, but refuses records and enum constants that {@link
+   * Since} assigns to a version after {@code machineVersion}.
    *
    * @param machineVersion the version in force, which {@code state.machineVersion()} returns
    */

@@ -6,7 +6,8 @@ import io.hotshot4j.state.machine.Store;
 import java.util.Optional;
 
 /**
- * Emits and decodes events that are Java records. An event's type is the record's simple name, and its data is the record's JSON.
+ * Emits and decodes events that are Java records. An event's type is the record's simple name, and
+ * its data is the record's JSON.
  */
 public final class Events {
   private Events() {}

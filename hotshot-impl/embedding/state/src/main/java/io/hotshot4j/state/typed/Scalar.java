@@ -99,7 +99,8 @@ interface Scalar extends Shape {
     }
 
     /**
-     * Returns the key form of a number. A number that fits in a long has the same key as that long, so that a client needs no schema to build it.
+     * Returns the key form of a number. A number that fits in a long has the same key as that long,
+     * so that a client needs no schema to build it.
      */
     @Override
     public String toKey(Object value) {
@@ -120,9 +121,7 @@ interface Scalar extends Shape {
       return "{\"type\":\"uint256\",\"min\":\"" + min + "\"}";
     }
 
-    /**
-     * Parses a decimal number. Checks the length first, because parsing takes quadratic time.
-     */
+    /** Parses a decimal number. Checks the length first, because parsing takes quadratic time. */
     private static BigInteger parse(String digits) {
       if (digits.length() > DIGITS) {
         throw new IllegalArgumentException("expected at most " + DIGITS + " digits");

@@ -137,7 +137,8 @@ interface Shape {
   record Case<T>(T value, int since) {}
 
   /**
-   * The alternatives of an enum or a sealed interface, by name. One whose machine version is not yet in force is hidden, even from error messages.
+   * The alternatives of an enum or a sealed interface, by name. One whose machine version is not
+   * yet in force is hidden, even from error messages.
    */
   record Cases<T>(SortedMap<String, Case<T>> all) {
     Optional<T> find(String name, int version) {
@@ -193,7 +194,9 @@ interface Shape {
   }
 
   /**
-   * Converts a failure of a record's constructor or accessor into an {@code IllegalArgumentException}, which refuses the value. Rethrows an {@code Error}, such as a lack of memory, because it may affect only one node.
+   * Converts a failure of a record's constructor or accessor into an {@code
+   * IllegalArgumentException}, which refuses the value. Rethrows an {@code Error}, such as a lack
+   * of memory, because it may affect only one node.
    */
   private static IllegalArgumentException refusal(ReflectiveOperationException failure) {
     Throwable thrown = Objects.requireNonNullElse(failure.getCause(), failure);

@@ -1,6 +1,4 @@
-/**
- * Typed calls (Java records) and typed tables, built on the byte-oriented state machine API.
- */
+/** Typed calls (Java records) and typed tables, built on the byte-oriented state machine API. */
 @NullMarked
 package io.hotshot4j.state.typed;
 

@@ -6,7 +6,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * The list of effects that a replica step returns. As a list it contains only the public effects, so callers written for earlier releases meet no new type. It also records the internal effects and their positions among the public ones.
+ * The list of effects that a replica step returns. As a list it contains only the public effects,
+ * so callers written for earlier releases meet no new type. It also records the internal effects
+ * and their positions among the public ones.
  */
 @SuppressWarnings("serial")
 public final class EffectList<E> extends ArrayList<E> {

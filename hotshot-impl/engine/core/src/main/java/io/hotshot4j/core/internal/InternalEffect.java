@@ -27,9 +27,7 @@ public sealed interface InternalEffect {
     void onEndEpoch(EndEpoch effect);
   }
 
-  /**
-   * Marks a quorum certificate as verified, because the replica formed it from verified votes.
-   */
+  /** Marks a quorum certificate as verified, because the replica formed it from verified votes. */
   record TrustQc(QuorumCertificate qc) implements InternalEffect {
     @Override
     public void accept(Visitor visitor) {
@@ -48,9 +46,7 @@ public sealed interface InternalEffect {
     }
   }
 
-  /**
-   * Reports that this member skips its turn as leader, because it is far slower than a quorum.
-   */
+  /** Reports that this member skips its turn as leader, because it is far slower than a quorum. */
   record StandBack() implements InternalEffect {
     @Override
     public void accept(Visitor visitor) {
@@ -78,7 +74,8 @@ public sealed interface InternalEffect {
   }
 
   /**
-   * Asks the runtime to store the proven end of the epoch, which must be durable before the ending block is decided.
+   * Asks the runtime to store the proven end of the epoch, which must be durable before the ending
+   * block is decided.
    */
   record EndEpoch(EpochEnd end) implements InternalEffect {
     @Override

@@ -34,7 +34,8 @@ public final class Responders {
   }
 
   /**
-   * Returns whether a member is among the rotating responders that join the regular ones in this attempt.
+   * Returns whether a member is among the rotating responders that join the regular ones in this
+   * attempt.
    */
   public static boolean isRotatedIn(int members, int member, long task, int attempt) {
     long first = REGULAR + ROTATING * (attempt - 2L);

@@ -9,7 +9,8 @@ import io.hotshot4j.core.Limits;
  */
 public final class Transit {
   /**
-   * The number of bytes that are assumed to take no time beyond the latency, which the callers' own waits cover.
+   * The number of bytes that are assumed to take no time beyond the latency, which the callers' own
+   * waits cover.
    */
   public static final int PROMPT_BYTES = 64 << 10;
 
@@ -17,7 +18,8 @@ public final class Transit {
   public static final long MAX_NANOS = 16_000_000_000L;
 
   /**
-   * The assumed transit time per byte. It corresponds to only 1 Mbit/s, because a node's peers share its link.
+   * The assumed transit time per byte. It corresponds to only 1 Mbit/s, because a node's peers
+   * share its link.
    */
   public static final long NANOS_PER_BYTE = 8_000;
 
@@ -27,7 +29,9 @@ public final class Transit {
   private Transit() {}
 
   /**
-   * Returns the estimated transit time of data that has already been sent {@code repetitions} times to the same peer. The estimate doubles with each repetition, up to three times, because the link may be slower than assumed, or shared with other senders.
+   * Returns the estimated transit time of data that has already been sent {@code repetitions} times
+   * to the same peer. The estimate doubles with each repetition, up to three times, because the
+   * link may be slower than assumed, or shared with other senders.
    */
   public static long nanos(long bytes, int repetitions) {
     return nanos(bytes) << Math.min(repetitions, MAX_DOUBLINGS);
@@ -40,9 +44,7 @@ public final class Transit {
         : 8L * members * (SIGNATURE_BYTES * members * 2 / 3);
   }
 
-  /**
-   * Returns the estimated transit time of this many outstanding bytes.
-   */
+  /** Returns the estimated transit time of this many outstanding bytes. */
   public static long nanos(long bytes) {
     return Math.min(Math.max(0, bytes - PROMPT_BYTES), MAX_NANOS / NANOS_PER_BYTE) * NANOS_PER_BYTE;
   }

@@ -10,9 +10,7 @@ public final class TransitBytes {
   private long bytes;
   private long sinceNanos;
 
-  /**
-   * Creates a counter for a sender that gets {@code 1 / shares} of the link's bandwidth.
-   */
+  /** Creates a counter for a sender that gets {@code 1 / shares} of the link's bandwidth. */
   public TransitBytes(int shares) {
     nanosPerByte = shares * Transit.NANOS_PER_BYTE;
     maxBytes = Transit.PROMPT_BYTES + Transit.MAX_NANOS / nanosPerByte;

@@ -80,7 +80,8 @@ public final class Presence {
   }
 
   /**
-   * Records a member as online if its message for view {@code said} is fresh. A message for a future view counts for the current one, because that view may never come.
+   * Records a member as online if its message for view {@code said} is fresh. A message for a
+   * future view counts for the current one, because that view may never come.
    */
   private void hear(int member, View said, View current) {
     if (rules.freshness().isFresh(said, current)) {
@@ -89,7 +90,8 @@ public final class Presence {
   }
 
   /**
-   * Records that this node timed out waiting for a leader. Unless the leader has sent a message in that view, only the transport's report determines from now on whether it is online.
+   * Records that this node timed out waiting for a leader. Unless the leader has sent a message in
+   * that view, only the transport's report determines from now on whether it is online.
    */
   public void waitedInVain(int leader, View view) {
     if (heard[leader] < view.value()) {

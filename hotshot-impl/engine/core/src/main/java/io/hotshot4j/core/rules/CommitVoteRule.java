@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Rule C1: a member casts a commit vote for the block of its lock, unless it may have timed out in that view or a later one. Once a quorum has done so, the view can have no timeout certificate, so every later block extends this one. The end of an epoch gets no commit votes, and is decided only by the {@code chains} rule (E3).
+ * Rule C1: a member casts a commit vote for the block of its lock, unless it may have timed out in
+ * that view or a later one. Once a quorum has done so, the view can have no timeout certificate, so
+ * every later block extends this one. The end of an epoch gets no commit votes, and is decided only
+ * by the {@code chains} rule (E3).
  */
 record CommitVoteRule(CommitRule chains) implements CommitRule {
   @Override

@@ -7,7 +7,9 @@ import io.hotshot4j.core.safety.SafetyRecord;
 @FunctionalInterface
 public interface RestartRule {
   /**
-   * Resumes in the view after the highest certificate, or in the last view that timed out if that is later, which the other nodes can also reach. A vote alone never advances the view: no node follows without a certificate, so the network would halt permanently if f more members failed.
+   * Resumes in the view after the highest certificate, or in the last view that timed out if that
+   * is later, which the other nodes can also reach. A vote alone never advances the view: no node
+   * follows without a certificate, so the network would halt permanently if f more members failed.
    */
   RestartRule WHERE_THE_OTHERS_ARE =
       record ->

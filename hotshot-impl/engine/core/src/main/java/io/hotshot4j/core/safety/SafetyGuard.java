@@ -119,7 +119,11 @@ public final class SafetyGuard {
   }
 
   /**
-   * Returns the reason why a joint recovery must not store this record, or empty if it may. Apart from adding certificates, the recovery may only give a signing floor to a member without a record, or add a pause to an existing record. A recovery from backups may also replace the record with one that holds only a signing floor above the views of the old record, and a vote below that floor. If the result is empty, {@code next} becomes the guard's last record.
+   * Returns the reason why a joint recovery must not store this record, or empty if it may. Apart
+   * from adding certificates, the recovery may only give a signing floor to a member without a
+   * record, or add a pause to an existing record. A recovery from backups may also replace the
+   * record with one that holds only a signing floor above the views of the old record, and a vote
+   * below that floor. If the result is empty, {@code next} becomes the guard's last record.
    */
   public Optional<String> objectionToRecovery(SafetyRecord next) {
     SafetyRecord known = last.learning(next.highQc());
@@ -298,7 +302,9 @@ public final class SafetyGuard {
   }
 
   /**
-   * Returns the reason not to sign a commit vote: it is not for the locked leaf, or the member has timed out in that view or a later one. The lock serves as the record of the vote, because a view has only one certified leaf (C2).
+   * Returns the reason not to sign a commit vote: it is not for the locked leaf, or the member has
+   * timed out in that view or a later one. The lock serves as the record of the vote, because a
+   * view has only one certified leaf (C2).
    */
   private Optional<String> commitContradiction(SafetyRecord next, UnsignedCommitVote vote) {
     QuorumCertificate lock = next.highQc();

@@ -36,7 +36,8 @@ public record SafetyRecord(
     View floor) {
 
   /**
-   * The latest version of the encoding, which ends with a DA vote. A record without one is written as version 2.
+   * The latest version of the encoding, which ends with a DA vote. A record without one is written
+   * as version 2.
    */
   private static final int VERSION = 3;
 

@@ -92,7 +92,8 @@ public final class CertificateVerifier implements CertificateCheck {
   }
 
   /**
-   * Returns the certificate, or empty if it is invalid. Commit certificates come only with requested blocks, so they are not cached.
+   * Returns the certificate, or empty if it is invalid. Commit certificates come only with
+   * requested blocks, so they are not cached.
    */
   @Override
   public Optional<CommitCertificate> verified(CommitCertificate certificate) {
@@ -149,7 +150,8 @@ public final class CertificateVerifier implements CertificateCheck {
   }
 
   /**
-   * Returns whether the certificate is for this epoch and a view after its root, and has at least one signer and only members as signers.
+   * Returns whether the certificate is for this epoch and a view after its root, and has at least
+   * one signer and only members as signers.
    */
   private boolean isOfMembers(Epoch epoch, View view, SignerSet signers) {
     return epoch.equals(root.epoch())

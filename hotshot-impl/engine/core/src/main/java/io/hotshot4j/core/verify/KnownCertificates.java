@@ -14,12 +14,14 @@ import java.util.Optional;
  */
 public final class KnownCertificates {
   /**
-   * The number of views whose quorum certificates are cached. It matches the fork detector, which holds the same certificates.
+   * The number of views whose quorum certificates are cached. It matches the fork detector, which
+   * holds the same certificates.
    */
   static final int QUORUM_VIEWS = 256;
 
   /**
-   * The number of views whose timeout certificates and DA certificates are cached. It is small, because they are obsolete once their view has ended.
+   * The number of views whose timeout certificates and DA certificates are cached. It is small,
+   * because they are obsolete once their view has ended.
    */
   static final int OTHER_VIEWS = 8;
 

@@ -274,7 +274,8 @@ public final class MessageVerifier {
   }
 
   /**
-   * Returns whether a received payload is acceptable for this header. It must match the header, except that with dispersal it may be omitted. A closing block must have none.
+   * Returns whether a received payload is acceptable for this header. It must match the header,
+   * except that with dispersal it may be omitted. A closing block must have none.
    */
   private boolean matches(BlockHeader header, Bytes payload) {
     if (header.isClosing()) {

@@ -35,7 +35,8 @@ final class WithoutFrame {
   }
 
   /**
-   * Returns a timeout certificate with copied proofs, and with the equivalent {@code highQc} in place of its quorum certificate.
+   * Returns a timeout certificate with copied proofs, and with the equivalent {@code highQc} in
+   * place of its quorum certificate.
    */
   static TimeoutCertificate of(TimeoutCertificate tc, QuorumCertificate highQc) {
     List<TimeoutCertificate.Group> groups = new ArrayList<>();

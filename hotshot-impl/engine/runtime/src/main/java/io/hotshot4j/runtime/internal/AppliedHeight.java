@@ -42,9 +42,7 @@ final class AppliedHeight implements ApplyCursor.Listener {
     }
   }
 
-  /**
-   * Returns the applied height. Thread-safe.
-   */
+  /** Returns the applied height. Thread-safe. */
   BlockHeight get() {
     return applied;
   }

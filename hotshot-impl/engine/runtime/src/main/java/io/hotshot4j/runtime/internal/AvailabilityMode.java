@@ -36,7 +36,8 @@ record AvailabilityMode(
     Runnable start) {
 
   /**
-   * Returns the mode in which every node keeps every payload. The other mode is {@link DispersedMode}.
+   * Returns the mode in which every node keeps every payload. The other mode is {@link
+   * DispersedMode}.
    */
   static AvailabilityMode replicated(Outbound outbound, WholeBlocks execution) {
     return new AvailabilityMode(

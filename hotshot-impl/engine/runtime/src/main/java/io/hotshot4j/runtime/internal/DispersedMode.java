@@ -117,7 +117,8 @@ record DispersedMode(
   }
 
   /**
-   * Notifies the snapshots of an applied block, if they are enabled and the epoch has a settlement tree. It does not wait for the snapshot, which may itself wait for later blocks and payloads.
+   * Notifies the snapshots of an applied block, if they are enabled and the epoch has a settlement
+   * tree. It does not wait for the snapshot, which may itself wait for later blocks and payloads.
    */
   private void snapshot(FinalBlock applied, BlockHeight decided) {
     Block block = applied.block();
@@ -165,7 +166,8 @@ record DispersedMode(
   }
 
   /**
-   * Reads a block's record from the log. An unreadable block is returned without its payload, so that it is stored again.
+   * Reads a block's record from the log. An unreadable block is returned without its payload, so
+   * that it is stored again.
    */
   private Optional<BlockRecord> stored(Block block) {
     try {

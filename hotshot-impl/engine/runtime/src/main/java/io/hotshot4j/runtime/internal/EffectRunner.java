@@ -48,9 +48,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   /** How long the decision of an empty block waits to share the sync of the next one. */
   private static final long MAX_DEFERRAL_NANOS = 50_000_000L;
 
-  /**
-   * The minimum build time of a block that replaces a failed draft and extends an empty block.
-   */
+  /** The minimum build time of a block that replaces a failed draft and extends an empty block. */
   private static final long FAILED_DRAFT_NANOS = 250_000_000L;
 
   private final NodeContext node;
@@ -141,7 +139,9 @@ final class EffectRunner implements ReplicaLoop.Effects {
   }
 
   /**
-   * Returns whether the decided height has reached the checkpoint, if there is one. Reports must not be requested before that: the members may be former ones, whose reports would give a false signing floor.
+   * Returns whether the decided height has reached the checkpoint, if there is one. Reports must
+   * not be requested before that: the members may be former ones, whose reports would give a false
+   * signing floor.
    */
   private boolean hasReachedCheckpoint() {
     BlockHeight decided = loop.status().decided().height();
@@ -263,7 +263,10 @@ final class EffectRunner implements ReplicaLoop.Effects {
   }
 
   /**
-   * Asks the application to validate a block. If the application fails on a certified block, retries with backoff, because no descendant can be voted for without it. If it fails on an uncertified proposal, reports that as rejected so that the view can end; the replica asks again if the block is certified.
+   * Asks the application to validate a block. If the application fails on a certified block,
+   * retries with backoff, because no descendant can be voted for without it. If it fails on an
+   * uncertified proposal, reports that as rejected so that the view can end; the replica asks again
+   * if the block is certified.
    */
   private void validate(Effect.Validate effect, Backoff pauses) {
     Runnable again =
@@ -302,7 +305,8 @@ final class EffectRunner implements ReplicaLoop.Effects {
   }
 
   /**
-   * Retries reading an undecided block's payload, with backoff. The error may be transient, and this node may be the only one that has the payload.
+   * Retries reading an undecided block's payload, with backoff. The error may be transient, and
+   * this node may be the only one that has the payload.
    */
   private void readAgain(Block block, Backoff pauses) {
     Runnable read =

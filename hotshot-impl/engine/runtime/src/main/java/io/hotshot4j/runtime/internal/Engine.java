@@ -126,7 +126,8 @@ final class Engine implements ReplicaLoop.Handler {
   }
 
   /**
-   * Returns whether the loop may take messages. They wait under backpressure, and during an epoch switch until the next epoch's replica runs.
+   * Returns whether the loop may take messages. They wait under backpressure, and during an epoch
+   * switch until the next epoch's replica runs.
    */
   @Override
   public boolean isOpen() {

@@ -62,9 +62,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * The implementation of a running node, which the host application calls. Thread-safe.
- */
+/** The implementation of a running node, which the host application calls. Thread-safe. */
 public final class NodeRuntime implements HotShotNode {
   private static final int MAX_LAG_BLOCKS = 32;
   private static final long LAG_POLL_NANOS = 50_000_000;
@@ -134,7 +132,8 @@ public final class NodeRuntime implements HotShotNode {
   }
 
   /**
-   * Starts a node that may have a signing hold, and reports to {@code onStep} what startup is waiting for.
+   * Starts a node that may have a signing hold, and reports to {@code onStep} what startup is
+   * waiting for.
    */
   public static NodeRuntime start(
       NodeComponents components,
@@ -397,7 +396,9 @@ public final class NodeRuntime implements HotShotNode {
   }
 
   /**
-   * Requests a block once the application has nearly caught up with the decided height, and polls until then. Otherwise an application that requests a block after each one that it applies would never catch up.
+   * Requests a block once the application has nearly caught up with the decided height, and polls
+   * until then. Otherwise an application that requests a block after each one that it applies would
+   * never catch up.
    */
   private void requestOnceApplied() {
     BlockHeight decided = base.log.lastDecided();

@@ -107,7 +107,8 @@ final class Parts {
     final SlowMember slowMember;
 
     /**
-     * Recovers the node's state from storage and creates these parts. The pool calls the application in {@code forPool}.
+     * Recovers the node's state from storage and creates these parts. The pool calls the
+     * application in {@code forPool}.
      */
     Base(NodeContext node, NodeComponents forPool, Receipts receipts) {
       Application application = node.components().application();
@@ -163,9 +164,7 @@ final class Parts {
           && !log.keeps(BlockHeight.GENESIS.next());
     }
 
-    /**
-     * Wakes the replica loop if transactions are due to be forwarded. Thread-safe.
-     */
+    /** Wakes the replica loop if transactions are due to be forwarded. Thread-safe. */
     void onPoolChanged() {
       if (forwarder.isDue()) {
         loop.wake();

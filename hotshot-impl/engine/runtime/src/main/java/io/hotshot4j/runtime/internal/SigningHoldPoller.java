@@ -42,7 +42,10 @@ final class SigningHoldPoller {
   }
 
   /**
-   * Returns whether the member has not voted since a forced rejoin. This is read from the safety record itself, so no crash can lose it while keeping the signing floor. A member that is in every quorum gets no reports, and no block above its floor is certified until it votes. A floor from an earlier epoch is at most one view above the root, and so does not count.
+   * Returns whether the member has not voted since a forced rejoin. This is read from the safety
+   * record itself, so no crash can lose it while keeping the signing floor. A member that is in
+   * every quorum gets no reports, and no block above its floor is certified until it votes. A floor
+   * from an earlier epoch is at most one view above the root, and so does not count.
    */
   private static boolean isForced(NodeContext node, SafetyGuard guard) {
     SafetyRecord record = guard.record();

@@ -15,7 +15,8 @@ public final class BatchRules {
   private BatchRules() {}
 
   /**
-   * Returns whether a batch prepends blocks: it decides the consecutive heights directly below {@code lowestKept} and has a superseding block record for each.
+   * Returns whether a batch prepends blocks: it decides the consecutive heights directly below
+   * {@code lowestKept} and has a superseding block record for each.
    */
   public static boolean prepends(WriteBatch batch, long lowestKept) {
     long height = lowestKept - batch.decided().size();
@@ -32,7 +33,8 @@ public final class BatchRules {
   }
 
   /**
-   * Validates a batch for {@code beginAnew}, which must decide exactly one block, above {@code lastDecided}. Returns the error, or null if the batch is valid.
+   * Validates a batch for {@code beginAnew}, which must decide exactly one block, above {@code
+   * lastDecided}. Returns the error, or null if the batch is valid.
    */
   public static @Nullable IllegalArgumentException problemWithBeginning(
       WriteBatch batch, long lastDecided, Predicate<Hash> isStored) {
@@ -48,7 +50,8 @@ public final class BatchRules {
   }
 
   /**
-   * Validates a batch for appending. Returns the error, or null if the batch is valid. Heights up to the last decided one are ignored: they are repeated after a restart.
+   * Validates a batch for appending. Returns the error, or null if the batch is valid. Heights up
+   * to the last decided one are ignored: they are repeated after a restart.
    */
   public static @Nullable IllegalArgumentException problemWith(
       WriteBatch batch, long lastDecided, Predicate<Hash> isStored) {

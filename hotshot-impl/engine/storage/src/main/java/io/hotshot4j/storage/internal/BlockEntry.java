@@ -7,7 +7,8 @@ import io.hotshot4j.api.types.Hash;
  *
  * @param leaf the hash of its leaf
  * @param view its view; meaningless once the block is decided
- * @param block the location of its block record; none if only the decision is left, because the block's segment was deleted
+ * @param block the location of its block record; none if only the decision is left, because the
+ *     block's segment was deleted
  * @param height its height once decided, else -1
  * @param proof the location of its commit proof once decided, else none
  */
@@ -24,9 +25,7 @@ record BlockEntry(Hash leaf, long view, Location block, long height, Location pr
     return new BlockEntry(leaf, view, block, at, why);
   }
 
-  /**
-   * Returns a copy that points to a later record of the block.
-   */
+  /** Returns a copy that points to a later record of the block. */
   BlockEntry stored(Location later) {
     return new BlockEntry(leaf, view, later, height, proof);
   }

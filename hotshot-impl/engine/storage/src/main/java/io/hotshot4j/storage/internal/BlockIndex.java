@@ -13,7 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps every retained block to its location in the log. Undecided blocks and those with records in the active segment are indexed on the heap, at about 400 bytes each; all others are in the index files of closed segments. Only the storage thread modifies the index; any thread may read it.
+ * Maps every retained block to its location in the log. Undecided blocks and those with records in
+ * the active segment are indexed on the heap, at about 400 bytes each; all others are in the index
+ * files of closed segments. Only the storage thread modifies the index; any thread may read it.
  */
 final class BlockIndex {
   private final ClosedSegments closed;
@@ -22,7 +24,8 @@ final class BlockIndex {
   private final Map<Hash, BlockEntry> undecided = new ConcurrentHashMap<>();
 
   /**
-   * Decisions whose block record recovery has not read, because it was pruned, superseded by a later record, or lost.
+   * Decisions whose block record recovery has not read, because it was pruned, superseded by a
+   * later record, or lost.
    */
   private final Map<Hash, BlockEntry> withoutBlock = new HashMap<>();
 
@@ -31,13 +34,12 @@ final class BlockIndex {
   private long lastDecided = BatchRules.NONE;
 
   /**
-   * The lowest retained decided height. Blocks below it count as pruned, even if an index file still lists them.
+   * The lowest retained decided height. Blocks below it count as pruned, even if an index file
+   * still lists them.
    */
   private volatile long lowestDecided = Long.MAX_VALUE;
 
-  /**
-   * A lower bound on the decided heights in the in-memory maps.
-   */
+  /** A lower bound on the decided heights in the in-memory maps. */
   private long lowestInHeap = Long.MAX_VALUE;
 
   private long lastView = BatchRules.NONE;
@@ -58,7 +60,8 @@ final class BlockIndex {
   }
 
   /**
-   * Returns whether a block is stored. The index files are not searched if the view is higher than all views in them.
+   * Returns whether a block is stored. The index files are not searched if the view is higher than
+   * all views in them.
    */
   boolean contains(Hash leaf, long view) throws IOException {
     BlockEntry entry = find(leaf, view);
@@ -79,7 +82,8 @@ final class BlockIndex {
   }
 
   /**
-   * Returns a suffix for the error message about a damaged record, or an empty string unless the record belongs to a decided block.
+   * Returns a suffix for the error message about a damaged record, or an empty string unless the
+   * record belongs to a decided block.
    */
   String describe(Item.Head head) throws IOException {
     BlockEntry entry = block(head.leaf());
@@ -98,14 +102,17 @@ final class BlockIndex {
   }
 
   /**
-   * Returns a prune mark for undecided blocks below {@code view} and segments below {@code keepFrom}. It repeats the current pruned and last decided heights, so that they survive the deletion of segments.
+   * Returns a prune mark for undecided blocks below {@code view} and segments below {@code
+   * keepFrom}. It repeats the current pruned and last decided heights, so that they survive the
+   * deletion of segments.
    */
   PruneMark mark(long view, long keepFrom) {
     return new PruneMark(view, prunedHeight, lastDecided, keepFrom);
   }
 
   /**
-   * Returns the segment number below which segments may have been deleted: the highest that any prune mark has recorded.
+   * Returns the segment number below which segments may have been deleted: the highest that any
+   * prune mark has recorded.
    */
   long keptFrom() {
     return keptFrom;
@@ -119,9 +126,7 @@ final class BlockIndex {
     return undecided.values().stream().sorted(Comparator.comparingLong(BlockEntry::view)).toList();
   }
 
-  /**
-   * Returns whether a segment is closed and indexed.
-   */
+  /** Returns whether a segment is closed and indexed. */
   boolean isFinished(long segment) {
     return segment <= closed.last();
   }
@@ -140,15 +145,14 @@ final class BlockIndex {
   }
 
   /**
-   * Discards the decisions that have no block record. Called once recovery has read the whole log, when their blocks are known to be pruned.
+   * Discards the decisions that have no block record. Called once recovery has read the whole log,
+   * when their blocks are known to be pruned.
    */
   void forgetWithoutBlock() {
     withoutBlock.clear();
   }
 
-  /**
-   * Indexes a block record. A later record of the same leaf replaces the earlier one.
-   */
+  /** Indexes a block record. A later record of the same leaf replaces the earlier one. */
   void put(Hash leaf, long view, Location block) throws IOException {
     lastView = Math.max(lastView, view);
     BlockEntry decision = withoutBlock.remove(leaf);
@@ -172,7 +176,8 @@ final class BlockIndex {
   }
 
   /**
-   * Marks a block as decided at a height and returns whether the block is stored. If it is not, the decision is remembered in case its record follows.
+   * Marks a block as decided at a height and returns whether the block is stored. If it is not, the
+   * decision is remembered in case its record follows.
    */
   boolean decide(long height, Hash leaf, Location proof) throws IOException {
     lastDecided = Math.max(lastDecided, height);
@@ -236,7 +241,8 @@ final class BlockIndex {
   }
 
   /**
-   * Writes the index file of the active segment and removes its decided blocks from the in-memory maps.
+   * Writes the index file of the active segment and removes its decided blocks from the in-memory
+   * maps.
    *
    * @param end the end of the log in that segment
    * @param size the size of the segment in bytes
@@ -278,9 +284,11 @@ final class BlockIndex {
   }
 
   /**
-   * Restores this index from the checkpoint of a closed segment, as if that segment and all earlier ones had been read.
+   * Restores this index from the checkpoint of a closed segment, as if that segment and all earlier
+   * ones had been read.
    *
-   * @return the checkpoint, or null if the segment's index file has none that reaches back to the oldest segment
+   * @return the checkpoint, or null if the segment's index file has none that reaches back to the
+   *     oldest segment
    * @throws IOException if the index file cannot be used
    */
   @Nullable Checkpoint restore(long oldest, long segment) throws IOException {
@@ -317,9 +325,7 @@ final class BlockIndex {
     return checkpoint;
   }
 
-  /**
-   * Drops the usage counts and index files of the segments numbered below {@code segment}.
-   */
+  /** Drops the usage counts and index files of the segments numbered below {@code segment}. */
   void dropBefore(long segment) throws IOException {
     uses.headMap(segment).clear();
     closed.dropBefore(segment);
@@ -335,7 +341,9 @@ final class BlockIndex {
   }
 
   /**
-   * Returns the retained entry of a leaf, or null. Unlike {@code block}, it also finds decisions without a block record: an index rebuilt after the block's segment was deleted has only the decision, and a later record of the block belongs to that height.
+   * Returns the retained entry of a leaf, or null. Unlike {@code block}, it also finds decisions
+   * without a block record: an index rebuilt after the block's segment was deleted has only the
+   * decision, and a later record of the block belongs to that height.
    */
   private @Nullable BlockEntry find(Hash leaf, long view) throws IOException {
     BlockEntry here = byLeaf.get(leaf);
@@ -347,7 +355,8 @@ final class BlockIndex {
   }
 
   /**
-   * Returns an entry from an index file if it is decided and not pruned, else null. Retained undecided blocks are always on the heap, so one found only in an index file has been pruned.
+   * Returns an entry from an index file if it is decided and not pruned, else null. Retained
+   * undecided blocks are always on the heap, so one found only in an index file has been pruned.
    */
   private @Nullable BlockEntry kept(@Nullable BlockEntry entry) {
     return entry == null || entry.height() < lowestDecided ? null : entry;

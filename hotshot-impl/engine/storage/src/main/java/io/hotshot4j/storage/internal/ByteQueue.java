@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A FIFO queue of bytes, stored in reusable chunks and discarded from the front. Copying the block history into it is far cheaper than retaining separate arrays, each of which the garbage collector would move between generations. Not thread-safe.
+ * A FIFO queue of bytes, stored in reusable chunks and discarded from the front. Copying the block
+ * history into it is far cheaper than retaining separate arrays, each of which the garbage
+ * collector would move between generations. Not thread-safe.
  */
 public final class ByteQueue {
   private static final int CHUNK = 256 << 10;
@@ -16,9 +18,7 @@ public final class ByteQueue {
   private long begin;
   private long end;
 
-  /**
-   * Appends the parts contiguously and returns the position of their first byte.
-   */
+  /** Appends the parts contiguously and returns the position of their first byte. */
   public long append(List<Bytes> parts) {
     long position = end;
     for (Bytes part : parts) {
@@ -37,9 +37,7 @@ public final class ByteQueue {
     return position;
   }
 
-  /**
-   * Returns a copy of {@code length} bytes at a position. They must not have been discarded.
-   */
+  /** Returns a copy of {@code length} bytes at a position. They must not have been discarded. */
   public Bytes read(long position, int length) {
     if (position < begin || position + length > end) {
       throw new IllegalArgumentException(
@@ -57,9 +55,7 @@ public final class ByteQueue {
     return Bytes.wrap(copy);
   }
 
-  /**
-   * Discards the chunks that lie entirely before a position.
-   */
+  /** Discards the chunks that lie entirely before a position. */
   public void forgetBefore(long position) {
     while (begin + CHUNK <= position) {
       byte[] freed = chunks.remove(0);

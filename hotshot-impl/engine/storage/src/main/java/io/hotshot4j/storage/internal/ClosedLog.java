@@ -6,24 +6,21 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies the checksums of a log's closed segments by reading every byte. Recovery skips these segments, which are otherwise read only on demand.
+ * Verifies the checksums of a log's closed segments by reading every byte. Recovery skips these
+ * segments, which are otherwise read only on demand.
  */
 public final class ClosedLog {
   private final Disk disk;
   private final List<String> names;
 
-  /**
-   * Lists the segments that are closed at this moment; the active segment is excluded.
-   */
+  /** Lists the segments that are closed at this moment; the active segment is excluded. */
   public ClosedLog(Disk disk) throws IOException {
     List<String> all = disk.list().stream().filter(Segment::isName).toList();
     this.disk = disk;
     this.names = all.subList(0, Math.max(0, all.size() - 1));
   }
 
-  /**
-   * Returns the total size of the closed segments in bytes.
-   */
+  /** Returns the total size of the closed segments in bytes. */
   public long size() throws IOException {
     long size = 0;
     for (String name : names) {
@@ -55,7 +52,8 @@ public final class ClosedLog {
   }
 
   /**
-   * Verifies every page of the closed segments' index files. A missing index is not an error, because earlier releases wrote none.
+   * Verifies every page of the closed segments' index files. A missing index is not an error,
+   * because earlier releases wrote none.
    */
   public void checkIndexes() throws IOException {
     for (String name : names) {

@@ -18,18 +18,15 @@ final class ClosedSegments {
   private static final NodeLog LOG = new NodeLog(ClosedSegments.class);
 
   /**
-   * The maximum number of leaf keys in an index file that also covers older segments. Each key takes 8 bytes of heap while the file is written.
+   * The maximum number of leaf keys in an index file that also covers older segments. Each key
+   * takes 8 bytes of heap while the file is written.
    */
   private static final int MAX_OLDER = 3 << 19;
 
-  /**
-   * The number of read attempts before an index file is rebuilt, and again after it.
-   */
+  /** The number of read attempts before an index file is rebuilt, and again after it. */
   private static final int ATTEMPTS = 3;
 
-  /**
-   * A closed segment and its index file, which is opened lazily.
-   */
+  /** A closed segment and its index file, which is opened lazily. */
   private static final class Closed {
     final SegmentSummary summary;
     volatile @Nullable IndexFile file;
@@ -46,9 +43,7 @@ final class ClosedSegments {
   private final Disk disk;
   private final IndexPages pages;
 
-  /**
-   * The closed segments, in ascending order of their consecutive numbers.
-   */
+  /** The closed segments, in ascending order of their consecutive numbers. */
   private volatile Closed[] segments = new Closed[0];
 
   ClosedSegments(Disk disk) {
@@ -56,17 +51,13 @@ final class ClosedSegments {
     this.pages = new IndexPages(disk);
   }
 
-  /**
-   * Returns the number of the last closed segment, or 0 if there is none.
-   */
+  /** Returns the number of the last closed segment, or 0 if there is none. */
   long last() {
     Closed[] all = segments;
     return all.length == 0 ? 0 : all[all.length - 1].summary.number();
   }
 
-  /**
-   * Returns the highest view of a block in any closed segment, or -1.
-   */
+  /** Returns the highest view of a block in any closed segment, or -1. */
   long lastView() {
     return lastView(Long.MAX_VALUE);
   }
@@ -78,7 +69,8 @@ final class ClosedSegments {
   /**
    * Opens the index file of the segment after which recovery would resume reading the log.
    *
-   * @throws IOException also if the segment has grown since it was indexed. A release without indexes can cause that, but only in the last indexed segment
+   * @throws IOException also if the segment has grown since it was indexed. A release without
+   *     indexes can cause that, but only in the last indexed segment
    */
   IndexFile openLast(long segment) throws IOException {
     IndexFile index = IndexFile.open(disk, pages, segment);
@@ -92,15 +84,14 @@ final class ClosedSegments {
   }
 
   /**
-   * Sets the list of closed segments from a checkpoint's summaries, so that recovery need not read them.
+   * Sets the list of closed segments from a checkpoint's summaries, so that recovery need not read
+   * them.
    */
   void restore(List<SegmentSummary> summaries) {
     segments = summaries.stream().map(Closed::new).toArray(Closed[]::new);
   }
 
-  /**
-   * Writes the index file of the next closed segment and includes it in later lookups.
-   */
+  /** Writes the index file of the next closed segment and includes it in later lookups. */
   void add(
       SegmentSummary summary,
       BlockEntry[] entries,
@@ -156,16 +147,12 @@ final class ClosedSegments {
     return null;
   }
 
-  /**
-   * Returns the latest entry of a leaf, even if its block has been pruned, or null.
-   */
+  /** Returns the latest entry of a leaf, even if its block has been pruned, or null. */
   @Nullable BlockEntry block(Hash leaf) throws IOException {
     return block(leaf, Long.MAX_VALUE);
   }
 
-  /**
-   * Returns the latest entry of a leaf in the segments numbered below {@code below}, or null.
-   */
+  /** Returns the latest entry of a leaf in the segments numbered below {@code below}, or null. */
   private @Nullable BlockEntry block(Hash leaf, long below) throws IOException {
     Closed[] all = segments;
     for (int i = below(all, below) - 1; i >= 0; ) {
@@ -208,9 +195,12 @@ final class ClosedSegments {
   }
 
   /**
-   * Adds the leaf keys of preceding segments to {@code leaves}, for the next index file. The indexes thus form a tree: every second file covers two segments, every fourth covers four, and so on.
+   * Adds the leaf keys of preceding segments to {@code leaves}, for the next index file. The
+   * indexes thus form a tree: every second file covers two segments, every fourth covers four, and
+   * so on.
    *
-   * @return the number of segments covered, including the new one; fewer than wanted if an index is unreadable or too large, which only slows lookups
+   * @return the number of segments covered, including the new one; fewer than wanted if an index is
+   *     unreadable or too large, which only slows lookups
    */
   private int addOlder(Closed[] before, long wanted, List<long[]> leaves) {
     int covers = 1;
@@ -250,7 +240,8 @@ final class ClosedSegments {
   }
 
   /**
-   * Runs a query on a segment's index file, retrying on failure. Returns null if the query does, or if the segment has been dropped meanwhile.
+   * Runs a query on a segment's index file, retrying on failure. Returns null if the query does, or
+   * if the segment has been dropped meanwhile.
    */
   private <T> @Nullable T ask(Closed closed, Question<T> question) throws IOException {
     try {
@@ -270,7 +261,9 @@ final class ClosedSegments {
   }
 
   /**
-   * Retries a failed query, and rebuilds the index file if the query keeps failing. It retries first because a read error may be transient, and pages already read are cached. Synchronized so that only one thread rebuilds the file.
+   * Retries a failed query, and rebuilds the index file if the query keeps failing. It retries
+   * first because a read error may be transient, and pages already read are cached. Synchronized so
+   * that only one thread rebuilds the file.
    */
   private synchronized <T> @Nullable T askAgain(Closed closed, Question<T> question)
       throws IOException {

@@ -5,7 +5,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The directory of a storage, as an interface so that tests can inject faults. Names are plain file names. In a crash, any subset of the unsynced changes may be lost.
+ * The directory of a storage, as an interface so that tests can inject faults. Names are plain file
+ * names. In a crash, any subset of the unsynced changes may be lost.
  */
 public interface Disk extends Closeable {
   /** The names of all files, sorted. */
@@ -18,7 +19,8 @@ public interface Disk extends Closeable {
   StorageFile open(String name) throws IOException;
 
   /**
-   * Reads a range of bytes from a file. Thread-safe, and independent of any open handles to the file.
+   * Reads a range of bytes from a file. Thread-safe, and independent of any open handles to the
+   * file.
    */
   byte[] read(String name, long position, int length) throws IOException;
 
@@ -36,14 +38,10 @@ public interface Disk extends Closeable {
     return Long.MAX_VALUE;
   }
 
-  /**
-   * Returns the location of a file, for use in messages.
-   */
+  /** Returns the location of a file, for use in messages. */
   String describe(String name);
 
-  /**
-   * Releases the directory, so that another storage can open it.
-   */
+  /** Releases the directory, so that another storage can open it. */
   @Override
   void close() throws IOException;
 }

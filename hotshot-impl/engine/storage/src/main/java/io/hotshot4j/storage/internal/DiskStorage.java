@@ -23,9 +23,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Implements {@code FileStorage} on a real or simulated {@code Disk}.
- */
+/** Implements {@code FileStorage} on a real or simulated {@code Disk}. */
 public final class DiskStorage implements ConsensusStorage {
   private static final long SEGMENT_BYTES = 64L << 20;
 
@@ -49,9 +47,7 @@ public final class DiskStorage implements ConsensusStorage {
     this.writing = writing;
   }
 
-  /**
-   * Opens a storage on a disk that it owns exclusively and closes when it is closed.
-   */
+  /** Opens a storage on a disk that it owns exclusively and closes when it is closed. */
   public static DiskStorage open(Disk disk) {
     return open(disk, SEGMENT_BYTES, new SecureRandom()::nextInt, WriterThread::new);
   }
@@ -65,9 +61,7 @@ public final class DiskStorage implements ConsensusStorage {
     return storage;
   }
 
-  /**
-   * Opens a storage with the given segment size and source of checksum salts.
-   */
+  /** Opens a storage with the given segment size and source of checksum salts. */
   public static DiskStorage open(Disk disk, long segmentBytes, IntSupplier salts) {
     return open(disk, segmentBytes, salts, WriterThread::new);
   }
@@ -131,7 +125,8 @@ public final class DiskStorage implements ConsensusStorage {
   }
 
   /**
-   * Recovers the log and discards the safety record. The safety file's information about the log is ignored too; the next record replaces it.
+   * Recovers the log and discards the safety record. The safety file's information about the log is
+   * ignored too; the next record replaces it.
    */
   private RecoveredState recoverWithoutRecord(List<String> notes) throws IOException {
     try {

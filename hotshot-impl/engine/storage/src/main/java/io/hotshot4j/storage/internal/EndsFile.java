@@ -29,7 +29,8 @@ final class EndsFile {
   private final Disk disk;
 
   /**
-   * The committed length of the file in bytes; 0 if there is no file, {@code UNKNOWN} before the first read.
+   * The committed length of the file in bytes; 0 if there is no file, {@code UNKNOWN} before the
+   * first read.
    */
   private long length = UNKNOWN;
 

@@ -6,7 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The file that records the layout version of a storage directory. It is the first file created there.
+ * The file that records the layout version of a storage directory. It is the first file created
+ * there.
  */
 final class FormatFile {
   static final String NAME = "FORMAT";

@@ -8,17 +8,18 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of one batch in the log; the data of its records follows in the same order. Its checksum covers the segment's salt and the head, which contains a separate checksum for each record's data.
+ * The head of one batch in the log; the data of its records follows in the same order. Its checksum
+ * covers the segment's salt and the head, which contains a separate checksum for each record's
+ * data.
  *
  * @param sequence the frame's sequence number, one more than that of the previous frame
- * @param durableSequence all frames up to this number were durable when this frame was written, so damage to one of them is not a torn write
+ * @param durableSequence all frames up to this number were durable when this frame was written, so
+ *     damage to one of them is not a torn write
  * @param safetySequence the sequence number of the safety record that was durable then
  * @param heads the heads of the records
  */
 record Frame(long sequence, long durableSequence, long safetySequence, List<Item.Head> heads) {
-  /**
-   * The ASCII bytes "HS4F", which start every frame after an XOR with the segment's salt.
-   */
+  /** The ASCII bytes "HS4F", which start every frame after an XOR with the segment's salt. */
   private static final int MAGIC = 0x48533446;
 
   static final int FIXED_BYTES = 4 + 4 + 8 + 8 + 8 + 4;
@@ -42,7 +43,8 @@ record Frame(long sequence, long durableSequence, long safetySequence, List<Item
   }
 
   /**
-   * Returns whether the buffer holds exactly one intact frame head, without allocating objects for its records.
+   * Returns whether the buffer holds exactly one intact frame head, without allocating objects for
+   * its records.
    */
   static boolean isHead(ByteBuffer bytes, int salt) {
     int count = bytes.getInt(FIXED_BYTES - 4);
@@ -56,9 +58,7 @@ record Frame(long sequence, long durableSequence, long safetySequence, List<Item
     return intact;
   }
 
-  /**
-   * Returns the data length of the record with the given index in an encoded frame head.
-   */
+  /** Returns the data length of the record with the given index in an encoded frame head. */
   static int dataLength(ByteBuffer head, int record) {
     return head.getInt(headBytes(record + 1) - 8);
   }

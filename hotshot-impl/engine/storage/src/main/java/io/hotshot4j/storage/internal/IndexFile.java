@@ -9,9 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The index file of a closed segment: finds the blocks that the segment has records of, by height and by leaf. It can be rebuilt from the log, so losing it is harmless.
+ * The index file of a closed segment: finds the blocks that the segment has records of, by height
+ * and by leaf. It can be rebuilt from the log, so losing it is harmless.
  *
- * <p>Some index files also map leaves to earlier segments, so that a lookup need not search the index of each.
+ * <p>Some index files also map leaves to earlier segments, so that a lookup need not search the
+ * index of each.
  */
 final class IndexFile {
   static final long MAGIC =
@@ -22,7 +24,8 @@ final class IndexFile {
   static final int SEGMENT_BYTES = 5 * 8 + 2 * 4;
 
   /**
-   * The shift of the hash part of a leaf key. The bits below it hold an entry number or a segment distance.
+   * The shift of the hash part of a leaf key. The bits below it hold an entry number or a segment
+   * distance.
    */
   private static final int KEY_SHIFT = 32;
 
@@ -88,9 +91,7 @@ final class IndexFile {
     return name.endsWith(SUFFIX) && Segment.isName(segmentName(name));
   }
 
-  /**
-   * Returns the name of the segment that an index file belongs to.
-   */
+  /** Returns the name of the segment that an index file belongs to. */
   static String segmentName(String name) {
     return name.substring(0, name.length() - SUFFIX.length());
   }
@@ -130,9 +131,7 @@ final class IndexFile {
     return new IndexFile(pages, head, page.getInt(IndexPages.ROOM));
   }
 
-  /**
-   * Verifies the checksums of all pages after the header.
-   */
+  /** Verifies the checksums of all pages after the header. */
   void check() throws IOException {
     for (int page = 1; page < segments().end(); page++) {
       pages.uncached(head.segment(), page, stamp);
@@ -168,14 +167,16 @@ final class IndexFile {
   }
 
   /**
-   * Returns the distances back from this segment to the segments that may have a record of a leaf, nearest first.
+   * Returns the distances back from this segment to the segments that may have a record of a leaf,
+   * nearest first.
    */
   List<Integer> distances(Hash leaf) throws IOException {
     return found(older(), leaf);
   }
 
   /**
-   * Returns the keys of the leaves in all segments that this file covers. The low bits of each key hold the distance to its segment.
+   * Returns the keys of the leaves in all segments that this file covers. The low bits of each key
+   * hold the distance to its segment.
    */
   long[] allLeaves() throws IOException {
     if (head.covers() > 1) {
@@ -188,9 +189,7 @@ final class IndexFile {
     return keys;
   }
 
-  /**
-   * Returns the number of keys that {@code allLeaves} returns.
-   */
+  /** Returns the number of keys that {@code allLeaves} returns. */
   int leafCount() {
     return head.covers() > 1 ? head.older() : head.entries();
   }

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 
 /**
- * Reads the pages of index files and caches the most recently used ones, because neighbouring entries are often read in succession. Each page ends with a checksum that also covers the file's stamp and the page number.
+ * Reads the pages of index files and caches the most recently used ones, because neighbouring
+ * entries are often read in succession. Each page ends with a checksum that also covers the file's
+ * stamp and the page number.
  */
 final class IndexPages {
   static final int BYTES = 4096;
@@ -27,7 +29,8 @@ final class IndexPages {
   }
 
   /**
-   * Returns a page, from the cache if possible. The buffer is shared, so read it with absolute positions only.
+   * Returns a page, from the cache if possible. The buffer is shared, so read it with absolute
+   * positions only.
    *
    * @param stamp the checksum of the file's first page, or 0 to read that page
    */
@@ -60,18 +63,14 @@ final class IndexPages {
     return read;
   }
 
-  /**
-   * Evicts the cached pages of a segment's index file, after the file has been replaced.
-   */
+  /** Evicts the cached pages of a segment's index file, after the file has been replaced. */
   void forget(long segment) {
     synchronized (cache) {
       cache.keySet().removeIf(key -> key.segment() == segment);
     }
   }
 
-  /**
-   * Pads the current page with zeros and appends its checksum.
-   */
+  /** Pads the current page with zeros and appends its checksum. */
   static void finish(ByteBuffer pages, int start, int page, int stamp) {
     while (pages.position() < start + ROOM) {
       pages.put((byte) 0);

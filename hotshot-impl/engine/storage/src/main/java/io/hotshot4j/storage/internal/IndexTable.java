@@ -16,9 +16,7 @@ import java.nio.ByteBuffer;
 record IndexTable(
     IndexPages pages, long segment, int stamp, int firstPage, int size, int recordBytes) {
 
-  /**
-   * A record of the table, given by its page and its offset in that page.
-   */
+  /** A record of the table, given by its page and its offset in that page. */
   record Row(ByteBuffer page, int at) {
     long key() {
       return page.getLong(at);
@@ -30,9 +28,7 @@ record IndexTable(
     return (size + perPage - 1) / perPage;
   }
 
-  /**
-   * Returns the number of the first page after the table.
-   */
+  /** Returns the number of the first page after the table. */
   int end() {
     return firstPage + pagesOf(size, recordBytes);
   }
@@ -57,7 +53,9 @@ record IndexTable(
   }
 
   /**
-   * Returns the index of the first record whose key is at least {@code key}, or the size if there is none. Searches outward from {@code guess} in doubling steps, so a good guess reads a page or two whatever the size.
+   * Returns the index of the first record whose key is at least {@code key}, or the size if there
+   * is none. Searches outward from {@code guess} in doubling steps, so a good guess reads a page or
+   * two whatever the size.
    */
   int ceiling(long key, long guess) throws IOException {
     int low = -1;

@@ -7,12 +7,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the index file of a segment under a temporary name, syncs it and renames it. The rename need not be durable, because a lost index can be rebuilt.
+ * Writes the index file of a segment under a temporary name, syncs it and renames it. The rename
+ * need not be durable, because a lost index can be rebuilt.
  */
 final class IndexWriter {
-  /**
-   * The offset of the checkpoint's numeric fields in the first page.
-   */
+  /** The offset of the checkpoint's numeric fields in the first page. */
   static final int NUMBERS_AT = 48;
 
   private static final String NEW_SUFFIX = ".new";
@@ -41,7 +40,8 @@ final class IndexWriter {
    *
    * @param entries the blocks that the segment has records of, sorted
    * @param leaves the leaf keys of the entries
-   * @param older the sorted leaf keys of this and the earlier covered segments; empty if the file covers only its own segment
+   * @param older the sorted leaf keys of this and the earlier covered segments; empty if the file
+   *     covers only its own segment
    * @param covers the number of segments covered, including this one
    * @param checkpoint the state from which recovery can resume, or null if it is unknown
    */
@@ -78,7 +78,8 @@ final class IndexWriter {
   }
 
   /**
-   * Returns the sorted leaf keys of entries that are in file order. Each key includes the index of its entry.
+   * Returns the sorted leaf keys of entries that are in file order. Each key includes the index of
+   * its entry.
    */
   static long[] leaves(BlockEntry[] entries) {
     long[] keys = new long[entries.length];
@@ -90,7 +91,8 @@ final class IndexWriter {
   }
 
   /**
-   * Returns an entry's sort key: its height if decided, else {@code -1 - view}. The two cannot collide, because heights and views are never negative.
+   * Returns an entry's sort key: its height if decided, else {@code -1 - view}. The two cannot
+   * collide, because heights and views are never negative.
    */
   private static long key(BlockEntry entry) {
     return entry.isDecided() ? entry.height() : -1 - entry.view();

@@ -33,7 +33,8 @@ record Item(byte type, Hash leaf, long number, List<Bytes> parts) {
   }
 
   /**
-   * Returns the head that describes this record in its frame, with the length and checksum of its data.
+   * Returns the head that describes this record in its frame, with the length and checksum of its
+   * data.
    */
   Head head() {
     CRC32C crc = new CRC32C();

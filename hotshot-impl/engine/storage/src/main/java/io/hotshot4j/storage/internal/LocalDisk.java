@@ -34,7 +34,9 @@ public final class LocalDisk implements Disk {
   private static final String LOCK = "LOCK";
 
   /**
-   * The maximum number of bytes per channel read or write. The JDK copies a heap buffer through direct memory of the same size and caches that per thread, so one large snapshot would occupy its whole length permanently.
+   * The maximum number of bytes per channel read or write. The JDK copies a heap buffer through
+   * direct memory of the same size and caches that per thread, so one large snapshot would occupy
+   * its whole length permanently.
    */
   private static final int MAX_AT_ONCE = 256 << 10;
 
@@ -43,7 +45,9 @@ public final class LocalDisk implements Disk {
   private final boolean windows;
 
   /**
-   * The file most recently opened under each name, which must be closed before it is replaced or deleted. Used only on Windows, like the lock below, which excludes reads during renames and deletions.
+   * The file most recently opened under each name, which must be closed before it is replaced or
+   * deleted. Used only on Windows, like the lock below, which excludes reads during renames and
+   * deletions.
    */
   private final Map<String, StorageFile> opened = new ConcurrentHashMap<>();
 
@@ -71,7 +75,8 @@ public final class LocalDisk implements Disk {
   }
 
   /**
-   * Opens and locks a directory, applying the Windows restrictions if {@code windows} is set. They are harmless on other systems.
+   * Opens and locks a directory, applying the Windows restrictions if {@code windows} is set. They
+   * are harmless on other systems.
    */
   static LocalDisk open(Path directory, boolean windows) throws IOException {
     try {
@@ -146,7 +151,8 @@ public final class LocalDisk implements Disk {
   }
 
   /**
-   * Reads a range of bytes from a file. Avoids a {@code FileChannel}, which would be closed if the reading thread were interrupted.
+   * Reads a range of bytes from a file. Avoids a {@code FileChannel}, which would be closed if the
+   * reading thread were interrupted.
    */
   static byte[] read(Path path, long position, int length) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
@@ -184,7 +190,8 @@ public final class LocalDisk implements Disk {
   }
 
   /**
-   * Runs a rename or deletion that removes the file named {@code goes}. On Windows, it blocks reads meanwhile and closes that file first.
+   * Runs a rename or deletion that removes the file named {@code goes}. On Windows, it blocks reads
+   * meanwhile and closes that file first.
    */
   private void change(String goes, Change change) throws IOException {
     if (!windows) {
@@ -225,7 +232,8 @@ public final class LocalDisk implements Disk {
   }
 
   /**
-   * Releases the lock. The lock file is not deleted, because two processes could then each lock a different file of that name.
+   * Releases the lock. The lock file is not deleted, because two processes could then each lock a
+   * different file of that name.
    */
   @Override
   public void close() throws IOException {
@@ -249,7 +257,8 @@ public final class LocalDisk implements Disk {
     }
 
     /**
-     * Syncs the file's data, including a changed size, but not its timestamps, which are not needed.
+     * Syncs the file's data, including a changed size, but not its timestamps, which are not
+     * needed.
      */
     @Override
     public void force() throws IOException {

@@ -6,6 +6,7 @@ package io.hotshot4j.storage.internal;
  * @param segment the segment
  * @param records the number of records in it
  * @param sequence the sequence number of its last frame
- * @param safetySequence the sequence number of the safety record that was durable when that frame was written
+ * @param safetySequence the sequence number of the safety record that was durable when that frame
+ *     was written
  */
 record LogEnd(Segment segment, int records, long sequence, long safetySequence) {}

@@ -29,7 +29,8 @@ final class LogRecovery {
   private @Nullable StorageFile last;
 
   /**
-   * The pending repair of the log's tail. It runs only after all checks have passed, so that a rejected directory is left unchanged.
+   * The pending repair of the log's tail. It runs only after all checks have passed, so that a
+   * rejected directory is left unchanged.
    */
   private Repair repair = () -> {};
 
@@ -46,9 +47,7 @@ final class LogRecovery {
   private long sequence;
   private long durableSequence;
 
-  /**
-   * The offset in the last segment read up to which the data is known to be durable.
-   */
+  /** The offset in the last segment read up to which the data is known to be durable. */
   private long durableEnd;
 
   private long safetySequence;
@@ -61,7 +60,8 @@ final class LogRecovery {
   }
 
   /**
-   * An additional check of the recovered state, given the sequence number of the safety record that the log requires.
+   * An additional check of the recovered state, given the sequence number of the safety record that
+   * the log requires.
    */
   interface Check {
     void check(long safetySequence) throws IOException;
@@ -78,9 +78,11 @@ final class LogRecovery {
   /**
    * Reads the log, repairs its tail if all checks pass, and resumes {@code log} at its end.
    *
-   * @param durable the sequence number of the last frame that was durable when the safety record was written
+   * @param durable the sequence number of the last frame that was durable when the safety record
+   *     was written
    * @param beforeRepair an additional check that may reject the storage before the repair
-   * @return the sequence number of the safety record that was durable when the last frame was written
+   * @return the sequence number of the safety record that was durable when the last frame was
+   *     written
    */
   long recoverInto(SegmentedLog log, long durable, Check beforeRepair) throws IOException {
     durableSequence = durable;
@@ -146,14 +148,16 @@ final class LogRecovery {
   }
 
   /**
-   * Returns whether a segment's creation was interrupted: it has no valid header and no bytes after it. A header is always durable before the first frame is written.
+   * Returns whether a segment's creation was interrupted: it has no valid header and no bytes after
+   * it. A header is always durable before the first frame is written.
    */
   private static boolean isUnfinished(@Nullable Segment header, SegmentReader reader) {
     return header == null && reader.size() <= Segment.HEADER_BYTES;
   }
 
   /**
-   * Restores the index from the newest usable checkpoint, and returns the number of segments that therefore need not be read.
+   * Restores the index from the newest usable checkpoint, and returns the number of segments that
+   * therefore need not be read.
    */
   private int goBehindIndexed(List<String> files, List<String> names, int active)
       throws IOException {
@@ -197,9 +201,7 @@ final class LogRecovery {
     }
   }
 
-  /**
-   * Deletes unfinished index files, and those of segments that are deleted or active.
-   */
+  /** Deletes unfinished index files, and those of segments that are deleted or active. */
   private void removeOldIndexes(Set<String> closed) throws IOException {
     for (String file : disk.list()) {
       boolean old = IndexFile.isName(file) && !closed.contains(IndexFile.segmentName(file));
@@ -312,7 +314,8 @@ final class LogRecovery {
   }
 
   /**
-   * Returns whether a frame can be applied: its data is intact, or the frame was durable and only blocks or proofs are damaged. Such damage is recorded, and reading those records later fails.
+   * Returns whether a frame can be applied: its data is intact, or the frame was durable and only
+   * blocks or proofs are damaged. Such damage is recorded, and reading those records later fails.
    */
   private boolean isUsable(String name, SegmentReader reader, Frame frame, long position)
       throws IOException {
@@ -360,7 +363,9 @@ final class LogRecovery {
   }
 
   /**
-   * Schedules the truncation of the segment at an invalid frame, or throws if the frame is damage and not a torn write. A crash can tear only frames at the end of the log that were not yet durable.
+   * Schedules the truncation of the segment at an invalid frame, or throws if the frame is damage
+   * and not a torn write. A crash can tear only frames at the end of the log that were not yet
+   * durable.
    */
   private void cut(
       String name, StorageFile file, SegmentReader reader, long position, boolean isLast)
@@ -388,7 +393,8 @@ final class LogRecovery {
   }
 
   /**
-   * Returns whether a frame at or after offset {@code from} shows that the frame following the last applied one had been durable.
+   * Returns whether a frame at or after offset {@code from} shows that the frame following the last
+   * applied one had been durable.
    */
   private boolean holdsFrameAfterDurable(SegmentReader reader, long from) throws IOException {
     int magic = Frame.magic(segment.salt());
@@ -444,7 +450,8 @@ final class LogRecovery {
   }
 
   /**
-   * Returns an exception that adds advice for the operator to a read failure. Restoring or abandoning the directory is advised outright only for corrupt content.
+   * Returns an exception that adds advice for the operator to a read failure. Restoring or
+   * abandoning the directory is advised outright only for corrupt content.
    */
   static IOException withRemedy(IOException failure, String unless) {
     String remedy =

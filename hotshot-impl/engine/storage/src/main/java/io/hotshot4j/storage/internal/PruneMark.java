@@ -5,7 +5,8 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import java.nio.ByteBuffer;
 
 /**
- * Records how far the log is pruned. It is durable before any segment is deleted, so that recovery can tell pruned data from lost data.
+ * Records how far the log is pruned. It is durable before any segment is deleted, so that recovery
+ * can tell pruned data from lost data.
  *
  * @param view undecided blocks of lower views are pruned
  * @param height decided blocks of lower heights are pruned
@@ -20,9 +21,7 @@ record PruneMark(long view, long height, long lastDecided, long keptFrom) {
     return (keptFrom == 0 ? writer : writer.i64(keptFrom)).toBytes();
   }
 
-  /**
-   * Returns whether an encoded mark can have this length. The last field is optional.
-   */
+  /** Returns whether an encoded mark can have this length. The last field is optional. */
   static boolean isOfLength(int length) {
     return length == DATA_BYTES || length == DATA_BYTES - Long.BYTES;
   }

@@ -6,7 +6,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the data of a record and verifies its checksum. For closed segments, which recovery skips, it also verifies the frame's head, so damage there is detected on reading. Thread-safe.
+ * Reads the data of a record and verifies its checksum. For closed segments, which recovery skips,
+ * it also verifies the frame's head, so damage there is detected on reading. Thread-safe.
  */
 final class RecordReader {
   static final String DAMAGED_BATCH = "a batch that was already durable is corrupt";

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Rewrites recovered bytes in place, so that the next sync makes them durable. They may be in the page cache only, left by a killed process or by a failed sync, after which the kernel treats the pages as clean and another sync would do nothing. The bytes do not change, so a crash meanwhile cannot damage durable data.
+ * Rewrites recovered bytes in place, so that the next sync makes them durable. They may be in the
+ * page cache only, left by a killed process or by a failed sync, after which the kernel treats the
+ * pages as clean and another sync would do nothing. The bytes do not change, so a crash meanwhile
+ * cannot damage durable data.
  */
 final class Rewriting {
   private static final int CHUNK_BYTES = 1 << 20;

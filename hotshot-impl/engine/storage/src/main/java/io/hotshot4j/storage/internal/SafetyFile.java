@@ -14,7 +14,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the safety record in two slots that are written alternately, so a torn write can damage only the slot being written and never the previous record. The file is fully allocated when it is created, so that a sync has no metadata to write.
+ * Stores the safety record in two slots that are written alternately, so a torn write can damage
+ * only the slot being written and never the previous record. The file is fully allocated when it is
+ * created, so that a sync has no metadata to write.
  *
  * <p>Once a record is durable, a seal behind the previous one says so. A sealed record is never
  * used, so damage to the newest record is not mistaken for a torn write. The seal is synced with
@@ -64,9 +66,7 @@ final class SafetyFile implements Closeable {
 
   private final Disk disk;
 
-  /**
-   * The open file, or null if the next write must create or replace the file on disk.
-   */
+  /** The open file, or null if the next write must create or replace the file on disk. */
   private @Nullable StorageFile file;
 
   private ByteBuffer buffer;
@@ -99,7 +99,9 @@ final class SafetyFile implements Closeable {
   }
 
   /**
-   * Writes the current record to a new file that replaces the one it was read from. Must be called before anything relies on the record, because the old file may have been in the page cache only; see {@link Rewriting}. Rewriting it in place could lose both slots in a power loss.
+   * Writes the current record to a new file that replaces the one it was read from. Must be called
+   * before anything relies on the record, because the old file may have been in the page cache
+   * only; see {@link Rewriting}. Rewriting it in place could lose both slots in a power loss.
    */
   void renew() throws IOException {
     replace(current);
@@ -133,7 +135,8 @@ final class SafetyFile implements Closeable {
   }
 
   /**
-   * Returns the current record: the last one whose write completed, or a later one that recovery found intact.
+   * Returns the current record: the last one whose write completed, or a later one that recovery
+   * found intact.
    */
   Slot current() {
     return current;
@@ -154,7 +157,8 @@ final class SafetyFile implements Closeable {
   }
 
   /**
-   * Durably replaces the record. The log must already be durable up to the frame {@code logSequence}.
+   * Durably replaces the record. The log must already be durable up to the frame {@code
+   * logSequence}.
    */
   void write(Bytes record, long logSequence) throws IOException {
     Slot next = new Slot(current.sequence() + 1, logSequence, Optional.of(record));
@@ -219,7 +223,9 @@ final class SafetyFile implements Closeable {
   }
 
   /**
-   * Reads the newest intact record from the existing file. With {@code isDiscarded}, a seal on it is tolerated if both slots are intact, because the file may belong to a running node that seals it meanwhile.
+   * Reads the newest intact record from the existing file. With {@code isDiscarded}, a seal on it
+   * is tolerated if both slots are intact, because the file may belong to a running node that seals
+   * it meanwhile.
    */
   private static SafetyFile readExisting(Disk disk, List<String> notes, boolean isDiscarded)
       throws IOException {
@@ -265,7 +271,8 @@ final class SafetyFile implements Closeable {
   }
 
   /**
-   * Throws unless the intact records are consecutive and in their proper slots. A crash can only corrupt a slot; a wrong order means a misdirected or lost write.
+   * Throws unless the intact records are consecutive and in their proper slots. A crash can only
+   * corrupt a slot; a wrong order means a misdirected or lost write.
    */
   private static void requireInOrder(Disk disk, @Nullable Slot first, @Nullable Slot second)
       throws IOException {
@@ -284,7 +291,9 @@ final class SafetyFile implements Closeable {
   }
 
   /**
-   * Throws if the head of the slot for {@code sequence} is all zeros. Both slots are written at creation and a torn write leaves old or new bytes, so a zeroed slot was lost, and may have held the newest record.
+   * Throws if the head of the slot for {@code sequence} is all zeros. Both slots are written at
+   * creation and a torn write leaves old or new bytes, so a zeroed slot was lost, and may have held
+   * the newest record.
    */
   private static void requireWritten(Disk disk, StorageFile file, long sequence, int slotBytes)
       throws IOException {

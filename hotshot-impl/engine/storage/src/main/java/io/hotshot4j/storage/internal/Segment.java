@@ -18,12 +18,14 @@ record Segment(long number, long firstSequence, int salt) {
   static final int HEADER_BYTES = 32;
 
   /**
-   * The name under which a pruned segment's file is kept for reuse as the next segment. Its content is meaningless.
+   * The name under which a pruned segment's file is kept for reuse as the next segment. Its content
+   * is meaningless.
    */
   static final String SPARE = "log.spare";
 
   /**
-   * The byte that fills space preallocated for later frames. It is not zero, because zeros could also be lost frames.
+   * The byte that fills space preallocated for later frames. It is not zero, because zeros could
+   * also be lost frames.
    */
   static final byte FILLER = (byte) 0xa5;
 
@@ -60,9 +62,7 @@ record Segment(long number, long firstSequence, int salt) {
     return target.flip();
   }
 
-  /**
-   * Parses a segment header, or returns null if it is invalid.
-   */
+  /** Parses a segment header, or returns null if it is invalid. */
   static @Nullable Segment read(ByteBuffer header) {
     boolean valid =
         header.getLong(0) == MAGIC && header.getInt(HEADER_BYTES - 4) == checksum(header.array());
@@ -70,7 +70,8 @@ record Segment(long number, long firstSequence, int salt) {
   }
 
   /**
-   * Reads the header at the start of a file, or returns null if the file is too short or the header is invalid.
+   * Reads the header at the start of a file, or returns null if the file is too short or the header
+   * is invalid.
    */
   static @Nullable Segment read(SegmentReader file) throws IOException {
     return file.size() < HEADER_BYTES ? null : read(file.read(0, HEADER_BYTES));

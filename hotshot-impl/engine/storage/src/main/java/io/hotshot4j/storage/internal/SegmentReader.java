@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/**
- * Reads a segment sequentially through one buffer, skipping the ranges that are not requested.
- */
+/** Reads a segment sequentially through one buffer, skipping the ranges that are not requested. */
 final class SegmentReader {
   private static final int BUFFER_BYTES = 128 * 1024;
 
@@ -30,9 +28,7 @@ final class SegmentReader {
     return size;
   }
 
-  /**
-   * Returns a copy of a range of bytes, which must lie within the file.
-   */
+  /** Returns a copy of a range of bytes, which must lie within the file. */
   ByteBuffer read(long position, int length) throws IOException {
     byte[] bytes = new byte[length];
     for (int done = 0; done < length; ) {
@@ -44,9 +40,7 @@ final class SegmentReader {
     return ByteBuffer.wrap(bytes);
   }
 
-  /**
-   * Returns the CRC-32C of a range of bytes, which must lie within the file.
-   */
+  /** Returns the CRC-32C of a range of bytes, which must lie within the file. */
   int checksum(long position, int length) throws IOException {
     CRC32C crc = new CRC32C();
     for (int done = 0; done < length; ) {
@@ -71,7 +65,8 @@ final class SegmentReader {
   }
 
   /**
-   * Returns the first offset at or after {@code from} that holds {@code number} as four big-endian bytes, or -1.
+   * Returns the first offset at or after {@code from} that holds {@code number} as four big-endian
+   * bytes, or -1.
    */
   long next(int number, long from) throws IOException {
     int window = 0;

@@ -6,14 +6,13 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Scans the frame heads of a closed segment to rebuild the index entries of its blocks.
- */
+/** Scans the frame heads of a closed segment to rebuild the index entries of its blocks. */
 final class SegmentScan {
   /** Looks up blocks in earlier segments. */
   interface Earlier {
     /**
-     * Returns a block's entry in the earlier segments, or null if they have none or the view is higher than all of theirs.
+     * Returns a block's entry in the earlier segments, or null if they have none or the view is
+     * higher than all of theirs.
      */
     @Nullable BlockEntry find(Hash leaf, long view) throws IOException;
   }

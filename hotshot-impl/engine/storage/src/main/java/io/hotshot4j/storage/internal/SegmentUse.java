@@ -8,9 +8,7 @@ final class SegmentUse {
   /** Records of decided blocks that no later one supersedes, and commit proofs. */
   int decided;
 
-  /**
-   * The highest height of the records counted in {@code decided}.
-   */
+  /** The highest height of the records counted in {@code decided}. */
   long neededTo = BatchRules.NONE;
 
   void addDecided(long height) {
@@ -18,9 +16,7 @@ final class SegmentUse {
     neededTo = Math.max(neededTo, height);
   }
 
-  /**
-   * Returns whether all records of the segment are pruned or superseded.
-   */
+  /** Returns whether all records of the segment are pruned or superseded. */
   boolean isDead(long lowestKept) {
     return undecided == 0 && (decided == 0 || neededTo < lowestKept);
   }

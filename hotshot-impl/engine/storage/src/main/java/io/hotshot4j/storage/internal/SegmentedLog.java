@@ -25,12 +25,14 @@ final class SegmentedLog implements Closeable {
   private static final int FIRST_STAGING_BYTES = 1 << 14;
 
   /**
-   * The number of records at which a segment is closed. It limits the heap that the active segment's index takes.
+   * The number of records at which a segment is closed. It limits the heap that the active
+   * segment's index takes.
    */
   private static final int MAX_RECORDS = 1 << 16;
 
   /**
-   * The number of records from which the active file is preallocated ahead of its frames, provided that they average at most {@code SMALL_RECORD_BYTES}.
+   * The number of records from which the active file is preallocated ahead of its frames, provided
+   * that they average at most {@code SMALL_RECORD_BYTES}.
    */
   private static final int MIN_RECORDS_TO_EXTEND = 128;
 
@@ -44,9 +46,7 @@ final class SegmentedLog implements Closeable {
   private @Nullable StorageFile active;
   private @Nullable ByteBuffer staging;
 
-  /**
-   * Whether this instance has kept a pruned segment's file for reuse as the next segment.
-   */
+  /** Whether this instance has kept a pruned segment's file for reuse as the next segment. */
   private boolean spare;
 
   private Segment segment = new Segment(0, 1, 0);
@@ -73,9 +73,7 @@ final class SegmentedLog implements Closeable {
     this.segmentBytes = segmentBytes;
   }
 
-  /**
-   * Resumes writing where recovery ended. Everything up to there must be durable.
-   */
+  /** Resumes writing where recovery ended. Everything up to there must be durable. */
   void resume(List<Long> numbers, @Nullable StorageFile last, LogEnd end) throws IOException {
     segment = end.segment();
     records = end.records();
@@ -87,9 +85,7 @@ final class SegmentedLog implements Closeable {
     durableSequence = end.sequence();
   }
 
-  /**
-   * Returns the sequence number up to which all frames are durable.
-   */
+  /** Returns the sequence number up to which all frames are durable. */
   long durableSequence() {
     return durableSequence;
   }
@@ -106,9 +102,7 @@ final class SegmentedLog implements Closeable {
     index.finish(new LogEnd(segment, records, lastSequence, safetySequence), position);
   }
 
-  /**
-   * Writes the items as one frame and returns the location of each.
-   */
+  /** Writes the items as one frame and returns the location of each. */
   List<Location> append(List<Item> items, long durableSafety) throws IOException {
     StorageFile file = roomy();
     List<Item.Head> heads = items.stream().map(Item::head).toList();
@@ -142,7 +136,9 @@ final class SegmentedLog implements Closeable {
   }
 
   /**
-   * Preallocates space after the last frame if the records are small, because a sync is faster if the file has not grown. For large records, writing the space twice would cost more than it saves.
+   * Preallocates space after the last frame if the records are small, because a sync is faster if
+   * the file has not grown. For large records, writing the space twice would cost more than it
+   * saves.
    */
   private void extend(StorageFile file) throws IOException {
     if (position > allocated
@@ -156,9 +152,7 @@ final class SegmentedLog implements Closeable {
     }
   }
 
-  /**
-   * Syncs all frames that are not yet durable.
-   */
+  /** Syncs all frames that are not yet durable. */
   void force() throws IOException {
     if (active != null && durableSequence < lastSequence) {
       active.force();
@@ -177,7 +171,8 @@ final class SegmentedLog implements Closeable {
   }
 
   /**
-   * Returns the number of the oldest segment that is active or has a record that is still needed, or 0 if there is none.
+   * Returns the number of the oldest segment that is active or has a record that is still needed,
+   * or 0 if there is none.
    */
   long oldestNeeded(BlockIndex index) {
     for (long segment : segments) {
@@ -189,7 +184,10 @@ final class SegmentedLog implements Closeable {
   }
 
   /**
-   * Durably removes the oldest segment. The directory is synced at once, so that a crash can neither leave a gap in the segments nor restore the old name of a reused file. One file is kept for reuse: overwriting and syncing it changes no metadata, so it takes half the time and does not wait for other writers on the file system.
+   * Durably removes the oldest segment. The directory is synced at once, so that a crash can
+   * neither leave a gap in the segments nor restore the old name of a reused file. One file is kept
+   * for reuse: overwriting and syncing it changes no metadata, so it takes half the time and does
+   * not wait for other writers on the file system.
    */
   void dropOldest() throws IOException {
     String name = Segment.name(segments.removeFirst());
@@ -203,7 +201,8 @@ final class SegmentedLog implements Closeable {
   }
 
   /**
-   * Durably truncates the active file after its last frame, removing filler or leftovers from the file's earlier use.
+   * Durably truncates the active file after its last frame, removing filler or leftovers from the
+   * file's earlier use.
    */
   void trim() throws IOException {
     if (active != null && active.size() > position) {

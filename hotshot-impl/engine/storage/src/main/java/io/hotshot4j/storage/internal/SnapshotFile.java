@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/**
- * The file that holds the latest application snapshot. It is replaced atomically.
- */
+/** The file that holds the latest application snapshot. It is replaced atomically. */
 final class SnapshotFile {
   static final String NAME = "snapshot";
   static final String NEW_NAME = "snapshot.new";

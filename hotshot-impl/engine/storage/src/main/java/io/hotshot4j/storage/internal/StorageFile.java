@@ -6,9 +6,7 @@ import java.nio.ByteBuffer;
 
 /** An open file; used by one thread. */
 public interface StorageFile extends Closeable {
-  /**
-   * Returns the size of the file in bytes.
-   */
+  /** Returns the size of the file in bytes. */
   long size() throws IOException;
 
   /** Writes all remaining bytes at a position; nothing is durable before {@link #force}. */
@@ -20,9 +18,7 @@ public interface StorageFile extends Closeable {
   /** Reads until the buffer is full or the file ends. */
   void read(long position, ByteBuffer into) throws IOException;
 
-  /**
-   * Truncates the file to the given size.
-   */
+  /** Truncates the file to the given size. */
   void truncate(long size) throws IOException;
 
   @Override

@@ -24,7 +24,8 @@ final class StorageWriter {
   private static final int MAX_GROUP = 256;
 
   /**
-   * A queued operation: either a batch, which is appended or with {@code beginsAnew} restarts the chain at a higher height, or a prune mark.
+   * A queued operation: either a batch, which is appended or with {@code beginsAnew} restarts the
+   * chain at a higher height, or a prune mark.
    */
   private record Operation(
       @Nullable WriteBatch batch,
@@ -43,7 +44,8 @@ final class StorageWriter {
   private boolean closing;
 
   /**
-   * The safety record to write at the next sync. This field and the next are confined to the storage thread.
+   * The safety record to write at the next sync. This field and the next are confined to the
+   * storage thread.
    */
   private @Nullable Bytes pendingSafety;
 
@@ -75,7 +77,8 @@ final class StorageWriter {
   }
 
   /**
-   * Stops the storage thread after it has written all queued operations, and waits for it. Returns at once if called on that thread, and after a timeout if the disk hangs.
+   * Stops the storage thread after it has written all queued operations, and waits for it. Returns
+   * at once if called on that thread, and after a timeout if the disk hangs.
    */
   void close() {
     synchronized (lock) {
@@ -98,7 +101,8 @@ final class StorageWriter {
   }
 
   /**
-   * Commits all queued operations. If the writer is closing, also closes the files and returns false.
+   * Commits all queued operations. If the writer is closing, also closes the files and returns
+   * false.
    */
   private boolean round() {
     List<Operation> taken;
@@ -143,7 +147,8 @@ final class StorageWriter {
   }
 
   /**
-   * Runs a step unless one has failed before. Policy: any failure, whether an I/O error or a bug, is permanent, because the state of the disk is then unknown.
+   * Runs a step unless one has failed before. Policy: any failure, whether an I/O error or a bug,
+   * is permanent, because the state of the disk is then unknown.
    */
   private void attempt(Step step) {
     if (failure != null) {
@@ -217,7 +222,9 @@ final class StorageWriter {
   }
 
   /**
-   * Prunes all blocks below the batch's decided block, and returns the prune mark that lets the chain restart at its height. The mark declares the previous height as the last decided one, and is written in the same frame as the block.
+   * Prunes all blocks below the batch's decided block, and returns the prune mark that lets the
+   * chain restart at its height. The mark declares the previous height as the last decided one, and
+   * is written in the same frame as the block.
    */
   private Item forgetBelow(WriteBatch batch) throws IOException {
     WriteBatch.DecidedRecord first = batch.decided().get(0);
@@ -274,7 +281,8 @@ final class StorageWriter {
   }
 
   /**
-   * Returns whether a repeated decision repairs its proof: the batch also supersedes the block's record, and the stored proof is unreadable.
+   * Returns whether a repeated decision repairs its proof: the batch also supersedes the block's
+   * record, and the stored proof is unreadable.
    */
   private boolean repairsProof(WriteBatch batch, WriteBatch.DecidedRecord decided)
       throws IOException {
@@ -302,7 +310,8 @@ final class StorageWriter {
   }
 
   /**
-   * Syncs the log and then writes the pending safety record. In this order, a safety record never refers to a block that a crash can lose.
+   * Syncs the log and then writes the pending safety record. In this order, a safety record never
+   * refers to a block that a crash can lose.
    */
   private void sync() throws IOException {
     log.force();

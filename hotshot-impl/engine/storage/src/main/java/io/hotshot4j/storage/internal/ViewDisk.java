@@ -28,9 +28,7 @@ public final class ViewDisk implements Disk {
   private @Nullable Path elsewhere;
   private @Nullable LocalDisk scratch;
 
-  /**
-   * Creates a view of an existing directory.
-   */
+  /** Creates a view of an existing directory. */
   public ViewDisk(Path directory) throws IOException {
     this.directory = directory;
     if (!Files.isDirectory(directory)) {
@@ -125,7 +123,8 @@ public final class ViewDisk implements Disk {
   }
 
   /**
-   * A file that is never modified: writes are dropped, and a truncation only changes the size that this object reports.
+   * A file that is never modified: writes are dropped, and a truncation only changes the size that
+   * this object reports.
    */
   private static final class Unchanged implements StorageFile {
     private final FileChannel channel;

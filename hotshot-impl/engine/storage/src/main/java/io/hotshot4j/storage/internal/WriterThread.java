@@ -6,15 +6,11 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs a storage's writes on a daemon thread, which sleeps while there is nothing to write.
- */
+/** Runs a storage's writes on a daemon thread, which sleeps while there is nothing to write. */
 final class WriterThread implements Writing {
   private static final NodeLog LOG = new NodeLog(WriterThread.class);
 
-  /**
-   * The time that closing waits for pending writes. A working disk never needs this long.
-   */
+  /** The time that closing waits for pending writes. A working disk never needs this long. */
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
   private final Duration timeout;
@@ -27,9 +23,7 @@ final class WriterThread implements Writing {
     this(CLOSE_TIMEOUT);
   }
 
-  /**
-   * Creates a writer thread with the given timeout for pending writes on closing.
-   */
+  /** Creates a writer thread with the given timeout for pending writes on closing. */
   WriterThread(Duration timeout) {
     this.timeout = timeout;
   }

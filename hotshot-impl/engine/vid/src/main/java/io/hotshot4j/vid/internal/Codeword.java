@@ -3,7 +3,8 @@ package io.hotshot4j.vid.internal;
 import io.hotshot4j.api.types.Bytes;
 
 /**
- * All shares of a payload in sequence: the payload, zero padding up to the end of the data shares, and the parity shares. Shares that lie entirely within the payload are not copied.
+ * All shares of a payload in sequence: the payload, zero padding up to the end of the data shares,
+ * and the parity shares. Shares that lie entirely within the payload are not copied.
  */
 public final class Codeword {
   private final Bytes payload;
@@ -21,7 +22,8 @@ public final class Codeword {
   }
 
   /**
-   * Returns {@code count} consecutive shares. They are copied only if they start within the payload's whole shares and extend beyond them.
+   * Returns {@code count} consecutive shares. They are copied only if they start within the
+   * payload's whole shares and extend beyond them.
    */
   public Bytes shares(int first, int count) {
     int length = count * shareLength;

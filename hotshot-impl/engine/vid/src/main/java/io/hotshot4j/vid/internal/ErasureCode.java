@@ -6,14 +6,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A systematic Reed-Solomon code. Share i holds the values at point i of polynomials whose degree is below the number of data shares, and whose values at the first points are the payload. The field is GF(2^8) for up to 256 shares, and GF(2^16) for more.
+ * A systematic Reed-Solomon code. Share i holds the values at point i of polynomials whose degree
+ * is below the number of data shares, and whose values at the first points are the payload. The
+ * field is GF(2^8) for up to 256 shares, and GF(2^16) for more.
  *
- * <p>A share consists of 8 or 16 consecutive bit planes of equal length: bit j of plane b is bit b of element j.
+ * <p>A share consists of 8 or 16 consecutive bit planes of equal length: bit j of plane b is bit b
+ * of element j.
  */
 public final class ErasureCode {
-  /**
-   * The maximum number of shares of a code.
-   */
+  /** The maximum number of shares of a code. */
   public static final int MAX_SHARES = 1 << 14;
 
   private static final int SMALL_FIELD_SHARES = 256;
@@ -84,7 +85,8 @@ public final class ErasureCode {
   }
 
   /**
-   * Recovers the data shares from the given shares, and returns them concatenated. If there are more shares than necessary, those with the lowest indexes are used.
+   * Recovers the data shares from the given shares, and returns them concatenated. If there are
+   * more shares than necessary, those with the lowest indexes are used.
    *
    * @param known shares by index, of equal length, and at least as many as there are data shares
    * @throws IllegalArgumentException if there are too few or their lengths are invalid
@@ -114,7 +116,9 @@ public final class ErasureCode {
   }
 
   /**
-   * Computes the missing data shares into {@code data}. Let P be the unknown polynomial, and L the polynomial whose zeros are exactly the points of the unused shares. The product PL is known everywhere, and at a zero of L its derivative is PL', which gives P there.
+   * Computes the missing data shares into {@code data}. Let P be the unknown polynomial, and L the
+   * polynomial whose zeros are exactly the points of the unused shares. The product PL is known
+   * everywhere, and at a zero of L its derivative is PL', which gives P there.
    */
   private void solve(TreeMap<Integer, Bytes> used, byte[] data, int length) {
     int k = logarithm(used.lastKey() + 1);

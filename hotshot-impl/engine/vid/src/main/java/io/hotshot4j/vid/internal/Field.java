@@ -43,9 +43,7 @@ final class Field {
     return bits;
   }
 
-  /**
-   * Returns the number of nonzero elements.
-   */
+  /** Returns the number of nonzero elements. */
   int order() {
     return (1 << bits) - 1;
   }
@@ -56,15 +54,14 @@ final class Field {
   }
 
   /**
-   * Returns the element whose discrete logarithm is the argument, which is between 0 and {@link #order}.
+   * Returns the element whose discrete logarithm is the argument, which is between 0 and {@link
+   * #order}.
    */
   int exponential(int logarithm) {
     return exponentials[logarithm % order()];
   }
 
-  /**
-   * Returns the discrete logarithm of a nonzero element.
-   */
+  /** Returns the discrete logarithm of a nonzero element. */
   int logarithm(int element) {
     return logarithms[element];
   }
@@ -97,7 +94,8 @@ final class Field {
   }
 
   /**
-   * Returns the nimber product of two elements of {@code bits} bits, recursively. With F = 2^(bits/2), F * F = F + F/2, and F times a smaller nimber is the ordinary product.
+   * Returns the nimber product of two elements of {@code bits} bits, recursively. With F =
+   * 2^(bits/2), F * F = F + F/2, and F times a smaller nimber is the ordinary product.
    */
   static int nimProduct(int a, int b, int bits) {
     if (bits == 1) {

@@ -1,7 +1,10 @@
 package io.hotshot4j.vid.internal;
 
 /**
- * Evaluates the erasure locator polynomial, which is zero at every point of a block except the known ones. The results are logarithms: of its value at a known point, and of its derivative at any other. The logarithm of a product of {@code x - e} is a sum of logarithms at {@code x XOR e}. That is a convolution, which the Walsh-Hadamard transform turns into a product.
+ * Evaluates the erasure locator polynomial, which is zero at every point of a block except the
+ * known ones. The results are logarithms: of its value at a known point, and of its derivative at
+ * any other. The logarithm of a product of {@code x - e} is a sum of logarithms at {@code x XOR e}.
+ * That is a convolution, which the Walsh-Hadamard transform turns into a product.
  */
 final class Locator {
   private Locator() {}

@@ -40,9 +40,7 @@ final class Multiplier {
     return sources;
   }
 
-  /**
-   * Returns the indexes of the input planes whose XOR is plane r of the product.
-   */
+  /** Returns the indexes of the input planes whose XOR is plane r of the product. */
   byte[] sources(int r) {
     return sources[r];
   }

@@ -8,7 +8,9 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * The work space of one encoding or decoding call: rows of field elements stored as bit planes, where plane b of a row holds bit b of all its elements. Rows that are zero are flagged, so that operations can skip them.
+ * The work space of one encoding or decoding call: rows of field elements stored as bit planes,
+ * where plane b of a row holds bit b of all its elements. Rows that are zero are flagged, so that
+ * operations can skip them.
  *
  * <p>A plane is an array of its own: only then does the JIT compiler turn the loops into vectors.
  */
@@ -22,7 +24,8 @@ final class Planes {
   private final boolean[] zero;
 
   /**
-   * Creates {@code rows} zero rows of {@code bits} planes each. A plane has {@code longs} longs, each of which holds one bit of 64 elements.
+   * Creates {@code rows} zero rows of {@code bits} planes each. A plane has {@code longs} longs,
+   * each of which holds one bit of 64 elements.
    */
   Planes(int rows, int bits, int longs) {
     this.bits = bits;
@@ -32,22 +35,22 @@ final class Planes {
     Arrays.fill(zero, true);
   }
 
-  /**
-   * Returns the length of a plane in longs.
-   */
+  /** Returns the length of a plane in longs. */
   int longs() {
     return longs;
   }
 
   /**
-   * Flags the rows from {@code from} up to but excluding {@code to} as zero. Their planes keep stale content until they are written.
+   * Flags the rows from {@code from} up to but excluding {@code to} as zero. Their planes keep
+   * stale content until they are written.
    */
   void clear(int from, int to) {
     Arrays.fill(zero, from, to, true);
   }
 
   /**
-   * Loads {@code count} bytes at offset {@code from} of each plane of a share into a row. The share's planes are consecutive, each of {@code planeLength} bytes.
+   * Loads {@code count} bytes at offset {@code from} of each plane of a share into a row. The
+   * share's planes are consecutive, each of {@code planeLength} bytes.
    */
   void load(int row, Bytes share, int planeLength, int from, int count) {
     ByteBuffer source = share.asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN);
@@ -72,7 +75,8 @@ final class Planes {
   }
 
   /**
-   * Stores a row as {@code count} bytes at offset {@code from} of each plane of the share that starts at {@code offset} in {@code target}.
+   * Stores a row as {@code count} bytes at offset {@code from} of each plane of the share that
+   * starts at {@code offset} in {@code target}.
    */
   void store(int row, byte[] target, int offset, int planeLength, int from, int count) {
     for (int b = 0; b < bits; b++) {

@@ -14,7 +14,8 @@ final class Transform {
   private final Multiplier[] factors;
 
   /**
-   * Creates a transform for the first {@code points} points of the field, which must be a power of two.
+   * Creates a transform for the first {@code points} points of the field, which must be a power of
+   * two.
    */
   Transform(Field field, int points) {
     this.field = field;
@@ -29,7 +30,8 @@ final class Transform {
   }
 
   /**
-   * Transforms coefficients to values in the block of 2^k points at {@code base}. Only the values from {@code from} up to but excluding {@code to} are computed.
+   * Transforms coefficients to values in the block of 2^k points at {@code base}. Only the values
+   * from {@code from} up to but excluding {@code to} are computed.
    */
   void forward(Planes rows, int base, int k, int from, int to) {
     if (k == 0 || from >= base + (1 << k) || to <= base) {
@@ -70,7 +72,8 @@ final class Transform {
   }
 
   /**
-   * Like {@link #inverse}, when only the first {@code values} rows of the block hold values, and the coefficients from that index on are zero.
+   * Like {@link #inverse}, when only the first {@code values} rows of the block hold values, and
+   * the coefficients from that index on are zero.
    */
   void inverse(Planes rows, int base, int k, int values) {
     inverse(rows, base, k, values, true);
@@ -124,7 +127,8 @@ final class Transform {
   }
 
   /**
-   * Replaces the 2^k coefficients of a polynomial with those of its formal derivative. In this basis, that takes only additions.
+   * Replaces the 2^k coefficients of a polynomial with those of its formal derivative. In this
+   * basis, that takes only additions.
    */
   static void derive(Planes rows, int k) {
     for (int i = 0; i < 1 << k; i++) {

@@ -4,9 +4,7 @@ package io.hotshot4j.vid.internal;
 final class Xor {
   private Xor() {}
 
-  /**
-   * XORs into {@code target} each array {@code arrays[first + index]} for the given indices.
-   */
+  /** XORs into {@code target} each array {@code arrays[first + index]} for the given indices. */
   static void all(long[] target, long[][] arrays, int first, byte[] indices, int length) {
     int i = 0;
     for (; indices.length - i >= 4; i += 4) {

@@ -14,7 +14,8 @@ public record CdnAddress(String host, int port) {
       Pattern.compile("(?i:tcp)://(?:\\[([0-9a-fA-F:.%a-z]+)]|([^\\[\\]:/@?#\\s]+)):(\\d{1,5})/?");
 
   /**
-   * Matches a URL that is safe to quote in an error: one with only a scheme, a host and a port. Any other part may be a secret.
+   * Matches a URL that is safe to quote in an error: one with only a scheme, a host and a port. Any
+   * other part may be a secret.
    */
   private static final Pattern WITHOUT_SECRETS = Pattern.compile("(?:[^/@?#]*:/+)?[^/@?#]*/?\\s*");
 

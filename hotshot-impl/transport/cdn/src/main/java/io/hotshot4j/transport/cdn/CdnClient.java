@@ -51,7 +51,9 @@ public final class CdnClient implements AutoCloseable {
   }
 
   /**
-   * Like {@link #connect(LocalNode, String)}, for a node that also has a mesh. A node that has run before starts without the server after 2 to 10 s, with its stored timing. It leaves the network for as long as the server reports that another process is using its key.
+   * Like {@link #connect(LocalNode, String)}, for a node that also has a mesh. A node that has run
+   * before starts without the server after 2 to 10 s, with its stored timing. It leaves the network
+   * for as long as the server reports that another process is using its key.
    *
    * @param withMesh opens the mesh, and combines it with the server's transport
    */
@@ -60,7 +62,9 @@ public final class CdnClient implements AutoCloseable {
   }
 
   /**
-   * Connects a node with explicit options, blocks until it may start, and returns the transport that {@code startup} opens. Unlike the other overloads, it also supports a node that has no genesis yet.
+   * Connects a node with explicit options, blocks until it may start, and returns the transport
+   * that {@code startup} opens. Unlike the other overloads, it also supports a node that has no
+   * genesis yet.
    */
   public static Transport connect(LocalNode node, CdnClientOptions options, CdnStartup startup) {
     CdnAddress server = options.address();

@@ -8,7 +8,8 @@ import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import java.util.Optional;
 
 /**
- * The settings of a {@link CdnClient}. Without a genesis, {@code hasRun} marks an observer; use {@code asObserver()} to set it.
+ * The settings of a {@link CdnClient}. Without a genesis, {@code hasRun} marks an observer; use
+ * {@code asObserver()} to set it.
  *
  * @param address the server's address
  * @param signer authenticates the node to the server; called on the client's thread, possibly while

@@ -22,18 +22,22 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
 /**
- * Logs a node's connection to the CDN server, and decides when the node may start. The node may not use a mesh, or run without the start signal, while the server reports that another process has the same key. Thread-safe.
+ * Logs a node's connection to the CDN server, and decides when the node may start. The node may not
+ * use a mesh, or run without the start signal, while the server reports that another process has
+ * the same key. Thread-safe.
  */
 final class CdnConnection implements CdnClientListener {
   private static final NodeLog LOG = new NodeLog(CdnConnection.class);
 
   /**
-   * The longest wait for the outcome of the first connection attempt. It exceeds the client's timeouts for one attempt, which do not cover a name lookup.
+   * The longest wait for the outcome of the first connection attempt. It exceeds the client's
+   * timeouts for one attempt, which do not cover a name lookup.
    */
   private static final Duration FIRST_ATTEMPT = Duration.ofSeconds(8);
 
   /**
-   * The additional wait after the first connection attempt, for the start signal or for a server that starts together with the node.
+   * The additional wait after the first connection attempt, for the start signal or for a server
+   * that starts together with the node.
    */
   private static final Duration GRACE = Duration.ofSeconds(2);
 
@@ -111,7 +115,10 @@ final class CdnConnection implements CdnClientListener {
   }
 
   /**
-   * Wraps a transport so that its start completes only after the server's start signal. A node that knows no peers receives nothing without the server. A member that is a quorum by itself, or a forced rejoin, must not mistake that silence for the network's answer, and both wait for the transport's start.
+   * Wraps a transport so that its start completes only after the server's start signal. A node that
+   * knows no peers receives nothing without the server. A member that is a quorum by itself, or a
+   * forced rejoin, must not mistake that silence for the network's answer, and both wait for the
+   * transport's start.
    */
   private Transport startingAfter(CompletionStage<?> signal, Transport transport) {
     signal.whenComplete(
@@ -157,7 +164,8 @@ final class CdnConnection implements CdnClientListener {
   }
 
   /**
-   * Allows the node to sign without the server's admission from now on, unless another process has its key. Returns whether it is allowed.
+   * Allows the node to sign without the server's admission from now on, unless another process has
+   * its key. Returns whether it is allowed.
    */
   synchronized boolean tryIndependence() {
     isIndependent = !keyInUse;

@@ -55,7 +55,8 @@ public record CdnConnectionLimits(int total, int perAddress, int handshakes) {
   }
 
   /**
-   * Returns these limits, reduced to fit the process's limit on open files, but always leaving 2 connections for each member.
+   * Returns these limits, reduced to fit the process's limit on open files, but always leaving 2
+   * connections for each member.
    */
   Admissions.Limits limits(int members, OpenFiles files) {
     if (total <= files.forServer()) {

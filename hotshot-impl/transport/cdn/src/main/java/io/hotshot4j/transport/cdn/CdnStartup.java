@@ -4,7 +4,8 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.transport.Transport;
 
 /**
- * The callbacks through which a node opens its transport and receives connection events in {@link CdnClient#connect(io.hotshot4j.api.LocalNode, CdnClientOptions, CdnStartup)}.
+ * The callbacks through which a node opens its transport and receives connection events in {@link
+ * CdnClient#connect(io.hotshot4j.api.LocalNode, CdnClientOptions, CdnStartup)}.
  */
 public interface CdnStartup extends CdnClientListener {
   /** Returns the node's transport, once it may start. Closing it must close the relay. */

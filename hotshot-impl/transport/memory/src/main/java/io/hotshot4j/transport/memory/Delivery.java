@@ -83,9 +83,7 @@ final class Delivery {
     }
   }
 
-  /**
-   * Stops delivery and discards the queue. No callback begins after this call.
-   */
+  /** Stops delivery and discards the queue. No callback begins after this call. */
   synchronized void stop() {
     closed = true;
     frames.clear();
@@ -93,9 +91,7 @@ final class Delivery {
     wake();
   }
 
-  /**
-   * Waits until the delivery thread has ended, unless called from a callback on that thread.
-   */
+  /** Waits until the delivery thread has ended, unless called from a callback on that thread. */
   void awaitEnd() {
     if (Thread.currentThread() == thread) {
       return;

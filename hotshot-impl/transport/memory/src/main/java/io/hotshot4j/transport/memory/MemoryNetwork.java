@@ -43,7 +43,8 @@ public final class MemoryNetwork {
   }
 
   /**
-   * Adds an endpoint and introduces it and the running ones to each other. Joins and leaves are serialized, so that all endpoints see them in the same order.
+   * Adds an endpoint and introduces it and the running ones to each other. Joins and leaves are
+   * serialized, so that all endpoints see them in the same order.
    */
   synchronized void join(MemoryEndpoint endpoint) {
     MemoryEndpoint other = running.putIfAbsent(endpoint.self(), endpoint);

@@ -100,9 +100,7 @@ public final class FallbackTransport implements ReportingTransport {
         : Optional.of(Path.SECOND).filter(any -> usesSecond);
   }
 
-  /**
-   * Starts both transports. Returns the first transport's stage, since the second may be down.
-   */
+  /** Starts both transports. Returns the first transport's stage, since the second may be down. */
   @Override
   public CompletionStage<@Nullable Void> start(Set<Topic> topics, InboundHandler handler) {
     Directory directory = first instanceof MeshTransport mesh ? mesh.directory() : Directory.NONE;
@@ -149,7 +147,8 @@ public final class FallbackTransport implements ReportingTransport {
   }
 
   /**
-   * Returns the first transport's limit. Frames that exceed the second transport's limit are sent only over the first.
+   * Returns the first transport's limit. Frames that exceed the second transport's limit are sent
+   * only over the first.
    */
   @Override
   public int maxFrameLength() {

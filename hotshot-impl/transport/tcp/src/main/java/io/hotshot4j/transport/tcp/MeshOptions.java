@@ -23,9 +23,7 @@ public final class MeshOptions {
   private final CryptoSuite crypto;
   private final Values values;
 
-  /**
-   * The option values, which are mutated only while a copy is being made.
-   */
+  /** The option values, which are mutated only while a copy is being made. */
   private static final class Values {
     Optional<String> host = Optional.empty();
     Optional<String> routeTo = Optional.empty();
@@ -77,7 +75,10 @@ public final class MeshOptions {
   }
 
   /**
-   * Sets the interface to listen on; {@code 0.0.0.0} means all. The default is the one that reaches {@link #withRouteTo}'s host, or else the {@linkplain #withPeers peers}, or else the one in the address file, or else loopback. The mesh rebinds when that interface changes, for example because a name resolves only after the start. A name given here may also resolve later.
+   * Sets the interface to listen on; {@code 0.0.0.0} means all. The default is the one that reaches
+   * {@link #withRouteTo}'s host, or else the {@linkplain #withPeers peers}, or else the one in the
+   * address file, or else loopback. The mesh rebinds when that interface changes, for example
+   * because a name resolves only after the start. A name given here may also resolve later.
    */
   public MeshOptions withHost(String host) {
     String checked = new PeerAddress(host, 1).host();

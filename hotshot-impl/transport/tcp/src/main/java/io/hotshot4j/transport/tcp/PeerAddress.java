@@ -14,9 +14,7 @@ public record PeerAddress(String host, int port) {
   private static final Pattern TEXT =
       Pattern.compile("(?:\\[([0-9A-Za-z:.%]+)]|([0-9A-Za-z._-]+)):(\\d{1,5})");
 
-  /**
-   * Matches text that is safe to quote in an error. Anything else may be a URL with a password.
-   */
+  /** Matches text that is safe to quote in an error. Anything else may be a URL with a password. */
   private static final Pattern WITHOUT_SECRETS = Pattern.compile("[\\w\\[\\]:./ -]{0,300}");
 
   /** Validates the host and the port. */

@@ -30,21 +30,26 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Runs {@link StateMachine#check} on requests against the decided state, to admit and prioritize them. No result affects the validity of a block. May be called on any thread except the replica thread.
+ * Runs {@link StateMachine#check} on requests against the decided state, to admit and prioritize
+ * them. No result affects the validity of a block. May be called on any thread except the replica
+ * thread.
  */
 public final class Admissions implements Screening, TimedBuilder {
   /**
-   * The time after which a waiting request that another node has forwarded is stale, and ranks behind new requests. A sender that limits its queueing delay never has one wait this long.
+   * The time after which a waiting request that another node has forwarded is stale, and ranks
+   * behind new requests. A sender that limits its queueing delay never has one wait this long.
    */
   private static final long STALE_NANOS = 30_000_000_000L;
 
   /**
-   * The time after which a waiting request of this node's own callers overtakes forwarded requests of the same priority.
+   * The time after which a waiting request of this node's own callers overtakes forwarded requests
+   * of the same priority.
    */
   private static final long LATE_NANOS = 15_000_000_000L;
 
   /**
-   * The number of heights for which an observation of a full block, or of this node's own draft, stays valid. After that, the node may no longer be the leader.
+   * The number of heights for which an observation of a full block, or of this node's own draft,
+   * stays valid. After that, the node may no longer be the leader.
    */
   private static final int FULL_BLOCKS = 256;
 
@@ -78,13 +83,12 @@ public final class Admissions implements Screening, TimedBuilder {
     private volatile boolean isCopy;
 
     /**
-     * The time at which this node, as a leader, first ranked the request for a block; 0 if it has not.
+     * The time at which this node, as a leader, first ranked the request for a block; 0 if it has
+     * not.
      */
     private long offeredNanos;
 
-    /**
-     * The {@code KeyChanges} round in which the request was last found able to run, or 0.
-     */
+    /** The {@code KeyChanges} round in which the request was last found able to run, or 0. */
     private int pendingRound;
 
     Standing(Envelope request) {
@@ -149,16 +153,15 @@ public final class Admissions implements Screening, TimedBuilder {
     return isChecking;
   }
 
-  /**
-   * Records whether the block that this node has just drafted is full.
-   */
+  /** Records whether the block that this node has just drafted is full. */
   void onDrafted(BlockHeight height, boolean isFull) {
     leadsBelow = height.value() + FULL_BLOCKS;
     fullBelow = isFull ? leadsBelow : 0;
   }
 
   /**
-   * Records whether another leader's block with calls seemed full. Ignored if this node has drafted a block recently.
+   * Records whether another leader's block with calls seemed full. Ignored if this node has drafted
+   * a block recently.
    */
   void onExecuted(BlockHeight height, boolean seemsFull) {
     if (height.value() >= leadsBelow) {
@@ -167,28 +170,29 @@ public final class Admissions implements Screening, TimedBuilder {
   }
 
   /**
-   * Returns whether blocks are currently considered full: the last recorded block was full, and is fewer than {@code FULL_BLOCKS} heights old.
+   * Returns whether blocks are currently considered full: the last recorded block was full, and is
+   * fewer than {@code FULL_BLOCKS} heights old.
    */
   public boolean areBlocksFull(BlockHeight applied) {
     return applied.value() < fullBelow;
   }
 
   /**
-   * Returns whether a client's calls have recently taken so long that this node, as a leader, proposes them separately from those of other clients.
+   * Returns whether a client's calls have recently taken so long that this node, as a leader,
+   * proposes them separately from those of other clients.
    */
   public boolean isHeavy(PublicKey client) {
     return heavyClients.test(client);
   }
 
-  /**
-   * Returns the result of the machine's check for each call. Throws if the backend fails.
-   */
+  /** Returns the result of the machine's check for each call. Throws if the backend fails. */
   public List<Admission> check(PublicKey client, List<Transaction> calls) {
     return check(client, calls, changes.newReadSet());
   }
 
   /**
-   * Returns the result of the machine's check for each call, and records the keys that the checks read in {@code reads}.
+   * Returns the result of the machine's check for each call, and records the keys that the checks
+   * read in {@code reads}.
    */
   public List<Admission> check(
       PublicKey client, List<Transaction> calls, KeyChanges.ReadSet reads) {
@@ -209,9 +213,7 @@ public final class Admissions implements Screening, TimedBuilder {
     return Collections.nCopies(calls.size(), Admission.accept());
   }
 
-  /**
-   * Returns the priority of a request: the lowest priority among its calls.
-   */
+  /** Returns the priority of a request: the lowest priority among its calls. */
   public static long priority(List<Admission> answers) {
     return answers.stream().mapToLong(Admission::priority).min().orElse(Long.MAX_VALUE);
   }
@@ -227,9 +229,7 @@ public final class Admissions implements Screening, TimedBuilder {
     return !answers.isEmpty() && answers.stream().noneMatch(Admission::isAccepted);
   }
 
-  /**
-   * Sets the priority with which this node includes a verified request in its blocks.
-   */
+  /** Sets the priority with which this node includes a verified request in its blocks. */
   public void prioritize(Envelope request, long priority) {
     Standing standing =
         isChecking && !request.calls().isEmpty() ? signatures.standing(request.encoded()) : null;
@@ -239,7 +239,8 @@ public final class Admissions implements Screening, TimedBuilder {
   }
 
   /**
-   * Returns the forwarded requests that pass the machine's check and have a valid signature. The check runs first, so that a refusal costs little.
+   * Returns the forwarded requests that pass the machine's check and have a valid signature. The
+   * check runs first, so that a refusal costs little.
    */
   @Override
   public List<Transaction> admitted(List<Transaction> forwarded) {
@@ -286,7 +287,9 @@ public final class Admissions implements Screening, TimedBuilder {
   }
 
   /**
-   * Sorts pending requests for a block: new requests first, then postponed and stale forwarded ones, each group by last known priority and age. Those with a refused call come last, because a request that skips a call ends its block.
+   * Sorts pending requests for a block: new requests first, then postponed and stale forwarded
+   * ones, each group by last known priority and age. Those with a refused call come last, because a
+   * request that skips a call ends its block.
    */
   List<Transaction> inOrder(
       List<Transaction> pending, long nowNanos, Predicate<Transaction> isNew) {
@@ -302,7 +305,9 @@ public final class Admissions implements Screening, TimedBuilder {
   }
 
   /**
-   * Returns why a pending request can no longer run, or empty. Skips {@code lookUp} if the request has not expired and cannot have run since the last look-up, because the pool asks about its whole backlog after each block. Runs on the application thread.
+   * Returns why a pending request can no longer run, or empty. Skips {@code lookUp} if the request
+   * has not expired and cannot have run since the last look-up, because the pool asks about its
+   * whole backlog after each block. Runs on the application thread.
    */
   public Optional<String> objectionToPending(
       Transaction pending, Supplier<Optional<String>> lookUp) {
@@ -321,7 +326,9 @@ public final class Admissions implements Screening, TimedBuilder {
   }
 
   /**
-   * Computes a request's sort key for {@code inOrder}. Stale forwarded requests are demoted and long-waiting local ones promoted, so that a peer that forwards more than the network can run does not delay all other calls.
+   * Computes a request's sort key for {@code inOrder}. Stale forwarded requests are demoted and
+   * long-waiting local ones promoted, so that a peer that forwards more than the network can run
+   * does not delay all other calls.
    */
   private Ranked rank(Transaction pending, long nowNanos, boolean isNew) {
     Standing standing = signatures.standing(pending);
@@ -340,7 +347,8 @@ public final class Admissions implements Screening, TimedBuilder {
   }
 
   /**
-   * Checks a call again and returns whether the machine now refuses it, in which case a leader must skip it. Also updates the request's priority.
+   * Checks a call again and returns whether the machine now refuses it, in which case a leader must
+   * skip it. Also updates the request's priority.
    */
   boolean refuses(Envelope request, int call) {
     if (!isChecking) {

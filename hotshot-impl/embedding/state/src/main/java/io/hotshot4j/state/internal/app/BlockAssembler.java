@@ -34,22 +34,23 @@ import java.util.stream.Stream;
 /** Chooses the requests and calls of this node's blocks. */
 final class BlockAssembler<R> {
   /**
-   * The maximum number of barriers (requests without calls) in a block. They come first, and cannot make the block fail.
+   * The maximum number of barriers (requests without calls) in a block. They come first, and cannot
+   * make the block fail.
    */
   static final int MAX_BARRIERS = 256;
 
   /**
-   * The maximum total weight of a block's requests. It limits the time to verify their signatures, which a voter spends before its budget for the block begins.
+   * The maximum total weight of a block's requests. It limits the time to verify their signatures,
+   * which a voter spends before its budget for the block begins.
    */
   static final int MAX_WEIGHT = Quarantine.MAX_REQUESTS + MAX_BARRIERS;
 
-  /**
-   * The time after which a leader that builds a block starts no further call.
-   */
+  /** The time after which a leader that builds a block starts no further call. */
   private static final long BUILD_NANOS = 200_000_000;
 
   /**
-   * The minimum time that a call may run before it is interrupted. A call is interrupted when the block is late, but not because of a mere JVM pause.
+   * The minimum time that a call may run before it is interrupted. A call is interrupted when the
+   * block is late, but not because of a mere JVM pause.
    */
   private static final long MIN_CALL_NANOS = 5_000_000_000L;
 
@@ -83,7 +84,8 @@ final class BlockAssembler<R> {
   }
 
   /**
-   * Builds a block: executes the pending requests of one quarantine group until the block is full or the time is up.
+   * Builds a block: executes the pending requests of one quarantine group until the block is full
+   * or the time is up.
    *
    * @param begin starts the block's execution from scratch, given the condition that interrupts it
    * @param entries offers the block's entry from L1
@@ -123,7 +125,8 @@ final class BlockAssembler<R> {
   }
 
   /**
-   * Estimates whether another leader's block was full, from its size and the time that its calls took on this node, and reports that to {@code admissions}.
+   * Estimates whether another leader's block was full, from its size and the time that its calls
+   * took on this node, and reports that to {@code admissions}.
    */
   void onExecuted(Slot slot, BlockRun<R> run, List<Envelope> requests, long nanos) {
     if (requests.stream().anyMatch(request -> !request.calls().isEmpty())) {
@@ -138,7 +141,8 @@ final class BlockAssembler<R> {
   }
 
   /**
-   * Returns whether the requests reach the count limit or exceed half of the byte limit. The engine offers only requests that fit, so a block of half the size may already lack space for more.
+   * Returns whether the requests reach the count limit or exceed half of the byte limit. The engine
+   * offers only requests that fit, so a block of half the size may already lack space for more.
    */
   private static boolean isLarge(List<Envelope> requests, int maxTransactions, int maxBytes) {
     return requests.size() >= Math.min(maxTransactions - 1, Quarantine.MAX_REQUESTS)
@@ -168,7 +172,8 @@ final class BlockAssembler<R> {
     BlockRun<R> run;
 
     /**
-     * The number of requests that still fit. The engine offers requests for a whole block, but the L1 entry takes a part of it.
+     * The number of requests that still fit. The engine offers requests for a whole block, but the
+     * L1 entry takes a part of it.
      */
     int transactionsLeft;
 
@@ -210,7 +215,8 @@ final class BlockAssembler<R> {
     }
 
     /**
-     * Executes an L1 entry and returns whether that succeeded. If not, the block continues as if it had no entry.
+     * Executes an L1 entry and returns whether that succeeded. If not, the block continues as if it
+     * had no entry.
      */
     private boolean delivers(L1Entry offered) {
       try {
@@ -233,7 +239,8 @@ final class BlockAssembler<R> {
     }
 
     /**
-     * Adds up to {@code limit} of the requests that fit and can run to the block, and returns their number.
+     * Adds up to {@code limit} of the requests that fit and can run to the block, and returns their
+     * number.
      */
     int take(List<Envelope> requests, int limit) {
       int count = 0;
@@ -246,7 +253,8 @@ final class BlockAssembler<R> {
     }
 
     /**
-     * Returns whether the block takes no more requests: its work limit or time is used up, or a request has skipped a call, which only the last request may do.
+     * Returns whether the block takes no more requests: its work limit or time is used up, or a
+     * request has skipped a call, which only the last request may do.
      */
     boolean isFull() {
       return !skipped.isEmpty() || run.isOverLimit() || isTimeUp(nanoTime.getAsLong());
@@ -287,7 +295,9 @@ final class BlockAssembler<R> {
     }
 
     /**
-     * Executes a request and returns whether it is included in the block. If a call fails on this node, the block is executed again with that call skipped; the call comes back later in a request of its own.
+     * Executes a request and returns whether it is included in the block. If a call fails on this
+     * node, the block is executed again with that call skipped; the call comes back later in a
+     * request of its own.
      */
     private boolean execute(Envelope request) {
       for (boolean isFirst = true; ; isFirst = false) {

@@ -5,7 +5,8 @@ import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.store.Versions;
 
 /**
- * Tracks the regime (state rules and machine version) of the decided state. The next regime is registered before the state advances, so the two change together, whatever fails before or after.
+ * Tracks the regime (state rules and machine version) of the decided state. The next regime is
+ * registered before the state advances, so the two change together, whatever fails before or after.
  */
 final class CurrentRegime {
   private record Step(Regime before, BlockHeight height, Regime after) {}
@@ -18,9 +19,7 @@ final class CurrentRegime {
     step = new Step(initial, versions.current().height(), initial);
   }
 
-  /**
-   * Returns the regime of the latest decided state. Thread-safe.
-   */
+  /** Returns the regime of the latest decided state. Thread-safe. */
   Regime get() {
     // Read the height first, so that the step is at least as recent.
     BlockHeight height = versions.current().height();
@@ -28,9 +27,7 @@ final class CurrentRegime {
     return height.equals(last.height()) ? last.after() : last.before();
   }
 
-  /**
-   * Registers the regime of the state that is about to be committed or restored.
-   */
+  /** Registers the regime of the state that is about to be committed or restored. */
   void expect(BlockHeight height, Regime next) {
     step = new Step(get(), height, next);
   }

@@ -21,16 +21,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Gives read access to the state and the request outcomes of the applied blocks. Thread-safe.
- */
+/** Gives read access to the state and the request outcomes of the applied blocks. Thread-safe. */
 public final class DecidedState<R> {
   private static final int REMEMBERED_RESULTS = 16_384;
 
   private final Versions versions;
 
   /**
-   * Recent results by request id, to answer retries. The references are soft, because results have an unknown size and must not fill the heap.
+   * Recent results by request id, to answer retries. The references are soft, because results have
+   * an unknown size and must not fill the heap.
    */
   private final Lru<Hash, SoftReference<Executed<R>>> results =
       new Lru<>(REMEMBERED_RESULTS, any -> 1);
@@ -58,16 +57,12 @@ public final class DecidedState<R> {
     return versions.current().millis();
   }
 
-  /**
-   * Returns the latest version of the state. It is not pinned, so its entries must not be read.
-   */
+  /** Returns the latest version of the state. It is not pinned, so its entries must not be read. */
   public Version version() {
     return versions.current();
   }
 
-  /**
-   * Returns the store of the state's versions, for the code that flushes them to the backend.
-   */
+  /** Returns the store of the state's versions, for the code that flushes them to the backend. */
   public Versions versions() {
     return versions;
   }
@@ -77,7 +72,8 @@ public final class DecidedState<R> {
   }
 
   /**
-   * Returns the given height or the height that was decided when this node started, whichever is greater. A read before the restart may have seen the latter.
+   * Returns the given height or the height that was decided when this node started, whichever is
+   * greater. A read before the restart may have seen the latter.
    */
   public BlockHeight notBeforeStart(BlockHeight height) {
     return decidedAtStart.isAfter(height) ? decidedAtStart : height;
@@ -94,7 +90,8 @@ public final class DecidedState<R> {
   }
 
   /**
-   * Runs a query on the version at the given applied height, or on the latest version if the height is empty.
+   * Runs a query on the version at the given applied height, or on the latest version if the height
+   * is empty.
    */
   public <T> T read(Optional<BlockHeight> height, Function<StateView, T> query) {
     try (Versions.Pin pin = versions.pin(height)) {
@@ -102,15 +99,14 @@ public final class DecidedState<R> {
     }
   }
 
-  /**
-   * Pins the version at the given applied height, or the latest version if the height is empty.
-   */
+  /** Pins the version at the given applied height, or the latest version if the height is empty. */
   public Versions.Pin pin(Optional<BlockHeight> height) {
     return versions.pin(height);
   }
 
   /**
-   * Returns whether and how a request has been executed in the latest state, and whether it has expired.
+   * Returns whether and how a request has been executed in the latest state, and whether it has
+   * expired.
    */
   public Trace<R> trace(Envelope request) {
     try (Versions.Pin pin = versions.pin()) {
@@ -124,7 +120,8 @@ public final class DecidedState<R> {
   }
 
   /**
-   * Caches the results of the requests that have exactly one call, because only those can be retried.
+   * Caches the results of the requests that have exactly one call, because only those can be
+   * retried.
    */
   void remember(List<Executed<R>> executed) {
     for (Executed<R> each : executed) {

@@ -14,7 +14,8 @@ final class Divergence {
   private Divergence() {}
 
   /**
-   * Executes a decided block and returns the resulting state. Throws a {@code DivergenceException} if this node rejects the block or computes another commitment than the header's.
+   * Executes a decided block and returns the resulting state. Throws a {@code DivergenceException}
+   * if this node rejects the block or computes another commitment than the header's.
    */
   static <R> Layer<R> check(Block block, LargeStack.Execution<Layer<R>> execution) {
     Layer<R> layer;

@@ -26,7 +26,8 @@ public final class GenesisCheck {
   }
 
   /**
-   * Returns the reason why a node with this state machine version must not start a new chain, or empty if it may. Such a node may still join an existing chain.
+   * Returns the reason why a node with this state machine version must not start a new chain, or
+   * empty if it may. Such a node may still join an existing chain.
    */
   public static Optional<String> objectionToFounding(Genesis genesis, int machineVersion) {
     return machineVersion > 1 && GenesisRules.of(genesis).machineVersion() == GenesisRules.UNNAMED
@@ -59,7 +60,8 @@ public final class GenesisCheck {
   }
 
   /**
-   * Records a mismatch if the state that this node computed for a proposed first block differs from the commitment in the block's header.
+   * Records a mismatch if the state that this node computed for a proposed first block differs from
+   * the commitment in the block's header.
    */
   void onExecuted(Block block, Hash computed) {
     if (isDeclared) {
@@ -76,7 +78,8 @@ public final class GenesisCheck {
   }
 
   /**
-   * Returns why this node's initial state may differ from the other members', if there is a sign of that. Always empty once the first block is applied.
+   * Returns why this node's initial state may differ from the other members', if there is a sign of
+   * that. Always empty once the first block is applied.
    */
   Optional<String> doubt(BlockHeight applied) {
     return applied.equals(BlockHeight.GENESIS) ? wrongVersion.or(() -> mismatch) : Optional.empty();

@@ -14,11 +14,14 @@ import io.hotshot4j.state.machine.StateMachine;
 import java.util.List;
 
 /**
- * Computes the initial state with the state machine's {@code genesis} method and stores it in parts, so that it need not fit in the heap. A stored state at height 0 is always recomputed after a restart, so a crash between two parts does no harm.
+ * Computes the initial state with the state machine's {@code genesis} method and stores it in
+ * parts, so that it need not fit in the heap. A stored state at height 0 is always recomputed after
+ * a restart, so a crash between two parts does no harm.
  */
 final class InitialState {
   /**
-   * The bytes of writes after which a part of the initial state is stored. A part takes about 10 times its size on the heap while it is stored.
+   * The bytes of writes after which a part of the initial state is stored. A part takes about 10
+   * times its size on the heap while it is stored.
    */
   static final long PART_BYTES = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 64);
 

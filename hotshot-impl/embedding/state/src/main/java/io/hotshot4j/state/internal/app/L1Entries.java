@@ -27,7 +27,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the entries (signed batches of L1 messages) for this node's blocks, and delays messages whose blocks fail to be decided. L1 messages never expire, so they could otherwise halt the network. This affects no block's validity.
+ * Chooses the entries (signed batches of L1 messages) for this node's blocks, and delays messages
+ * whose blocks fail to be decided. L1 messages never expire, so they could otherwise halt the
+ * network. This affects no block's validity.
  */
 public final class L1Entries {
   private static final NodeLog LOG = new NodeLog(L1Entries.class);
@@ -35,7 +37,8 @@ public final class L1Entries {
   private static final int MAX_DOUBLINGS = 5;
 
   /**
-   * The number of failures of this node's blocks with L1 messages at which an error is logged. A block or two may fail for other reasons.
+   * The number of failures of this node's blocks with L1 messages at which an error is logged. A
+   * block or two may fail for other reasons.
    */
   private static final int FAILURES_TO_ALERT = 3;
 
@@ -47,12 +50,14 @@ public final class L1Entries {
   private volatile boolean hasThirdRules;
 
   /**
-   * The indexes of the undelivered L1 messages that a quorum has agreed to mark as failed without executing them.
+   * The indexes of the undelivered L1 messages that a quorum has agreed to mark as failed without
+   * executing them.
    */
   private volatile List<Long> skips = List.of();
 
   /**
-   * The indexes of the undelivered L1 messages that this node's operator has agreed to mark as failed without executing them.
+   * The indexes of the undelivered L1 messages that this node's operator has agreed to mark as
+   * failed without executing them.
    */
   private final NavigableSet<Long> consents = new ConcurrentSkipListSet<>();
 
@@ -75,9 +80,7 @@ public final class L1Entries {
     L1Step.requireCapacity(genesis, new L1Step.Size(1, bytes), HotShotException::new);
   }
 
-  /**
-   * Sets the source of L1 entries. Call it before the node starts.
-   */
+  /** Sets the source of L1 entries. Call it before the node starts. */
   public void follow(L1Source entries) {
     source = entries;
   }
@@ -104,7 +107,9 @@ public final class L1Entries {
   }
 
   /**
-   * Records the operator's consent to mark an L1 message as failed, unless the message is already delivered. The message must be in a batch that a quorum has signed, so that the index can never refer to another message. Thread-safe.
+   * Records the operator's consent to mark an L1 message as failed, unless the message is already
+   * delivered. The message must be in a batch that a quorum has signed, so that the index can never
+   * refer to another message. Thread-safe.
    */
   public void consentToFail(long index, Committee members) {
     source.entry(position, members).ifPresent(this::onCertified);
@@ -133,7 +138,8 @@ public final class L1Entries {
   }
 
   /**
-   * Returns whether a stuck batch of L1 messages can now be proposed, because a quorum of operators has agreed to skip a message and nothing else blocks the batch. Thread-safe.
+   * Returns whether a stuck batch of L1 messages can now be proposed, because a quorum of operators
+   * has agreed to skip a message and nothing else blocks the batch. Thread-safe.
    */
   public boolean isFreed(Supplier<Committee> members) {
     return !skips.isEmpty()
@@ -143,7 +149,8 @@ public final class L1Entries {
   }
 
   /**
-   * Returns whether this node has failed to deliver L1 messages, or its operator has consented to skip one. Any decided block may then complete a quorum for a skip that matters here.
+   * Returns whether this node has failed to deliver L1 messages, or its operator has consented to
+   * skip one. Any decided block may then complete a quorum for a skip that matters here.
    */
   boolean awaitsOperators() {
     return ownFailures > 0 || !consents.isEmpty();
@@ -162,7 +169,8 @@ public final class L1Entries {
   }
 
   /**
-   * Reloads the L1 position and the skipped messages from the applied state. Call it whenever they or the state rules may have changed.
+   * Reloads the L1 position and the skipped messages from the applied state. Call it whenever they
+   * or the state rules may have changed.
    */
   void onDecided(Trie state, Regime regime) {
     hasFirstRules = regime.rules() == 1;
@@ -219,14 +227,16 @@ public final class L1Entries {
   }
 
   /**
-   * Returns whether a block with the pending L1 messages has failed. If so, the messages are not proposed in the same block as client calls.
+   * Returns whether a block with the pending L1 messages has failed. If so, the messages are not
+   * proposed in the same block as client calls.
    */
   boolean areSuspect() {
     return failedHeight > 0;
   }
 
   /**
-   * Records that a block with L1 messages was not decided. Proposing messages pauses only if the block was this node's own and had no requests, so a faulty leader cannot censor messages.
+   * Records that a block with L1 messages was not decided. Proposing messages pauses only if the
+   * block was this node's own and had no requests, so a faulty leader cannot censor messages.
    */
   void onFailed(Attempt block) {
     failedHeight = block.slot().height().value();
@@ -244,7 +254,8 @@ public final class L1Entries {
   }
 
   /**
-   * Pauses proposing L1 messages and alerts the operator, because this node's JVM failed to execute the message with this index.
+   * Pauses proposing L1 messages and alerts the operator, because this node's JVM failed to execute
+   * the message with this index.
    */
   void onNoOutcome(long index, JvmFailure failure) {
     onUndeliverable(

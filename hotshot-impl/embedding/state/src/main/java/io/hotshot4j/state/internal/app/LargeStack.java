@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  */
 final class LargeStack {
   /**
-   * The stack size of the thread that repeats an execution. This reserves address space; only the used part takes memory.
+   * The stack size of the thread that repeats an execution. This reserves address space; only the
+   * used part takes memory.
    */
   private static final long BYTES = 512 << 20;
 

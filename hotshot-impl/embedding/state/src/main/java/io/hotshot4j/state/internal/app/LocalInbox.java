@@ -47,7 +47,8 @@ public final class LocalInbox implements L1Source {
   }
 
   /**
-   * Returns a signed batch of the messages after the parent's position, or empty if there are none. Each message has a simulated L1 block of its own, numbered from 1, with timestamp 0.
+   * Returns a signed batch of the messages after the parent's position, or empty if there are none.
+   * Each message has a simulated L1 block of its own, numbered from 1, with timestamp 0.
    */
   @Override
   public synchronized Optional<L1Entry> entry(Optional<L1Position> parent, Committee committee) {

@@ -23,7 +23,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Isolates the requests whose blocks fail to be decided, and eventually stops proposing them. One such request could otherwise halt the network: without decisions, block time stands still and nothing expires. This affects no block's validity.
+ * Isolates the requests whose blocks fail to be decided, and eventually stops proposing them. One
+ * such request could otherwise halt the network: without decisions, block time stands still and
+ * nothing expires. This affects no block's validity.
  *
  * <p>Any leader's failed block halves the groups in which its requests are proposed. Only this
  * node's own failed block excludes a call, so a faulty leader cannot censor one.
@@ -33,17 +35,20 @@ final class Quarantine {
   private static final int CAPACITY = 32_768;
 
   /**
-   * The maximum number of requests with calls in a proposed block. Voters, unlike the leader, must verify the requests' signatures within their time budget.
+   * The maximum number of requests with calls in a proposed block. Voters, unlike the leader, must
+   * verify the requests' signatures within their time budget.
    */
   static final int MAX_REQUESTS = 1024;
 
   /**
-   * After this many failed blocks, this node proposes neither calls nor L1 messages until a block is decided.
+   * After this many failed blocks, this node proposes neither calls nor L1 messages until a block
+   * is decided.
    */
   private static final int MAX_FAILED_BLOCKS = 2;
 
   /**
-   * The number of failed trials (this node's blocks with only one suspect call) after which the call is excluded. One is enough if a cause is known.
+   * The number of failed trials (this node's blocks with only one suspect call) after which the
+   * call is excluded. One is enough if a cause is known.
    */
   private static final int TRIALS = 3;
 
@@ -51,13 +56,12 @@ final class Quarantine {
   private static final long HEAVY_NANOS = 30_000_000_000L;
 
   /**
-   * The step between the indexes of the calls that successive trials pick from a request. It is a prime above the size of any batch, so that trials reach all calls and are spread out.
+   * The step between the indexes of the calls that successive trials pick from a request. It is a
+   * prime above the size of any batch, so that trials reach all calls and are spread out.
    */
   private static final long STRIDE = 7919;
 
-  /**
-   * The classes of pending requests, which take turns at filling this node's blocks.
-   */
+  /** The classes of pending requests, which take turns at filling this node's blocks. */
   private enum Lane {
     FRESH,
     SUSPECT,
@@ -83,14 +87,16 @@ final class Quarantine {
     long turn;
 
     /**
-     * The index of the call that last failed as the only call of a block. {@code leaders} holds the leaders that proposed such a block.
+     * The index of the call that last failed as the only call of a block. {@code leaders} holds the
+     * leaders that proposed such a block.
      */
     int loneCall;
 
     final Set<PublicKey> leaders = new HashSet<>();
 
     /**
-     * Whether too few leaders have proposed {@code loneCall} to include an honest one, so that voters do not yet give it the longer time budget.
+     * Whether too few leaders have proposed {@code loneCall} to include an honest one, so that
+     * voters do not yet give it the longer time budget.
      */
     boolean isUnproven;
 
@@ -163,7 +169,8 @@ final class Quarantine {
   }
 
   /**
-   * Returns whether a client has slowed down or failed a block of this node in the last 30 s. Thread-safe.
+   * Returns whether a client has slowed down or failed a block of this node in the last 30 s.
+   * Thread-safe.
    */
   boolean isHeavy(PublicKey client) {
     Long since = heavySince.get(client);
@@ -176,7 +183,8 @@ final class Quarantine {
   }
 
   /**
-   * Returns the indexes of the request's calls to skip: the excluded ones, or all but one if failures have restricted the request to a block of its own.
+   * Returns the indexes of the request's calls to skip: the excluded ones, or all but one if
+   * failures have restricted the request to a block of its own.
    */
   BitSet skips(Envelope request) {
     BitSet skips = new BitSet();
@@ -196,7 +204,9 @@ final class Quarantine {
   }
 
   /**
-   * Returns whether a block retries a call that has failed as the only call of a block, its leader has not proposed that call before, and the call's leaders so far, with this one, have enough stake to include an honest member.
+   * Returns whether a block retries a call that has failed as the only call of a block, its leader
+   * has not proposed that call before, and the call's leaders so far, with this one, have enough
+   * stake to include an honest member.
    */
   boolean hasHonestLeader(Attempt block) {
     Standing standing = block.isLoneCall() ? standings.get(block.requests().get(0).id()) : null;
@@ -223,7 +233,8 @@ final class Quarantine {
   // ---------------------------------------------------------------- what has happened
 
   /**
-   * Records that this node is building or voting on a block for this slot. The previous attempt counts as failed unless the new block has a greater height.
+   * Records that this node is building or voting on a block for this slot. The previous attempt
+   * counts as failed unless the new block has a greater height.
    */
   void onProposing(Slot slot) {
     Attempt before = latest;
@@ -243,14 +254,16 @@ final class Quarantine {
   }
 
   /**
-   * Records that a group's lane has had its turn. This applies even if none of its requests could run, since trying them may have taken all the time for the block.
+   * Records that a group's lane has had its turn. This applies even if none of its requests could
+   * run, since trying them may have taken all the time for the block.
    */
   void onTurn(Group tried) {
     lastTurnOfLane[tried.lane().ordinal()] = ++turns;
   }
 
   /**
-   * Records that this node executes, without voting, a block that it did not build. The previous attempt counts as failed if this block replaces it at the same height.
+   * Records that this node executes, without voting, a block that it did not build. The previous
+   * attempt counts as failed if this block replaces it at the same height.
    */
   void onExecuting(Slot slot) {
     Attempt before = latest;
@@ -307,7 +320,8 @@ final class Quarantine {
   }
 
   /**
-   * Excludes a call from this node's future proposals, because this node cannot execute it or get it decided.
+   * Excludes a call from this node's future proposals, because this node cannot execute it or get
+   * it decided.
    */
   void exclude(Envelope request, int call, String cause, @Nullable Throwable failure) {
     standing(request).excluded.set(call);
@@ -318,7 +332,8 @@ final class Quarantine {
   }
 
   /**
-   * Marks a client as heavy for 30 s, during which its requests share no block with those of ordinary clients.
+   * Marks a client as heavy for 30 s, during which its requests share no block with those of
+   * ordinary clients.
    */
   void onHeavy(PublicKey client) {
     heavySince.put(client, nanoTime.getAsLong());

@@ -23,7 +23,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Keeps a node that signs for L1 running after the network has switched to a version that the node lacks, because L1 contracts may need its signature on the end of its epoch. The node then skips the decided blocks and votes for none. The blocks stay in the log, and a restart with the new version executes them.
+ * Keeps a node that signs for L1 running after the network has switched to a version that the node
+ * lacks, because L1 contracts may need its signature on the end of its epoch. The node then skips
+ * the decided blocks and votes for none. The blocks stay in the log, and a restart with the new
+ * version executes them.
  */
 public final class SettlingApplication extends ForwardingApplication
     implements StreamingSnapshotApplication {

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** Decodes requests and verifies each signature once, for the pool and the block. Any thread. */
 public final class Signatures {
   /**
-   * The number of verified requests to cache, which takes about 33 MB. It exceeds the sum of a node's own requests, the forwarded ones and those of a few blocks.
+   * The number of verified requests to cache, which takes about 33 MB. It exceeds the sum of a
+   * node's own requests, the forwarded ones and those of a few blocks.
    */
   static final int REMEMBERED = 163_840;
 
@@ -75,7 +76,8 @@ public final class Signatures {
   }
 
   /**
-   * Verifies a batch of requests, waits for those that another thread is already verifying, and returns whether all are signed. A voter may have to wait for a batch, so it must be short.
+   * Verifies a batch of requests, waits for those that another thread is already verifying, and
+   * returns whether all are signed. A voter may have to wait for a batch, so it must be short.
    */
   private boolean verifyBatch(List<Envelope> requests) {
     CompletableFuture<Void> done = new CompletableFuture<>();
@@ -122,7 +124,8 @@ public final class Signatures {
   }
 
   /**
-   * Returns the cached summary of a request whose signature has been verified, or null if the request is not in the cache.
+   * Returns the cached summary of a request whose signature has been verified, or null if the
+   * request is not in the cache.
    */
   @Nullable Standing standing(Transaction request) {
     return valid.get(request.hash());

@@ -40,7 +40,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds and executes undecided blocks, each only once, and keeps the resulting states (layers) until a block is decided.
+ * Builds and executes undecided blocks, each only once, and keeps the resulting states (layers)
+ * until a block is decided.
  */
 final class Speculation<R> {
   /** Begins the execution of a block on its parent's state. */

@@ -74,7 +74,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private static final NodeLog LOG = new NodeLog(StateApplication.class);
 
   /**
-   * Validation waits while more than this many decided blocks are unapplied, so that speculative states do not pile up.
+   * Validation waits while more than this many decided blocks are unapplied, so that speculative
+   * states do not pile up.
    */
   static final int MAX_UNAPPLIED = 8;
 
@@ -165,14 +166,17 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   }
 
   /**
-   * Computes and stores the initial state if the stored state is at height 0. If this is not called, the node does it at startup when necessary.
+   * Computes and stores the initial state if the stored state is at height 0. If this is not
+   * called, the node does it at startup when necessary.
    */
   public void initialize() {
     initial.create();
   }
 
   /**
-   * Declares that the network uses the Members extension, which shares block headers with this application and alone changes the members. The function extracts this application's data from a header. Call it before the node starts.
+   * Declares that the network uses the Members extension, which shares block headers with this
+   * application and alone changes the members. The function extracts this application's data from a
+   * header. Call it before the node starts.
    */
   public void readHeadersWith(Function<BlockHeader, Bytes> ownData) {
     this.ownData = ownData;
@@ -180,7 +184,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   }
 
   /**
-   * Enables the receipt log with this size limit in bytes, and sets a listener for new receipts. Call it before the node starts.
+   * Enables the receipt log with this size limit in bytes, and sets a listener for new receipts.
+   * Call it before the node starts.
    */
   public void keepReceipts(long bytes, Runnable listener) {
     receipts.open(bytes, listener);
@@ -218,7 +223,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   }
 
   /**
-   * Returns whether this node's state machine implements the version of the next upgrade. Thread-safe.
+   * Returns whether this node's state machine implements the version of the next upgrade.
+   * Thread-safe.
    */
   public boolean implementsNext(Regime current) {
     return current.next().machineVersion() <= machine.machineVersion();
@@ -337,7 +343,9 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   }
 
   /**
-   * Returns why a transaction must not enter the pool, if it is malformed, wrongly signed, expired or expires too far ahead. Does not call the state machine's {@code check}, whose refusals are not permanent.
+   * Returns why a transaction must not enter the pool, if it is malformed, wrongly signed, expired
+   * or expires too far ahead. Does not call the state machine's {@code check}, whose refusals are
+   * not permanent.
    */
   @Override
   public Optional<String> objectionTo(Transaction transaction) {

@@ -26,7 +26,8 @@ public final class Switches {
   private static final NodeLog LOG = new NodeLog(Switches.class);
 
   /**
-   * The number of leader rotations between this node's attempts to propose the switch. A member may consent and then not vote, so most of a leader's turns must stay free for calls.
+   * The number of leader rotations between this node's attempts to propose the switch. A member may
+   * consent and then not vote, so most of a leader's turns must stay free for calls.
    */
   private static final long ROUNDS_BETWEEN_ATTEMPTS = 4;
 
@@ -42,14 +43,16 @@ public final class Switches {
   Switches() {}
 
   /**
-   * Makes switches wait while signatures on an epoch's end are still being collected. A switch would stop departing members that run release 4 before they have signed.
+   * Makes switches wait while signatures on an epoch's end are still being collected. A switch
+   * would stop departing members that run release 4 before they have signed.
    */
   public void awaitEnds(EndSigning signing) {
     ends = signing;
   }
 
   /**
-   * Returns whether signatures on an epoch's end are still being collected. Until then, this node must neither submit declarations (such as approvals) nor propose a switch.
+   * Returns whether signatures on an epoch's end are still being collected. Until then, this node
+   * must neither submit declarations (such as approvals) nor propose a switch.
    */
   public boolean mustWait() {
     return ends.isCollecting();
@@ -71,7 +74,8 @@ public final class Switches {
   }
 
   /**
-   * Returns the number of operations applied since the node's start that the current state rules tolerate and later rules would refuse.
+   * Returns the number of operations applied since the node's start that the current state rules
+   * tolerate and later rules would refuse.
    */
   public long tolerated() {
     return tolerated.get();
@@ -112,7 +116,8 @@ public final class Switches {
   }
 
   /**
-   * Updates the status of the switch and the migration from a decided block, and logs the block's operations that later rules would refuse. Called before the block's state is stored.
+   * Updates the status of the switch and the migration from a decided block, and logs the block's
+   * operations that later rules would refuse. Called before the block's state is stored.
    */
   void onDecided(Layer<?> layer) {
     BlockHeight height = layer.slot().height();
@@ -124,7 +129,8 @@ public final class Switches {
   }
 
   /**
-   * Counts operations that later rules would refuse, and logs a warning whenever the count of their kind reaches the next power of two.
+   * Counts operations that later rules would refuse, and logs a warning whenever the count of their
+   * kind reaches the next power of two.
    */
   private void report(Refusal what, long times, BlockHeight height) {
     tolerated.addAndGet(times);

@@ -16,19 +16,23 @@ import java.util.function.Supplier;
  */
 final class ValidationBudget {
   /**
-   * The longest time that a view waits for members that validate more slowly than this one, before doubling for failed views. It is short because the view timeout already covers most of the difference between members that vote.
+   * The longest time that a view waits for members that validate more slowly than this one, before
+   * doubling for failed views. It is short because the view timeout already covers most of the
+   * difference between members that vote.
    */
   static final Duration SPREAD = Duration.ofMillis(200);
 
   /**
-   * The time budget when no view has failed. It covers the 200 ms in which a leader adds calls, one more call with the default work limit, and a margin.
+   * The time budget when no view has failed. It covers the 200 ms in which a leader adds calls, one
+   * more call with the default work limit, and a margin.
    */
   private static final long BASE_NANOS = 600_000_000;
 
   private static final int MAX_DOUBLINGS = 12;
 
   /**
-   * The factor by which the budget grows for a block's only call, if an honest leader has finished that call within its time to build a block.
+   * The factor by which the budget grows for a block's only call, if an honest leader has finished
+   * that call within its time to build a block.
    */
   private static final int PROVEN_CALL_FACTOR = 32;
 
@@ -62,7 +66,8 @@ final class ValidationBudget {
   }
 
   /**
-   * Throws if the time budget is used up before the request with this index. The first {@code MAX_BARRIERS + 1} requests are exempt, so an honest block without calls never times out.
+   * Throws if the time budget is used up before the request with this index. The first {@code
+   * MAX_BARRIERS + 1} requests are exempt, so an honest block without calls never times out.
    */
   void beforeRequest(int index) {
     if (index > BlockAssembler.MAX_BARRIERS) {
@@ -96,7 +101,8 @@ final class ValidationBudget {
   }
 
   /**
-   * Throws if the call that has just ended exceeded the time budget. A call that does not touch the store cannot be interrupted, so it may end late.
+   * Throws if the call that has just ended exceeded the time budget. A call that does not touch the
+   * store cannot be interrupted, so it may end late.
    */
   private void afterCall() {
     if (isInCall) {

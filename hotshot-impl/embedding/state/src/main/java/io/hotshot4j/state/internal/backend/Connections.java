@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Connections {
   /**
-   * The class names of the drivers' own connections, which identify a connection as unpooled. Pools wrap or extend these classes.
+   * The class names of the drivers' own connections, which identify a connection as unpooled. Pools
+   * wrap or extend these classes.
    */
   private static final Set<String> UNPOOLED =
       Set.of(
@@ -42,7 +43,8 @@ final class Connections {
   private final Deque<Connection> idle = new ArrayDeque<>();
 
   /**
-   * Limits the number of concurrent calls. It has one permit until the type of the database is known.
+   * Limits the number of concurrent calls. It has one permit until the type of the database is
+   * known.
    */
   private final Semaphore turns = new Semaphore(1, true);
 
@@ -80,7 +82,9 @@ final class Connections {
   }
 
   /**
-   * Opens a connection, with the watchdog's timeout if opening may hang. A pool needs no watchdog, because it has its own timeout and must be quick, nor does an embedded database, which has no handshake.
+   * Opens a connection, with the watchdog's timeout if opening may hang. A pool needs no watchdog,
+   * because it has its own timeout and must be quick, nor does an embedded database, which has no
+   * handshake.
    */
   private Connection open() throws SQLException, InterruptedException {
     Dialect dialect = identified;
@@ -166,7 +170,8 @@ final class Connections {
   }
 
   /**
-   * Closes the idle connections and rejects further calls. A connection in use is closed when its call ends, without a commit.
+   * Closes the idle connections and rejects further calls. A connection in use is closed when its
+   * call ends, without a commit.
    */
   synchronized void close() {
     closed = true;

@@ -12,26 +12,27 @@ import java.util.stream.Stream;
 /** The differences between the supported databases. */
 enum Dialect {
   /**
-   * SQLite. Ids have the type INTEGER, because such a key is the row id and needs no separate index.
+   * SQLite. Ids have the type INTEGER, because such a key is the row id and needs no separate
+   * index.
    */
   SQLITE("org.xerial:sqlite-jdbc", "INTEGER", "BLOB", 10_000),
 
-  /**
-   * H2. Each DELETE removes few rows, because H2 holds them on the heap.
-   */
+  /** H2. Each DELETE removes few rows, because H2 holds them on the heap. */
   H2("com.h2database:h2", "BIGINT", "VARBINARY", 16),
 
   POSTGRESQL("org.postgresql:postgresql", "BIGINT", "BYTEA", 1_000);
 
   /**
-   * The time after which PostgreSQL ends an idle transaction. A broken connection keeps the head row locked for this long.
+   * The time after which PostgreSQL ends an idle transaction. A broken connection keeps the head
+   * row locked for this long.
    */
   static final int IDLE_SECONDS = 30;
 
   private static final int MIN_STATEMENT_SECONDS = 55;
 
   /**
-   * The maximum number of connections to SQLite in WAL mode, opened on demand. There are enough that the application thread does not queue behind admission checks.
+   * The maximum number of connections to SQLite in WAL mode, opened on demand. There are enough
+   * that the application thread does not queue behind admission checks.
    */
   private static final int WAL_CONNECTIONS = 12;
 
@@ -48,7 +49,9 @@ enum Dialect {
   }
 
   /**
-   * On PostgreSQL, disables sequential scans and sets timeouts until the transaction ends. A plan cached while the table was small must not scan it, and a working server must cancel a slow statement before the client considers the server unreachable.
+   * On PostgreSQL, disables sequential scans and sets timeouts until the transaction ends. A plan
+   * cached while the table was small must not scan it, and a working server must cancel a slow
+   * statement before the client considers the server unreachable.
    */
   void beforeWrite(Connection connection) throws SQLException {
     if (this == POSTGRESQL) {
@@ -91,7 +94,9 @@ enum Dialect {
   }
 
   /**
-   * Returns whether a crash can leave a partial transaction on disk. That applies to an H2 file with a nonzero WRITE_DELAY, whose background writer can save a table without the matching undo log.
+   * Returns whether a crash can leave a partial transaction on disk. That applies to an H2 file
+   * with a nonzero WRITE_DELAY, whose background writer can save a table without the matching undo
+   * log.
    */
   boolean savesPartialTransactions(Connection connection) throws SQLException {
     if (this != H2) {

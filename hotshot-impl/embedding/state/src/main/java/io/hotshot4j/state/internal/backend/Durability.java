@@ -7,14 +7,16 @@ import java.util.List;
 /** Makes one transaction survive a power failure, if the database's settings allow it. */
 final class Durability {
   /**
-   * PostgreSQL statement that enables a synchronous commit for this transaction if {@code synchronous_commit} is off. All other values already flush the commit on the server itself.
+   * PostgreSQL statement that enables a synchronous commit for this transaction if {@code
+   * synchronous_commit} is off. All other values already flush the commit on the server itself.
    */
   private static final String FLUSH =
       "SELECT set_config('synchronous_commit', 'local', true)"
           + " WHERE current_setting('synchronous_commit') = 'off'";
 
   /**
-   * PostgreSQL query that returns a row if a commit survives a crash or a failover. It rules out unlogged tables, which a crash empties, and asynchronous standbys, which may lack the commit.
+   * PostgreSQL query that returns a row if a commit survives a crash or a failover. It rules out
+   * unlogged tables, which a crash empties, and asynchronous standbys, which may lack the commit.
    */
   private static final String IS_SAFE =
       """
@@ -31,7 +33,8 @@ final class Durability {
   private Durability() {}
 
   /**
-   * Asks the database to sync this transaction's commit to disk, and returns whether the commit will be durable. Call it before the transaction's first change.
+   * Asks the database to sync this transaction's commit to disk, and returns whether the commit
+   * will be durable. Call it before the transaction's first change.
    */
   static boolean request(Loan loan, String tablePrefix) throws SQLException {
     return switch (loan.dialect()) {
@@ -45,7 +48,10 @@ final class Durability {
   }
 
   /**
-   * Sets {@code synchronous = EXTRA} for this SQLite transaction, and returns whether it will be durable. Returns false for a database without syncs or a journal on disk, because any later write, also by the host application, can damage it. Unlike FULL, EXTRA syncs the deletion of a rollback journal, which is the commit.
+   * Sets {@code synchronous = EXTRA} for this SQLite transaction, and returns whether it will be
+   * durable. Returns false for a database without syncs or a journal on disk, because any later
+   * write, also by the host application, can damage it. Unlike FULL, EXTRA syncs the deletion of a
+   * rollback journal, which is the commit.
    */
   private static boolean ofSqlite(Loan loan) throws SQLException {
     Connection connection = loan.connection();
@@ -73,7 +79,8 @@ final class Durability {
   }
 
   /**
-   * Tries to checkpoint SQLite's write-ahead log into the main file, so that the only copy of the state also survives the loss of the -wal file.
+   * Tries to checkpoint SQLite's write-ahead log into the main file, so that the only copy of the
+   * state also survives the loss of the -wal file.
    */
   private static void copyToMainFile(Connection connection) {
     try {

@@ -67,7 +67,8 @@ public final class JdbcBackend implements StateBackend {
   }
 
   /**
-   * Returns a backend that shares this one's connections but does not retry, for a caller that repeats failed calls itself.
+   * Returns a backend that shares this one's connections but does not retry, for a caller that
+   * repeats failed calls itself.
    */
   JdbcBackend withoutRetries() {
     return new JdbcBackend(connections, prefix, Retries.none());

@@ -19,7 +19,8 @@ final class JdbcUrls {
   }
 
   /**
-   * Rejects an unsupported or malformed URL before a driver can print it, with its password, in a log or an error.
+   * Rejects an unsupported or malformed URL before a driver can print it, with its password, in a
+   * log or an error.
    */
   static void check(String url) {
     String[] parts = url.split(":", 3);

@@ -8,7 +8,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * One use of a JDBC connection, which may belong to the host application. Every change to the connection's settings is undone at the end.
+ * One use of a JDBC connection, which may belong to the host application. Every change to the
+ * connection's settings is undone at the end.
  */
 final class Loan {
   interface Undo {
@@ -61,7 +62,8 @@ final class Loan {
   }
 
   /**
-   * Aborts the connection if the failure shows that the PostgreSQL server is no longer the primary. A former primary keeps its connections open, so a pool would otherwise lend them forever.
+   * Aborts the connection if the failure shows that the PostgreSQL server is no longer the primary.
+   * A former primary keeps its connections open, so a pool would otherwise lend them forever.
    */
   void onFailure(SQLException failure) {
     if (dialect == Dialect.POSTGRESQL && ServerErrors.isPrimaryLost(ServerErrors.origin(failure))) {
@@ -70,7 +72,8 @@ final class Loan {
   }
 
   /**
-   * Rolls back any open transaction, restores the connection's settings, and returns whether the connection can be used again.
+   * Rolls back any open transaction, restores the connection's settings, and returns whether the
+   * connection can be used again.
    */
   boolean end(boolean hasSucceeded) {
     try {

@@ -9,27 +9,28 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Retries the calls to a node's backend until they succeed, and reports the cause of the outage meanwhile. Thread-safe.
+ * Retries the calls to a node's backend until they succeed, and reports the cause of the outage
+ * meanwhile. Thread-safe.
  */
 public final class Outage {
   private static final NodeLog LOG = new NodeLog(Outage.class);
 
-  /**
-   * The timeout that means retrying forever. The threads that execute and apply blocks use it.
-   */
+  /** The timeout that means retrying forever. The threads that execute and apply blocks use it. */
   public static final long UNLIMITED = Long.MAX_VALUE;
 
   private static final long MAX_PAUSE_MILLIS = 500;
 
   /**
-   * The minimum time for which any call is retried, so that it can replace a connection that broke while it was idle.
+   * The minimum time for which any call is retried, so that it can replace a connection that broke
+   * while it was idle.
    */
   private static final long RECONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private static final long LOG_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /**
-   * The caller's side of a retried call: one run of the node, from its start to its stop. Thread-safe.
+   * The caller's side of a retried call: one run of the node, from its start to its stop.
+   * Thread-safe.
    */
   public interface Waiter {
     /** Returns whether the run is ending, so that its calls must return. */

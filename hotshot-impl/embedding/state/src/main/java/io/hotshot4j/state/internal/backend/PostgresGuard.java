@@ -22,7 +22,8 @@ final class PostgresGuard {
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   /**
-   * The sessions that have passed the checks, keyed by physical connection. With this cache, a read through the host application's pool takes only one round trip.
+   * The sessions that have passed the checks, keyed by physical connection. With this cache, a read
+   * through the host application's pool takes only one round trip.
    */
   private final Map<Object, ServerSession> admitted =
       Collections.synchronizedMap(new WeakHashMap<>());
@@ -34,14 +35,16 @@ final class PostgresGuard {
   }
 
   /**
-   * Returns whether the data source is known to be a pool, because it has lent the same physical connection twice, in a wrapper.
+   * Returns whether the data source is known to be a pool, because it has lent the same physical
+   * connection twice, in a wrapper.
    */
   boolean hasSeenPool() {
     return hasSeenPool;
   }
 
   /**
-   * Checks the server's session, sets the connection's timeout for this loan, and returns the connection on which to run the loan's statements.
+   * Checks the server's session, sets the connection's timeout for this loan, and returns the
+   * connection on which to run the loan's statements.
    */
   Connection protect(Loan loan, boolean writes) throws SQLException {
     Connection connection = loan.connection();
@@ -72,7 +75,9 @@ final class PostgresGuard {
   }
 
   /**
-   * Checks a new connection's session, and warns once if a pooler ignores the URL's {@code currentSchema}. It neither changes the schema nor rejects the connection for that, because the node may already have its state in the other schema.
+   * Checks a new connection's session, and warns once if a pooler ignores the URL's {@code
+   * currentSchema}. It neither changes the schema nor rejects the connection for that, because the
+   * node may already have its state in the other schema.
    */
   private ServerSession admit(Connection connection) throws SQLException {
     ServerSession session = ServerSession.admit(connection);

@@ -47,7 +47,8 @@ final class Retries {
   }
 
   /**
-   * Runs an attempt, with retries after transient failures if this policy has them. The exceptions thrown have no cause attached, because a driver's exception may contain the password.
+   * Runs an attempt, with retries after transient failures if this policy has them. The exceptions
+   * thrown have no cause attached, because a driver's exception may contain the password.
    */
   <T> T run(Object database, Attempt<T> attempt) throws IOException {
     // Clear the interrupt flag for the call: H2 closes its file for all threads if an interrupted

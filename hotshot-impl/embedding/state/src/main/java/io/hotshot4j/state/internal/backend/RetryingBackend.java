@@ -14,7 +14,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ToLongFunction;
 
 /**
- * Wraps the backend for one run of a node, and makes calls wait for the end of an outage. If the backend comes back without the latest writes, the node is restarted, and the new run replays the lost blocks.
+ * Wraps the backend for one run of a node, and makes calls wait for the end of an outage. If the
+ * backend comes back without the latest writes, the node is restarted, and the new run replays the
+ * lost blocks.
  */
 public final class RetryingBackend implements StateBackend {
   private final Shared shared;
@@ -72,7 +74,8 @@ public final class RetryingBackend implements StateBackend {
   }
 
   /**
-   * Marks the backend as opened, after which calls wait for the end of an outage. Before that, a failing backend fails the node's start.
+   * Marks the backend as opened, after which calls wait for the end of an outage. Before that, a
+   * failing backend fails the node's start.
    */
   public void onOpened() {
     shared.hasOpened = true;
@@ -124,7 +127,8 @@ public final class RetryingBackend implements StateBackend {
   }
 
   /**
-   * Throws if the stored head is not the one that this run expects. Does nothing before the backend is opened, or once this run is over, because the head then belongs to the next run.
+   * Throws if the stored head is not the one that this run expects. Does nothing before the backend
+   * is opened, or once this run is over, because the head then belongs to the next run.
    */
   private void checkHead() throws IOException {
     if (waits && !run.isOver()) {
@@ -143,7 +147,8 @@ public final class RetryingBackend implements StateBackend {
   }
 
   /**
-   * Writes an update, unless an earlier attempt has done so, and returns whether it is known to be durable. Returns false if the backend's response was lost.
+   * Writes an update, unless an earlier attempt has done so, and returns whether it is known to be
+   * durable. Returns false if the backend's response was lost.
    */
   private boolean attempt(Update update, boolean syncs) throws IOException {
     Optional<Bytes> next = Optional.of(update.head());
@@ -180,7 +185,8 @@ public final class RetryingBackend implements StateBackend {
   }
 
   /**
-   * Returns the stored head if it is the one that this run last saw or has just tried to write. Otherwise throws, and restarts the node if the backend has lost updates.
+   * Returns the stored head if it is the one that this run last saw or has just tried to write.
+   * Otherwise throws, and restarts the node if the backend has lost updates.
    */
   private Optional<Bytes> requireOwnHead() throws IOException {
     return withHead(

@@ -12,9 +12,7 @@ import java.util.List;
 final class SqlFailures {
   private static final int MAX_MESSAGE = 400;
 
-  /**
-   * The SQLSTATE prefixes of transient errors.
-   */
+  /** The SQLSTATE prefixes of transient errors. */
   private static final List<String> TRANSIENT =
       List.of(
           "08", // No connection.

@@ -26,7 +26,8 @@ final class Tables {
   private static final int RANGES_PER_BATCH = 1_000;
 
   /**
-   * A range with at most this many ids is deleted by listing its ids, in one statement with those of other short ranges.
+   * A range with at most this many ids is deleted by listing its ids, in one statement with those
+   * of other short ranges.
    */
   private static final int SHORT_RANGE = 16;
 
@@ -78,7 +79,8 @@ final class Tables {
   }
 
   /**
-   * Creates the tables and the head row if they are missing, and returns that row. It is safe to repeat after a crash, which matters because H2 commits each CREATE separately.
+   * Creates the tables and the head row if they are missing, and returns that row. It is safe to
+   * repeat after a crash, which matters because H2 commits each CREATE separately.
    */
   Row create(Connection connection, Dialect dialect) throws SQLException, IOException {
     String create = "CREATE TABLE IF NOT EXISTS %s (id " + dialect.idType + " PRIMARY KEY, %s)";
@@ -165,7 +167,8 @@ final class Tables {
   }
 
   /**
-   * Returns the existing records with these ids. The ids are SQL literals, so that PostgreSQL plans for the current size of the table.
+   * Returns the existing records with these ids. The ids are SQL literals, so that PostgreSQL plans
+   * for the current size of the table.
    */
   Map<Long, Bytes> read(Connection connection, List<Long> ids) throws SQLException {
     String sql = "SELECT id, content" + among(ids);
@@ -247,7 +250,8 @@ final class Tables {
   }
 
   /**
-   * Inserts records. It uses only two forms of statement, for one row and for 128, because drivers and servers cache each form.
+   * Inserts records. It uses only two forms of statement, for one row and for 128, because drivers
+   * and servers cache each form.
    */
   void add(Connection connection, Dialect dialect, Map<Long, Bytes> added) throws SQLException {
     // Insert single rows into SQLite, which copies the changed pages to a temporary file for a

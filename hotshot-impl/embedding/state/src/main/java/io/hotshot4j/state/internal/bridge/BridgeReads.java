@@ -20,9 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * Reads the L1 bridge's account and withdrawals, with their proofs, from a node's state.
- */
+/** Reads the L1 bridge's account and withdrawals, with their proofs, from a node's state. */
 public record BridgeReads(Reads.Source node) implements BridgeAccess {
   @Override
   public boolean isIdle(Payload payload) throws DecodeException {

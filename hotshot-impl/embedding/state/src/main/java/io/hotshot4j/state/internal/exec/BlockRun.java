@@ -40,7 +40,9 @@ public final class BlockRun<R> {
   private static final NodeLog LOG = new NodeLog(BlockRun.class);
 
   /**
-   * The rejection reason for a request that has no effect because the header skips its calls. It mentions Members, because a node without that extension misreads the extension's part of a header as calls to skip.
+   * The rejection reason for a request that has no effect because the header skips its calls. It
+   * mentions Members, because a node without that extension misreads the extension's part of a
+   * header as calls to skip.
    */
   private static final String SKIPPED =
       "has no effect, because the block's header skips calls of it. Either the leader is faulty, or"
@@ -67,9 +69,7 @@ public final class BlockRun<R> {
   private long work;
   private long bytesBeforeCalls;
 
-  /**
-   * The events of {@code beginBlock} or of the migration step; null until that has run.
-   */
+  /** The events of {@code beginBlock} or of the migration step; null until that has run. */
   private @Nullable List<Event> beginEvents;
 
   private Optional<Delivery> delivery = Optional.empty();
@@ -174,7 +174,8 @@ public final class BlockRun<R> {
   }
 
   /**
-   * Delivers the messages of the block's L1 entry, before any request. If the entry is invalid here, returns the reason and changes nothing. The block's limits never hold a message back.
+   * Delivers the messages of the block's L1 entry, before any request. If the entry is invalid
+   * here, returns the reason and changes nothing. The block's limits never hold a message back.
    *
    * @throws JvmFailure if a message has no outcome. After any exception, this run is unusable
    */
@@ -358,7 +359,8 @@ public final class BlockRun<R> {
   }
 
   /**
-   * Runs the state machine's {@code beginBlock}, or a step of the migration, unless that has already run, and returns its events.
+   * Runs the state machine's {@code beginBlock}, or a step of the migration, unless that has
+   * already run, and returns its events.
    */
   public List<Event> begin() {
     if (beginEvents == null) {
@@ -383,7 +385,8 @@ public final class BlockRun<R> {
   }
 
   /**
-   * Runs one step of the state machine's migration and returns its events. If the step fails, this throws, so that the block is not decided: corrected code could not replay it.
+   * Runs one step of the state machine's migration and returns its events. If the step fails, this
+   * throws, so that the block is not decided: corrected code could not replay it.
    */
   private List<Event> migrate() {
     CallResult<Boolean> result;
@@ -416,7 +419,9 @@ public final class BlockRun<R> {
   }
 
   /**
-   * Returns whether the calls so far have reached the block's work limit. Members do not vote for a block that begins another call after that. The limit has no effect on the state, so versions that count work differently still agree on decided blocks.
+   * Returns whether the calls so far have reached the block's work limit. Members do not vote for a
+   * block that begins another call after that. The limit has no effect on the state, so versions
+   * that count work differently still agree on decided blocks.
    */
   public boolean isOverLimit() {
     return regime.rules() > 1 && work >= limits.perBlock();

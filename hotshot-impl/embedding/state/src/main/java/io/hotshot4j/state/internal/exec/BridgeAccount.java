@@ -16,7 +16,8 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * The L1 bridge's account in the state: the ether that the state machine holds, and the Merkle tree of its withdrawals. Nothing here counts against work limits.
+ * The L1 bridge's account in the state: the ether that the state machine holds, and the Merkle tree
+ * of its withdrawals. Nothing here counts against work limits.
  */
 public final class BridgeAccount {
   private static final Bytes ZERO_ADDRESS = Bytes.wrap(new byte[20]);
@@ -52,9 +53,7 @@ public final class BridgeAccount {
     return new CanonicalWriter(48).i64(held).i64(tree.size()).hash(tree.root()).toBytes();
   }
 
-  /**
-   * Adds a deposit to the balance (rule W1).
-   */
+  /** Adds a deposit to the balance (rule W1). */
   void credit(long gwei) {
     long held = held() + gwei;
     if (held < 0) {
@@ -65,7 +64,8 @@ public final class BridgeAccount {
   }
 
   /**
-   * Appends a withdrawal that refunds a failed deposit to its sender (rule W2). The deposit's credit must already have been undone.
+   * Appends a withdrawal that refunds a failed deposit to its sender (rule W2). The deposit's
+   * credit must already have been undone.
    */
   Withdrawal refund(L1Message deposit) {
     OptionalLong message = OptionalLong.of(deposit.index());
@@ -77,9 +77,7 @@ public final class BridgeAccount {
     return L1Table.position(state).filter(at -> at.inbox().equals(to)).isPresent();
   }
 
-  /**
-   * Deducts an amount from the balance and appends a withdrawal of it (rule W3).
-   */
+  /** Deducts an amount from the balance and appends a withdrawal of it (rule W3). */
   Withdrawal withdraw(Bytes to, long gwei) {
     if (address(to).equals(ZERO_ADDRESS)) {
       throw new IllegalArgumentException("cannot withdraw to the zero address, which nobody owns");
@@ -120,7 +118,9 @@ public final class BridgeAccount {
   }
 
   /**
-   * Returns the withdrawal with this index and its Merkle path in the tree of the first {@code count} withdrawals. The count must be above the index, and at most the current number of withdrawals.
+   * Returns the withdrawal with this index and its Merkle path in the tree of the first {@code
+   * count} withdrawals. The count must be above the index, and at most the current number of
+   * withdrawals.
    */
   public Claim claim(long index, long count) {
     return new Claim(withdrawal(index), count, BlockTree.path(index, count, this::subtree));

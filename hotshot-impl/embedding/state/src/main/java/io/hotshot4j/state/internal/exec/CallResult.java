@@ -15,9 +15,7 @@ public record CallResult<R>(
     @Nullable String reason,
     @Nullable Throwable thrown,
     List<Event> events) {
-  /**
-   * How a call ended. The state stores the ordinal, so the order must not change.
-   */
+  /** How a call ended. The state stores the ordinal, so the order must not change. */
   public enum Status {
     DONE,
     LATER,

@@ -30,7 +30,8 @@ public final class Committees {
   }
 
   /**
-   * Returns whether naming this committee would have no effect, because it differs from the current one and only the Members extension changes this network's members.
+   * Returns whether naming this committee would have no effect, because it differs from the current
+   * one and only the Members extension changes this network's members.
    */
   boolean isOverridden(Committee next) {
     return hasMembers && !next.equals(current.committee());
@@ -66,7 +67,9 @@ public final class Committees {
   }
 
   /**
-   * Records a member's approval of a committee, names that committee once a quorum has approved it, and returns whether the state now names it. Approvals are keyed by the member's index, so those of past epochs do not pile up.
+   * Records a member's approval of a committee, names that committee once a quorum has approved it,
+   * and returns whether the state now names it. Approvals are keyed by the member's index, so those
+   * of past epochs do not pile up.
    */
   boolean approve(PublicKey client, Committee next) {
     Committee members = current.committee();

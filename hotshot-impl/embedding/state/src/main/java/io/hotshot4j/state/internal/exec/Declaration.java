@@ -13,7 +13,11 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
- * A member's on-chain statement that it is ready for or approves an upgrade, or consents to failing an L1 message. A declaration is a request without calls, whose sequence number encodes what it declares. The request table records it like any other, so it needs no rule that an older release lacks. Declarations count together only if they have the same expiry, so they lapse unless members renew them.
+ * A member's on-chain statement that it is ready for or approves an upgrade, or consents to failing
+ * an L1 message. A declaration is a request without calls, whose sequence number encodes what it
+ * declares. The request table records it like any other, so it needs no rule that an older release
+ * lacks. Declarations count together only if they have the same expiry, so they lapse unless
+ * members renew them.
  */
 public enum Declaration {
   /** The member has the next version of the machine. All members must declare this. */
@@ -35,7 +39,8 @@ public enum Declaration {
   }
 
   /**
-   * Returns the sequence number that encodes this declaration for the next upgrade after {@code current}.
+   * Returns the sequence number that encodes this declaration for the next upgrade after {@code
+   * current}.
    */
   public long sequence(Regime current) {
     return tag << Integer.SIZE | current.next().machineVersion();
@@ -47,7 +52,8 @@ public enum Declaration {
   }
 
   /**
-   * Returns the sequence number that consents to marking an L1 message as failed without running its handler.
+   * Returns the sequence number that consents to marking an L1 message as failed without running
+   * its handler.
    */
   public static long ofSkip(long index) {
     return SKIP_TAG << INDEX_BITS | Objects.checkIndex(index, 1L << INDEX_BITS);
@@ -73,7 +79,8 @@ public enum Declaration {
   }
 
   /**
-   * Returns the index of an L1 message if this request, which the state has recorded, completes a quorum's consent to failing that message.
+   * Returns the index of an L1 message if this request, which the state has recorded, completes a
+   * quorum's consent to failing that message.
    */
   static OptionalLong completedSkip(
       Envelope request, Overlay state, Regime current, Committee members) {

@@ -8,7 +8,8 @@ import java.util.List;
 /** A batch from L1 that a block has delivered, with a result for each of its messages. */
 public record Delivery(L1Batch batch, List<CallResult<Boolean>> results) {
   /**
-   * Returns a failed message's result with the refund attached as its only event. A failed message has no events of its own, so its receipt can store the refund there.
+   * Returns a failed message's result with the refund attached as its only event. A failed message
+   * has no events of its own, so its receipt can store the refund there.
    */
   static CallResult<Boolean> refunded(CallResult<Boolean> failed, Withdrawal refund) {
     return failed.with(List.of(new Event("refund", refund.encoded())));

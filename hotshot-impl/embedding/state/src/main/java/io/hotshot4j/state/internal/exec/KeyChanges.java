@@ -6,13 +6,16 @@ import java.util.Arrays;
 import java.util.Collection;
 
 /**
- * Tracks whether a state key may have changed since it was read. Keys are hashed into slots, so a change to one key also marks the others in its slot. One thread reports each change after it has become visible, and any thread may query.
+ * Tracks whether a state key may have changed since it was read. Keys are hashed into slots, so a
+ * change to one key also marks the others in its slot. One thread reports each change after it has
+ * become visible, and any thread may query.
  */
 public final class KeyChanges {
   private static final int SLOT_BITS = 16;
 
   /**
-   * The maximum number of keys that a read set tracks. A reader of more keys is treated as depending on the whole state.
+   * The maximum number of keys that a read set tracks. A reader of more keys is treated as
+   * depending on the whole state.
    */
   private static final int MAX_KEYS = 32;
 
@@ -54,9 +57,7 @@ public final class KeyChanges {
     return new ReadSet();
   }
 
-  /**
-   * Returns a counter that increases with each reported block or snapshot.
-   */
+  /** Returns a counter that increases with each reported block or snapshot. */
   public int round() {
     return round;
   }

@@ -52,7 +52,8 @@ public final class L1Table {
   }
 
   /**
-   * Records that an L1 message must fail without being executed. Does nothing unless the index is within the range of the next batch.
+   * Records that an L1 message must fail without being executed. Does nothing unless the index is
+   * within the range of the next batch.
    */
   static void addSkip(Overlay state, long index) {
     long next = position(state).map(L1Position::next).orElse(0L);
@@ -61,9 +62,7 @@ public final class L1Table {
     }
   }
 
-  /**
-   * Removes the record that an L1 message must fail, and returns whether there was one.
-   */
+  /** Removes the record that an L1 message must fail, and returns whether there was one. */
   static boolean takeSkip(Overlay state, long index) {
     Bytes key = Space.L1_SKIPS.key(Bytes.ofLong(index));
     boolean isPresent = state.get(key).isPresent();

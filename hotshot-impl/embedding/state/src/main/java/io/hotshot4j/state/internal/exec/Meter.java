@@ -5,7 +5,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the work of one call or hook at a time. The amounts depend only on the store operations that it makes and on their results.
+ * Counts the work of one call or hook at a time. The amounts depend only on the store operations
+ * that it makes and on their results.
  */
 final class Meter {
   static final WorkLimits UNLIMITED = WorkLimits.of(Long.MAX_VALUE, Long.MAX_VALUE);
@@ -17,9 +18,7 @@ final class Meter {
   private static final long WRITE = 50;
   private static final int WRITTEN_BYTES_PER_UNIT = 32;
 
-  /**
-   * The units of work between two polls of {@code isAbandoned}.
-   */
+  /** The units of work between two polls of {@code isAbandoned}. */
   private static final long ASK_AFTER = 500;
 
   private final BooleanSupplier isAbandoned;
@@ -31,7 +30,8 @@ final class Meter {
   private boolean hasAbandoned;
 
   /**
-   * Thrown to abort a call that has exceeded a limit or whose block is abandoned. It is an {@code Error}, so that a state machine's {@code catch (Exception e)} does not continue its loop.
+   * Thrown to abort a call that has exceeded a limit or whose block is abandoned. It is an {@code
+   * Error}, so that a state machine's {@code catch (Exception e)} does not continue its loop.
    */
   static final class Stop extends Error {
     private static final long serialVersionUID = 1L;
@@ -93,7 +93,8 @@ final class Meter {
   }
 
   /**
-   * Rethrows the {@code Stop} of the current call, if there is one, in case the state machine has caught it.
+   * Rethrows the {@code Stop} of the current call, if there is one, in case the state machine has
+   * caught it.
    */
   void requireNotStopped() {
     if (stop != null) {
@@ -105,9 +106,7 @@ final class Meter {
     return hasAbandoned;
   }
 
-  /**
-   * Adds two non-negative amounts, saturating at {@code Long.MAX_VALUE}.
-   */
+  /** Adds two non-negative amounts, saturating at {@code Long.MAX_VALUE}. */
   static long sum(long one, long other) {
     return one + other < 0 ? Long.MAX_VALUE : one + other;
   }

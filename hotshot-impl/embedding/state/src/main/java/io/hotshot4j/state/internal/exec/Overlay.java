@@ -21,9 +21,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Buffers writes on top of a trie. The writes since the last {@code begin} can be rolled back.
- */
+/** Buffers writes on top of a trie. The writes since the last {@code begin} can be rolled back. */
 final class Overlay {
   /** The bytes that a write counts in addition to its key and value. */
   private static final int WRITE_OVERHEAD = 128;
@@ -82,7 +80,8 @@ final class Overlay {
   }
 
   /**
-   * Makes this overlay pass its writes to {@code store}, as a new trie, whenever they reach this size, so that they leave the heap. Stored writes cannot be rolled back.
+   * Makes this overlay pass its writes to {@code store}, as a new trie, whenever they reach this
+   * size, so that they leave the heap. Stored writes cannot be rolled back.
    */
   void storeInParts(long bytes, BiConsumer<Trie, List<Ref>> store) {
     partBytes = bytes;
@@ -129,7 +128,8 @@ final class Overlay {
   }
 
   /**
-   * Returns the least key above all keys with this prefix. One always exists, because the prefix's first byte identifies a key space and is never 0xFF.
+   * Returns the least key above all keys with this prefix. One always exists, because the prefix's
+   * first byte identifies a key space and is never 0xFF.
    */
   private static Bytes endOf(Bytes prefix) {
     int length = prefix.length();
@@ -148,9 +148,7 @@ final class Overlay {
     keep();
   }
 
-  /**
-   * Marks the writes so far as kept, so that {@code rollBack(false)} does not undo them.
-   */
+  /** Marks the writes so far as kept, so that {@code rollBack(false)} does not undo them. */
   void keep() {
     requireOpen();
     keptWrites = undo.size();
@@ -304,9 +302,7 @@ final class Overlay {
       return key.length() >= prefix.length() && key.slice(0, prefix.length()).equals(prefix);
     }
 
-    /**
-     * Never splits, because a parallel stream would make the execution nondeterministic.
-     */
+    /** Never splits, because a parallel stream would make the execution nondeterministic. */
     @Override
     public @Nullable Spliterator<Map.Entry<Bytes, Bytes>> trySplit() {
       return null;

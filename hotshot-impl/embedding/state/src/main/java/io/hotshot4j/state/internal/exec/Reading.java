@@ -30,9 +30,7 @@ public class Reading implements StateView {
   final BridgeAccount account;
   private final BlockHeight height;
 
-  /**
-   * Collects the keys that an admission check reads; null outside such a check.
-   */
+  /** Collects the keys that an admission check reads; null outside such a check. */
   private KeyChanges.@Nullable ReadSet reads;
 
   private Recipients recipients = Recipients.WITHOUT_L1;

@@ -14,7 +14,8 @@ import io.hotshot4j.support.internal.genesis.GenesisRules;
 import java.util.Optional;
 
 /**
- * The versions of the state rules and of the state machine that apply to the next block, and whether a migration to that machine version is in progress.
+ * The versions of the state rules and of the state machine that apply to the next block, and
+ * whether a migration to that machine version is in progress.
  */
 public record Regime(int rules, int machineVersion, boolean isMigrating) {
   /** The regime of a state that records none. */
@@ -37,7 +38,8 @@ public record Regime(int rules, int machineVersion, boolean isMigrating) {
   }
 
   /**
-   * Returns the regime stored in a trie node, or empty if the node is not the leaf with the regime's key.
+   * Returns the regime stored in a trie node, or empty if the node is not the leaf with the
+   * regime's key.
    */
   public static Optional<Regime> in(Node node) {
     return node.valueOf(Space.REGIME.prefix()).map(value -> decode(Optional.of(value)));
@@ -57,7 +59,8 @@ public record Regime(int rules, int machineVersion, boolean isMigrating) {
   }
 
   /**
-   * Returns the regime after the next upgrade. From state rules version 1, that is rules version 2; each later upgrade migrates to the next machine version.
+   * Returns the regime after the next upgrade. From state rules version 1, that is rules version 2;
+   * each later upgrade migrates to the next machine version.
    */
   public Regime next() {
     return rules == 1 ? new Regime(2, 1, false) : new Regime(rules, machineVersion + 1, true);

@@ -24,7 +24,8 @@ public final class RequestTable {
   }
 
   /**
-   * Records an executed request: its height and its calls' statuses, without the trailing ones that are {@code DONE}. From state rules version 2 on, {@code THREW} is stored as {@code REFUSED}.
+   * Records an executed request: its height and its calls' statuses, without the trailing ones that
+   * are {@code DONE}. From state rules version 2 on, {@code THREW} is stored as {@code REFUSED}.
    */
   static <R> void add(Overlay state, Envelope request, Executed<R> executed, Regime regime) {
     List<CallResult<R>> results = executed.results();

@@ -17,7 +17,8 @@ public record Slot(Hash parent, BlockHeight height, long millis, Membership epoc
   }
 
   /**
-   * Returns the leaders of the views between the parent and this block. The result does not depend on the block's header.
+   * Returns the leaders of the views between the parent and this block. The result does not depend
+   * on the block's header.
    */
   public List<Proposer> missedLeaders(EpochHistory history) {
     return history.missedLeaders(new Leaf(view, epoch.epoch(), height, parent, Hash.ZERO));

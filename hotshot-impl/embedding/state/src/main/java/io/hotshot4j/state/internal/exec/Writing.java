@@ -49,7 +49,8 @@ final class Writing extends Reading implements Store {
   }
 
   /**
-   * Ends the current call or hook, rolls back the writes and events that its status does not keep, and returns the remaining events.
+   * Ends the current call or hook, rolls back the writes and events that its status does not keep,
+   * and returns the remaining events.
    */
   List<Event> end(CallResult.Status status) {
     if (status != CallResult.Status.LATER) {

@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The admitted requests of this node's callers, ordered by rank for eviction. Barriers (requests without calls) bypass this queue.
+ * The admitted requests of this node's callers, ordered by rank for eviction. Barriers (requests
+ * without calls) bypass this queue.
  */
 final class AdmissionQueue<R> {
   private final TreeSet<PendingRequest<R>> taken =
@@ -37,7 +38,8 @@ final class AdmissionQueue<R> {
     private WaitQueue.@Nullable Position<R> position;
 
     /**
-     * The value of the congestion clock after which the calls count as crowded out, or {@code NEVER} if they wait for something other than block space.
+     * The value of the congestion clock after which the calls count as crowded out, or {@code
+     * NEVER} if they wait for something other than block space.
      */
     private long mark = Congestion.NEVER;
 
@@ -68,7 +70,8 @@ final class AdmissionQueue<R> {
   }
 
   /**
-   * Returns the wait queue for a client: the heavy one if the client has recently slowed down a block, otherwise the ordinary one. Thread-safe.
+   * Returns the wait queue for a client: the heavy one if the client has recently slowed down a
+   * block, otherwise the ordinary one. Thread-safe.
    */
   WaitQueue<R> queueOf(PublicKey client) {
     return node.application().admissions().isHeavy(client) ? heavy : ordinary;
@@ -130,7 +133,8 @@ final class AdmissionQueue<R> {
   }
 
   /**
-   * Returns whether a request has waited for block space for half the time to its deadline, while other requests have run.
+   * Returns whether a request has waited for block space for half the time to its deadline, while
+   * other requests have run.
    */
   boolean isCrowdedOut(PendingRequest<R> pending) {
     return congestion.hasPassed(pending.entry().mark);
@@ -144,7 +148,8 @@ final class AdmissionQueue<R> {
   }
 
   /**
-   * Moves a request to the wait queue and priority that now apply to it. Removes it from its wait queue instead if it is postponed or later requests have overtaken it.
+   * Moves a request to the wait queue and priority that now apply to it. Removes it from its wait
+   * queue instead if it is postponed or later requests have overtaken it.
    */
   void review(PendingRequest<R> pending, boolean isPostponed) {
     WaitQueue.Position<R> at = pending.entry().position;

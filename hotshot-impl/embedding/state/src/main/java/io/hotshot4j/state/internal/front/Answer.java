@@ -7,7 +7,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The future that is returned to a caller. Completing it runs the caller's dependent actions, which may block, so the outcome is first recorded (settled) and a bounded thread pool completes the future later. A thread that waits for the future does not depend on a free thread of that pool: it completes the future itself once the outcome is known.
+ * The future that is returned to a caller. Completing it runs the caller's dependent actions, which
+ * may block, so the outcome is first recorded (settled) and a bounded thread pool completes the
+ * future later. A thread that waits for the future does not depend on a free thread of that pool:
+ * it completes the future itself once the outcome is known.
  */
 final class Answer<T> extends CompletableFuture<T> {
   /**
@@ -87,7 +90,8 @@ final class Answer<T> extends CompletableFuture<T> {
   }
 
   /**
-   * Returns whether a waiting thread may complete this future itself. It may if it is a callback thread or there are no dependent actions, which must stay on the callback pool's threads.
+   * Returns whether a waiting thread may complete this future itself. It may if it is a callback
+   * thread or there are no dependent actions, which must stay on the callback pool's threads.
    */
   private boolean mayDeliver() {
     return !isDone()

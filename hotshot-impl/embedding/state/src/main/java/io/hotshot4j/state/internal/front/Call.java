@@ -12,9 +12,7 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A pending transaction, with the future on which its caller waits.
- */
+/** A pending transaction, with the future on which its caller waits. */
 record Call<R>(Transaction transaction, Answer<Applied<R>> answer) {
   private record Success<R>(BlockHeight height, @Nullable R value, List<Event> emitted)
       implements Applied<R> {

@@ -4,12 +4,11 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * A clock that advances only while a queue is being served and still lacks capacity. It distinguishes an overload from an outage, during which it stands still. Thread-safe.
+ * A clock that advances only while a queue is being served and still lacks capacity. It
+ * distinguishes an overload from an outage, during which it stands still. Thread-safe.
  */
 final class Congestion {
-  /**
-   * A value that the congestion clock never passes.
-   */
+  /** A value that the congestion clock never passes. */
   static final long NEVER = Long.MAX_VALUE;
 
   private final LongSupplier nanoTime;
@@ -41,7 +40,8 @@ final class Congestion {
   }
 
   /**
-   * Returns the value that this clock will have once congestion has lasted for half the time until a deadline, and for at least 3 s. Pass it to {@code hasPassed}.
+   * Returns the value that this clock will have once congestion has lasted for half the time until
+   * a deadline, and for at least 3 s. Pass it to {@code hasPassed}.
    */
   long mark(long dueNanos) {
     return totalNanos + Math.max(QueueDelay.MAX_STEP_NANOS, (dueNanos - nanoTime.getAsLong()) / 2);

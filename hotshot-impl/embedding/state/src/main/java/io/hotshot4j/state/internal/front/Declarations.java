@@ -15,7 +15,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Submits and renews this member's declarations (readiness, approval of an upgrade, consent to failing an L1 message) until they take effect, and requests the blocks that carry out the result.
+ * Submits and renews this member's declarations (readiness, approval of an upgrade, consent to
+ * failing an L1 message) until they take effect, and requests the blocks that carry out the result.
  */
 public final class Declarations {
   private static final NodeLog LOG = new NodeLog(Declarations.class);
@@ -123,7 +124,8 @@ public final class Declarations {
   }
 
   /**
-   * Returns the sequence numbers of the declarations to submit, each with a description for the log of what it waits for.
+   * Returns the sequence numbers of the declarations to submit, each with a description for the log
+   * of what it waits for.
    */
   private Map<Long, String> pending(Regime current) {
     Map<Long, String> all = new LinkedHashMap<>();

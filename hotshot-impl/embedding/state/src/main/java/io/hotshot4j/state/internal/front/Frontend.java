@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /** Admits calls and reads from any thread, and batches them so that one signature covers many. */
 public final class Frontend<R> implements StateApplication.Host<R> {
   /**
-   * The maximum size of a batch of calls. It is below the amount that the pool forwards in one view.
+   * The maximum size of a batch of calls. It is below the amount that the pool forwards in one
+   * view.
    */
   private static final int BATCH_BYTES = 60 << 10;
 
@@ -33,7 +34,8 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   private static final long LINGER_MILLIS = 1;
 
   /**
-   * The extra lifetime of a prepared request beyond that of its first attempt, so that a retry can still determine its outcome.
+   * The extra lifetime of a prepared request beyond that of its first attempt, so that a retry can
+   * still determine its outcome.
    */
   private static final long RETRY_MILLIS = 600_000;
 
@@ -138,7 +140,8 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   }
 
   /**
-   * Submits a barrier (a request without calls), signed after this call, and returns a future that completes once the barrier has been applied.
+   * Submits a barrier (a request without calls), signed after this call, and returns a future that
+   * completes once the barrier has been applied.
    */
   synchronized CompletableFuture<?> barrier() {
     Optional<String> unavailable = unavailable();
@@ -277,7 +280,8 @@ public final class Frontend<R> implements StateApplication.Host<R> {
   }
 
   /**
-   * Returns the failure that stopped the engine or the execution of blocks; empty if the node is running or was closed normally.
+   * Returns the failure that stopped the engine or the execution of blocks; empty if the node is
+   * running or was closed normally.
    */
   public Optional<Throwable> failure() {
     // Ask the engine instead of keeping a copy of the cause: another listener, such as the node's

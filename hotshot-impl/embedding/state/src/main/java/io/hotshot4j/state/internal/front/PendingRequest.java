@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** An undecided request, with the callers that wait for it. */
 final class PendingRequest<R> {
   /**
-   * The age at which an admission check is repeated even if the keys that it read are unchanged. A check may also depend on something outside the state, such as a clock.
+   * The age at which an admission check is repeated even if the keys that it read are unchanged. A
+   * check may also depend on something outside the state, such as a clock.
    */
   private static final long RECHECK_NANOS = 5_000_000_000L;
 
@@ -52,7 +53,8 @@ final class PendingRequest<R> {
   }
 
   /**
-   * Returns a new request for the accepted calls, like {@code successor}, that also keeps the result of the last check.
+   * Returns a new request for the accepted calls, like {@code successor}, that also keeps the
+   * result of the last check.
    */
   PendingRequest<R> checkedPart(List<Call<R>> accepted) {
     PendingRequest<R> part = successor(accepted);
@@ -65,7 +67,8 @@ final class PendingRequest<R> {
   }
 
   /**
-   * Returns the value of the congestion clock after which this request has waited too long for its first check, or {@code NEVER} once it is signed or verified.
+   * Returns the value of the congestion clock after which this request has waited too long for its
+   * first check, or {@code NEVER} once it is signed or verified.
    */
   long checkMark() {
     return request == null ? checkMark : Congestion.NEVER;
@@ -141,7 +144,8 @@ final class PendingRequest<R> {
   }
 
   /**
-   * Returns whether the request's outcome is unknown: it may have run, and its record been pruned, in blocks that this node has not seen.
+   * Returns whether the request's outcome is unknown: it may have run, and its record been pruned,
+   * in blocks that this node has not seen.
    */
   boolean isUnobserved() {
     return isUnobserved;

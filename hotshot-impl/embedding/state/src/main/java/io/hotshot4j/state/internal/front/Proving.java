@@ -31,7 +31,8 @@ record Proving(Versions.Pin pin, HotShotNode engine) {
   }
 
   /**
-   * Returns the certified proof of a key. Omits the epoch ends before the epoch that the client already knows, unless the proof links its block to one of them.
+   * Returns the certified proof of a key. Omits the epoch ends before the epoch that the client
+   * already knows, unless the proof links its block to one of them.
    */
   CertifiedStateProof prove(Bytes key, Epoch known) {
     long height = pin.version().height().value();
@@ -65,7 +66,8 @@ record Proving(Versions.Pin pin, HotShotNode engine) {
   }
 
   /**
-   * Returns the decided block and commit proof at a height, from the state's history or else from the engine. The state lacks them for the heights at which this node started or restored it.
+   * Returns the decided block and commit proof at a height, from the state's history or else from
+   * the engine. The state lacks them for the heights at which this node started or restored it.
    */
   private Decision decision(long height) {
     if (height == 0) {

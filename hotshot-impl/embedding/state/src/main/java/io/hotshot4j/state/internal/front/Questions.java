@@ -23,7 +23,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Serves the reads whose cost an untrusted client controls: queries, simulations and searches for calls. They have their own queue and threads. Thread-safe.
+ * Serves the reads whose cost an untrusted client controls: queries, simulations and searches for
+ * calls. They have their own queue and threads. Thread-safe.
  */
 public final class Questions<R> {
   private final FrontendContext<R> node;

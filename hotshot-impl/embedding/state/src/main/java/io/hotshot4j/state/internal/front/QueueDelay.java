@@ -16,17 +16,20 @@ final class QueueDelay {
   static final long MAX_STEP_NANOS = 3_000_000_000L;
 
   /**
-   * The minimum length at which a queue can count as overloaded. A shorter queue is slow because of faults, not because of its length.
+   * The minimum length at which a queue can count as overloaded. A shorter queue is slow because of
+   * faults, not because of its length.
    */
   private static final int SHORTEST = 16;
 
   /**
-   * The minimum length of an overloaded queue if the delay limit is below 5 s, which the backlog of a few failed views would exceed.
+   * The minimum length of an overloaded queue if the delay limit is below 5 s, which the backlog of
+   * a few failed views would exceed.
    */
   private static final int SHORTEST_IF_URGENT = 256;
 
   /**
-   * The queue length above which refusals begin sooner, because admitting more than a few blocks of requests slows down those blocks.
+   * The queue length above which refusals begin sooner, because admitting more than a few blocks of
+   * requests slows down those blocks.
    */
   private static final int LONG = 2048;
 
@@ -36,9 +39,7 @@ final class QueueDelay {
   private final LongSupplier nanoTime;
   private final Congestion congestion;
 
-  /**
-   * The number of waiting entries by ticket, which is the service time at their arrival.
-   */
+  /** The number of waiting entries by ticket, which is the service time at their arrival. */
   private final TreeMap<Long, Integer> tickets = new TreeMap<>();
 
   private int waiting;
@@ -57,15 +58,14 @@ final class QueueDelay {
   }
 
   /**
-   * Returns the minimum length at which a queue can count as overloaded, for arrivals with this much time until their deadline.
+   * Returns the minimum length at which a queue can count as overloaded, for arrivals with this
+   * much time until their deadline.
    */
   static int shortest(long leftNanos) {
     return leftNanos / 3 < MAX_DELAY_NANOS / 2 ? SHORTEST_IF_URGENT : SHORTEST;
   }
 
-  /**
-   * Returns the ticket for an entry that arrives now: the current service time, in nanoseconds.
-   */
+  /** Returns the ticket for an entry that arrives now: the current service time, in nanoseconds. */
   synchronized long ticket() {
     return serviceNanos + (waiting == 0 ? 0 : unservedNanos);
   }
@@ -112,7 +112,10 @@ final class QueueDelay {
   }
 
   /**
-   * Returns whether to refuse an arrival because its estimated wait exceeds the limit: a third of the time until its deadline, and at most 10 s. Refusals begin only at 1.5 times the limit, and once an entry has really waited for a part of it, because the rate of a short queue or a cold JVM says little about the capacity.
+   * Returns whether to refuse an arrival because its estimated wait exceeds the limit: a third of
+   * the time until its deadline, and at most 10 s. Refusals begin only at 1.5 times the limit, and
+   * once an entry has really waited for a part of it, because the rate of a short queue or a cold
+   * JVM says little about the capacity.
    */
   synchronized boolean refuses(long dueNanos) {
     long now = nanoTime.getAsLong();

@@ -3,7 +3,8 @@ package io.hotshot4j.state.internal.front;
 import java.util.Comparator;
 
 /**
- * A request's place in the order in which an overloaded node evicts requests. The lowest rank sorts first, and is evicted first.
+ * A request's place in the order in which an overloaded node evicts requests. The lowest rank sorts
+ * first, and is evicted first.
  *
  * @param isPostponed whether the request has been tried, and could not run
  * @param callBytes the average length of its calls, so that a batch does not count as large
@@ -13,7 +14,8 @@ record Rank(boolean isPostponed, long priority, long callBytes) implements Compa
   static final Rank FIRST = new Rank(false, Long.MAX_VALUE, -1);
 
   /**
-   * The lowest rank. It is given to a request whose callers have all cancelled, and to a duplicate of a pending request.
+   * The lowest rank. It is given to a request whose callers have all cancelled, and to a duplicate
+   * of a pending request.
    */
   static final Rank LAST = new Rank(true, Long.MIN_VALUE, Long.MAX_VALUE);
 

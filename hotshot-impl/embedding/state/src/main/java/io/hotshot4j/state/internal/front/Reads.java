@@ -36,9 +36,7 @@ public final class Reads {
   private final Frontend<?> frontend;
   private final Set<Read<?>> pending = ConcurrentHashMap.newKeySet();
 
-  /**
-   * Supplies the {@code Reads} of a node's latest run, which changes when the node restarts.
-   */
+  /** Supplies the {@code Reads} of a node's latest run, which changes when the node restarts. */
   public interface Source {
     Reads reads();
   }
@@ -97,7 +95,8 @@ public final class Reads {
   }
 
   /**
-   * Builds a proof from a block and the state after it, for a client that knows that block. Uses the block at {@code height} if that is given, or else the latest block that can be proved.
+   * Builds a proof from a block and the state after it, for a client that knows that block. Uses
+   * the block at {@code height} if that is given, or else the latest block that can be proved.
    */
   public <T> CompletableFuture<T> withBlock(
       Optional<BlockHeight> height, BiFunction<Block, Trie, T> proof) {
@@ -128,7 +127,8 @@ public final class Reads {
   }
 
   /**
-   * Runs a read at exactly this height. Fails with {@code NOT_RETAINED} if that state is half migrated or cannot be proved, where other reads would wait for a later block.
+   * Runs a read at exactly this height. Fails with {@code NOT_RETAINED} if that state is half
+   * migrated or cannot be proved, where other reads would wait for a later block.
    */
   private <T> CompletableFuture<T> exactly(BlockHeight height, Supplier<T> work) {
     return read(
@@ -168,7 +168,9 @@ public final class Reads {
   }
 
   /**
-   * Wraps a query so that it throws if this node is outdated or the state is in the middle of a migration. The check uses the same version that the query sees, since a migration or a restore may come at any time.
+   * Wraps a query so that it throws if this node is outdated or the state is in the middle of a
+   * migration. The check uses the same version that the query sees, since a migration or a restore
+   * may come at any time.
    */
   private <T> Function<StateView, T> migrated(Function<StateView, T> query) {
     return state -> {
@@ -184,7 +186,8 @@ public final class Reads {
   }
 
   /**
-   * Runs {@code work} on a query thread once the future from {@code ready} completes. Fails at once with {@code BUSY} if the node is overloaded.
+   * Runs {@code work} on a query thread once the future from {@code ready} completes. Fails at once
+   * with {@code BUSY} if the node is overloaded.
    */
   private <T> CompletableFuture<T> read(Supplier<CompletableFuture<?>> ready, Supplier<T> work) {
     if (queries.refuses(node.nextDueNanos())) {
@@ -234,7 +237,8 @@ public final class Reads {
     private volatile Phase phase = Phase.WAITING;
 
     /**
-     * The value of the congestion clock after which this read fails as busy; {@code NEVER} unless it is queued behind other queries.
+     * The value of the congestion clock after which this read fails as busy; {@code NEVER} unless
+     * it is queued behind other queries.
      */
     private volatile long mark = Congestion.NEVER;
 

@@ -58,7 +58,8 @@ final class RequestChecker<R> {
   private BlockHeight rechecked = BlockHeight.GENESIS;
 
   /**
-   * A check in two steps. {@code begin} may add a request to the list whose signatures are then verified together. It returns the second step, which yields the action that reports the result.
+   * A check in two steps. {@code begin} may add a request to the list whose signatures are then
+   * verified together. It returns the second step, which yields the action that reports the result.
    */
   private interface Job {
     Supplier<Runnable> begin(List<Envelope> toVerify);
@@ -77,9 +78,7 @@ final class RequestChecker<R> {
       this.perTask = perTask;
     }
 
-    /**
-     * Queues a check, or rejects a new request as busy if this backlog is overloaded.
-     */
+    /** Queues a check, or rejects a new request as busy if this backlog is overloaded. */
     void offer(PendingRequest<R> pending, Runnable onEnd, Job job) {
       if (pending.entry().isNew() && delay.refuses(node.nextDueNanos())) {
         onEnd.run();
@@ -197,7 +196,8 @@ final class RequestChecker<R> {
   }
 
   /**
-   * Returns whether the node is still replaying blocks after its start. The state then lacks calls that this node has answered, on which a new call may depend.
+   * Returns whether the node is still replaying blocks after its start. The state then lacks calls
+   * that this node has answered, on which a new call may depend.
    */
   private boolean isReplaying() {
     DecidedState<R> state = node.application().decided();
@@ -262,7 +262,8 @@ final class RequestChecker<R> {
   }
 
   /**
-   * Returns whether the check has refused a request that has neither run nor expired. The state is looked up after the check, which may have refused the request only because it had already run.
+   * Returns whether the check has refused a request that has neither run nor expired. The state is
+   * looked up after the check, which may have refused the request only because it had already run.
    */
   private boolean isRefused(Envelope request, List<Admission> answers) {
     return Admissions.isRefused(answers) && mayRun(request);
@@ -274,7 +275,8 @@ final class RequestChecker<R> {
   }
 
   /**
-   * Repeats the admission check of each submitted request whose last result may be out of date. Does so at most once for each height, and only after the previous round has ended.
+   * Repeats the admission check of each submitted request whose last result may be out of date.
+   * Does so at most once for each height, and only after the previous round has ended.
    */
   void recheck(Iterable<PendingRequest<R>> open, BlockHeight height) {
     calls.start(); // Queued checks may have waited for the end of a replay.
@@ -294,7 +296,9 @@ final class RequestChecker<R> {
   }
 
   /**
-   * Checks a submitted request again, and returns the action that reports the result. A batch stays pending while any of its calls is accepted. A leader skips the other calls, which then return to this node as postponed.
+   * Checks a submitted request again, and returns the action that reports the result. A batch stays
+   * pending while any of its calls is accepted. A leader skips the other calls, which then return
+   * to this node as postponed.
    */
   private Runnable recheck(PendingRequest<R> pending, Envelope request) {
     List<Admission> answers = check(pending, request.client());

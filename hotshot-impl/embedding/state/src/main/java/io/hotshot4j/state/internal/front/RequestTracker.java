@@ -49,7 +49,8 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   private static final long IDLE_NANOS = 1_000_000_000L;
 
   /**
-   * A caller-signed request that is crowded out fails with BUSY this long before its deadline, so that the caller has time to try another node.
+   * A caller-signed request that is crowded out fails with BUSY this long before its deadline, so
+   * that the caller has time to try another node.
    */
   private static final long RETRY_NANOS = 5_000_000_000L;
 
@@ -64,7 +65,8 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   private final Map<Hash, Set<PendingRequest<R>>> byRequest = new HashMap<>();
 
   /**
-   * The last applied block that was reported to this tracker. The state itself may be at a later block.
+   * The last applied block that was reported to this tracker. The state itself may be at a later
+   * block.
    */
   private Block seen;
 
@@ -118,7 +120,8 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   }
 
   /**
-   * Fails the calls that the check has refused, and sends the accepted ones as one request for each priority.
+   * Fails the calls that the check has refused, and sends the accepted ones as one request for each
+   * priority.
    */
   @Override
   public void onChecked(PendingRequest<R> pending, List<Admission> answers) {
@@ -276,7 +279,8 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   }
 
   /**
-   * Fails a request whose first check could not be completed. A request that was admitted before stays pending.
+   * Fails a request whose first check could not be completed. A request that was admitted before
+   * stays pending.
    */
   @Override
   public void onCheckFailed(PendingRequest<R> pending, RuntimeException failure) {
@@ -302,7 +306,8 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   }
 
   /**
-   * Handles the pool's response to a submission. Ignores the failures due to a stopped engine or an expired request, which are reported in other ways.
+   * Handles the pool's response to a submission. Ignores the failures due to a stopped engine or an
+   * expired request, which are reported in other ways.
    */
   private void onSubmitted(
       PendingRequest<R> pending,
@@ -338,7 +343,8 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   }
 
   /**
-   * Returns whether another pending request has exactly the same encoding. Copies of a request can differ in their signatures, and are then submitted separately.
+   * Returns whether another pending request has exactly the same encoding. Copies of a request can
+   * differ in their signatures, and are then submitted separately.
    */
   private boolean isFollowedByOthers(PendingRequest<R> pending, Envelope request) {
     return byRequest.getOrDefault(request.id(), Set.of()).stream()
@@ -393,7 +399,8 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   }
 
   /**
-   * Answers the callers of an executed request and closes it. Postponed calls go into a new request, since this one will not run again.
+   * Answers the callers of an executed request and closes it. Postponed calls go into a new
+   * request, since this one will not run again.
    */
   private void settle(PendingRequest<R> pending, Executed<R> executed) {
     List<Call<R>> calls = pending.calls();
@@ -454,7 +461,9 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   }
 
   /**
-   * Lowers the rank of a request that is postponed, overdue or no longer awaited by any caller, and updates its place in the wait queues. An observer never executes pending requests, so it can only tell from the waiting time that one is postponed.
+   * Lowers the rank of a request that is postponed, overdue or no longer awaited by any caller, and
+   * updates its place in the wait queues. An observer never executes pending requests, so it can
+   * only tell from the waiting time that one is postponed.
    */
   private void demote(PendingRequest<R> pending, Envelope request, long now) {
     boolean isPostponed = admissions.isPostponed(request);
@@ -475,7 +484,8 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   }
 
   /**
-   * Sends a barrier to make the leaders propose, if admitted requests have waited for 1 s without a block. An observer cannot ask for a block in any other way.
+   * Sends a barrier to make the leaders propose, if admitted requests have waited for 1 s without a
+   * block. An observer cannot ask for a block in any other way.
    */
   private void remind(long now) {
     if (admitted.isEmpty()) {
@@ -549,7 +559,8 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   }
 
   /**
-   * Settles all calls, and then completes each caller's future in a separate callback task, because one caller's code may wait for another's result.
+   * Settles all calls, and then completes each caller's future in a separate callback task, because
+   * one caller's code may wait for another's result.
    */
   private void answerEach(List<Call<R>> calls, IntConsumer settle) {
     IntStream.range(0, calls.size()).forEach(settle);

@@ -4,22 +4,16 @@ import io.hotshot4j.node.NodeRun;
 
 /** Threads, time and randomness, which a simulator replaces. Any thread. */
 public interface Scheduler {
-  /**
-   * A node extension with which a simulator supplies its own scheduler.
-   */
+  /** A node extension with which a simulator supplies its own scheduler. */
   interface Source {
     /** Returns a scheduler that ends with the run. */
     Scheduler open(NodeRun run);
   }
 
-  /**
-   * Runs a task on the scheduler's single main thread, in submission order.
-   */
+  /** Runs a task on the scheduler's single main thread, in submission order. */
   void execute(Runnable task);
 
-  /**
-   * Runs a task on the scheduler's main thread after a delay.
-   */
+  /** Runs a task on the scheduler's main thread after a delay. */
   void schedule(long delayMillis, Runnable task);
 
   /** Runs a caller's code, which may block, on another thread. */
@@ -31,7 +25,8 @@ public interface Scheduler {
   }
 
   /**
-   * Runs an untrusted client's query. Like {@link #query}, but the task must not delay the queries submitted with that method.
+   * Runs an untrusted client's query. Like {@link #query}, but the task must not delay the queries
+   * submitted with that method.
    */
   default void question(Runnable task) {
     query(task);

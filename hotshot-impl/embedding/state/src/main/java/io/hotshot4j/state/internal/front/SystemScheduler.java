@@ -12,14 +12,13 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The {@code Scheduler} that uses real threads and the system's clocks.
- */
+/** The {@code Scheduler} that uses real threads and the system's clocks. */
 public final class SystemScheduler implements Scheduler, AutoCloseable {
   private static final int CALLBACK_THREADS = 4;
 
   /**
-   * The maximum size of the callback pool, which adds a thread while a caller's code waits for a future.
+   * The maximum size of the callback pool, which adds a thread while a caller's code waits for a
+   * future.
    */
   static final int MAX_CALLBACK_THREADS = 128;
 
@@ -167,7 +166,8 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   }
 
   /**
-   * Shuts down after the tasks that are due. Waits up to 5 s for them, unless called from one of this scheduler's threads.
+   * Shuts down after the tasks that are due. Waits up to 5 s for them, unless called from one of
+   * this scheduler's threads.
    */
   @Override
   public void close() {

@@ -12,7 +12,9 @@ final class WaitQueue<R> {
   private static final long QUICK_NANOS = 1_000_000_000L;
 
   /**
-   * The time per second that may be spent on checking requests that are then refused as excess load. Only a check reveals a request's priority, but it competes with blocks for the backend and the cache.
+   * The time per second that may be spent on checking requests that are then refused as excess
+   * load. Only a check reveals a request's priority, but it competes with blocks for the backend
+   * and the cache.
    */
   private static final long REFUSAL_NANOS = 125_000_000L;
 
@@ -22,7 +24,8 @@ final class WaitQueue<R> {
   private long refusedPriority;
 
   /**
-   * The waiting requests in reverse order of service: lowest priority first, and the newest first within a priority.
+   * The waiting requests in reverse order of service: lowest priority first, and the newest first
+   * within a priority.
    */
   private final TreeMap<Position<R>, PendingRequest<R>> waiting =
       new TreeMap<>(
@@ -70,7 +73,8 @@ final class WaitQueue<R> {
   }
 
   /**
-   * Lowers the estimated service rate, because a block has had no space for the requests that remain.
+   * Lowers the estimated service rate, because a block has had no space for the requests that
+   * remain.
    */
   synchronized void onCrowdedOut() {
     if (!waiting.isEmpty()) {
@@ -113,7 +117,9 @@ final class WaitQueue<R> {
   }
 
   /**
-   * Returns whether to refuse a request without checking it. That happens if the time budget for checking refused requests is used up, and a request with the last refused priority would be refused again.
+   * Returns whether to refuse a request without checking it. That happens if the time budget for
+   * checking refused requests is used up, and a request with the last refused priority would be
+   * refused again.
    */
   synchronized boolean refusesUnchecked(long dueNanos) {
     return refusals.nanosUntilOpen() > 0 && refuses(refusedPriority, dueNanos);

@@ -40,7 +40,8 @@ public final class CallSearch {
   private static final Pattern CURSOR = Pattern.compile("(\\d{1,18})-(\\d{1,9})");
 
   /**
-   * The sorted hash codes of the clients and request ids in each completely read group of blocks, keyed by the group's first height.
+   * The sorted hash codes of the clients and request ids in each completely read group of blocks,
+   * keyed by the group's first height.
    */
   private final ConcurrentNavigableMap<Long, int[]> fingerprints = new ConcurrentSkipListMap<>();
 
@@ -96,9 +97,7 @@ public final class CallSearch {
     private final int limit;
     private final Position before;
 
-    /**
-     * The matches for the page, newest first.
-     */
+    /** The matches for the page, newest first. */
     private final Deque<Match> found = new ArrayDeque<>();
 
     private long foundBytes;

@@ -31,14 +31,16 @@ record Entry(
     int length,
     int checksum) {
   /**
-   * The maximum length of a receipt that is stored in its entry. Entries are read in batches, so they must be small.
+   * The maximum length of a receipt that is stored in its entry. Entries are read in batches, so
+   * they must be small.
    */
   static final int INLINE_BYTES = 4 << 10;
 
   static final int PART_BYTES = 256 << 10;
 
   /**
-   * The bytes that a receipt counts in addition to its length: the entry's fields, and about what a backend needs for a record.
+   * The bytes that a receipt counts in addition to its length: the entry's fields, and about what a
+   * backend needs for a record.
    */
   static final int OVERHEAD = 160;
 
@@ -129,7 +131,8 @@ record Entry(
   }
 
   /**
-   * Returns the receipt stored in an intact entry's record, or no bytes if the receipt is stored in separate parts.
+   * Returns the receipt stored in an intact entry's record, or no bytes if the receipt is stored in
+   * separate parts.
    */
   static Bytes inline(Bytes record) {
     return record.slice(FIELD_BYTES, record.length() - FIELD_BYTES);

@@ -35,7 +35,8 @@ import java.util.Optional;
  */
 final class ReceiptCodec {
   /**
-   * The maximum size of a stored receipt. A larger one is dropped, because a decided block must be applied however many events it has emitted.
+   * The maximum size of a stored receipt. A larger one is dropped, because a decided block must be
+   * applied however many events it has emitted.
    */
   static final int MAX_BYTES = 64 << 20;
 
@@ -168,7 +169,8 @@ final class ReceiptCodec {
   }
 
   /**
-   * Returns the receipt of an L1 message. The only event that is stored with a failed message is its refund.
+   * Returns the receipt of an L1 message. The only event that is stored with a failed message is
+   * its refund.
    */
   private static MessageReceipt receipt(L1Message message, Ending how) throws DecodeException {
     if (how.status() == Status.DONE) {

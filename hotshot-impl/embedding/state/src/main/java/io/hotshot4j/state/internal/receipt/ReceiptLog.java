@@ -36,7 +36,8 @@ public final class ReceiptLog {
   private volatile Entry latest;
 
   /**
-   * The height of the oldest retained receipt. It is raised before a write deletes receipts, so that a reader can distinguish pruning from damage.
+   * The height of the oldest retained receipt. It is raised before a write deletes receipts, so
+   * that a reader can distinguish pruning from damage.
    */
   private volatile long oldest;
 
@@ -92,7 +93,8 @@ public final class ReceiptLog {
   }
 
   /**
-   * Adds to {@code removed} the oldest receipts that are not needed to fill the size limit, and returns the entry for the new receipt.
+   * Adds to {@code removed} the oldest receipts that are not needed to fill the size limit, and
+   * returns the entry for the new receipt.
    */
   private Entry pruneFor(Bytes receipt, List<Range> removed) {
     long total = latest.totalBytes() + Entry.cost(receipt);
@@ -140,7 +142,8 @@ public final class ReceiptLog {
   }
 
   /**
-   * Reads records from the backend. Treats a corrupt record as missing, so that only its own receipt is lost.
+   * Reads records from the backend. Treats a corrupt record as missing, so that only its own
+   * receipt is lost.
    */
   Map<Long, Bytes> read(List<Long> ids) throws IOException {
     try {

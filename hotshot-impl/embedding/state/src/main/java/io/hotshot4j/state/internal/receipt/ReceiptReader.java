@@ -16,14 +16,16 @@ import org.jspecify.annotations.Nullable;
 /** Reads consecutive receipts for one subscriber. It holds one batch of entries at most. */
 final class ReceiptReader {
   /**
-   * Held during each read from the backend. A node's readers share it, so that the writer waits behind at most one of them.
+   * Held during each read from the backend. A node's readers share it, so that the writer waits
+   * behind at most one of them.
    */
   private final Lock turn;
 
   private Map<Long, Bytes> batch = Map.of();
 
   /**
-   * The log from which {@code batch} was read. After a restart the batch is read again, because the new log may number its parts differently.
+   * The log from which {@code batch} was read. After a restart the batch is read again, because the
+   * new log may number its parts differently.
    */
   private @Nullable ReceiptLog batchSource;
 
@@ -65,7 +67,8 @@ final class ReceiptReader {
   }
 
   /**
-   * Returns the next receipt, or empty if it has to be awaited, for a caller that knows that the receipts up to height {@code newest} are written.
+   * Returns the next receipt, or empty if it has to be awaited, for a caller that knows that the
+   * receipts up to height {@code newest} are written.
    */
   Optional<BlockReceipt> poll(ReceiptLog log, long newest) throws IOException {
     if (log.isClosed() || next > newest) {

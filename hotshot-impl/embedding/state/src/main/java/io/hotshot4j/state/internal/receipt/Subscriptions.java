@@ -30,7 +30,8 @@ public final class Subscriptions {
   private static final long CLOSE_NANOS = 5_000_000_000L;
 
   /**
-   * The interval at which an idle subscriber polls, to notice a restart of the node, a confirmed state or a repaired backend.
+   * The interval at which an idle subscriber polls, to notice a restart of the node, a confirmed
+   * state or a repaired backend.
    */
   private static final long RETRY_MILLIS = 250;
 
@@ -60,7 +61,8 @@ public final class Subscriptions {
   }
 
   /**
-   * Returns whether the calling thread is reading receipts from the backend for a subscription. Such a thread retries a failed read itself.
+   * Returns whether the calling thread is reading receipts from the backend for a subscription.
+   * Such a thread retries a failed read itself.
    */
   public boolean isReading() {
     return turn.isHeldByCurrentThread();

@@ -17,7 +17,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes updates to a backend one at a time, each with a new head. Only flushes may be written from several threads.
+ * Writes updates to a backend one at a time, each with a new head. Only flushes may be written from
+ * several threads.
  */
 final class BackendWriter {
   private static final NodeLog LOG = new NodeLog(BackendWriter.class);
@@ -37,7 +38,8 @@ final class BackendWriter {
   private volatile BooleanSupplier isOnlyCopy = () -> false;
 
   /**
-   * The height of the last write that this run knows to be durable. The head found at startup does not count, because an earlier run may not have synced it.
+   * The height of the last write that this run knows to be durable. The head found at startup does
+   * not count, because an earlier run may not have synced it.
    */
   private volatile BlockHeight durable = BlockHeight.GENESIS;
 
@@ -63,7 +65,8 @@ final class BackendWriter {
   }
 
   /**
-   * Returns the height of the state that is relied on to survive a power failure. A restart may need to replay the blocks above it. Thread-safe.
+   * Returns the height of the state that is relied on to survive a power failure. A restart may
+   * need to replay the blocks above it. Thread-safe.
    */
   BlockHeight recoverableHeight() {
     return isOnlyCopy.getAsBoolean() ? durable : head.version().height();

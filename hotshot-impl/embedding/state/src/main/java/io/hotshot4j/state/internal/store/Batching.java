@@ -6,7 +6,8 @@ import java.time.Duration;
  * Settings for how much work is batched into one call to a backend.
  *
  * @param flushBytes the heap size of the unwritten changes at which a flush begins
- * @param flushesPerSweep the number of flushes over which a {@link Sweep} of a small state is spread; with 1, each flush sweeps everything, whatever the state's size
+ * @param flushesPerSweep the number of flushes over which a {@link Sweep} of a small state is
+ *     spread; with 1, each flush sweeps everything, whatever the state's size
  * @param idsPerRead the maximum number of records in one read
  */
 public record Batching(long flushBytes, int flushesPerSweep, int idsPerRead) {
@@ -17,18 +18,18 @@ public record Batching(long flushBytes, int flushesPerSweep, int idsPerRead) {
 
   private static final long MAX_DATABASE_BYTES = 96 << 20;
 
-  /**
-   * Settings without batching: each block is flushed separately.
-   */
+  /** Settings without batching: each block is flushed separately. */
   static final Batching NONE = of(0);
 
   /**
-   * Settings with 2 MiB flushes, which suit any backend, including one that keeps its records on the heap.
+   * Settings with 2 MiB flushes, which suit any backend, including one that keeps its records on
+   * the heap.
    */
   public static final Batching SMALL = of(2 << 20);
 
   /**
-   * Settings with large batches for a database, which rewrites a page for each scattered deletion unless many come together.
+   * Settings with large batches for a database, which rewrites a page for each scattered deletion
+   * unless many come together.
    */
   public static final Batching DATABASE =
       new Batching(Math.min(MAX_DATABASE_BYTES, Runtime.getRuntime().maxMemory() / 16), 4, 512);

@@ -88,7 +88,8 @@ public final class Flusher implements AutoCloseable {
   }
 
   /**
-   * Stops the thread after a last flush. Waits at most 5 s for that flush, because its blocks can be replayed from the consensus log.
+   * Stops the thread after a last flush. Waits at most 5 s for that flush, because its blocks can
+   * be replayed from the consensus log.
    */
   @Override
   public void close() {

@@ -10,7 +10,8 @@ import io.hotshot4j.state.internal.trie.Nodes;
 import io.hotshot4j.transport.PeerId;
 
 /**
- * The backend's root record, which every write replaces. It identifies the stored version of the state, its chain and its owner.
+ * The backend's root record, which every write replaces. It identifies the stored version of the
+ * state, its chain and its owner.
  *
  * @param owner the node that writes to the backend
  * @param revision a number that differs for each write

@@ -32,13 +32,12 @@ final class History {
   /** The record of height h has this id minus h, far below the lists of stale records. */
   private static final long FIRST_ID = -(1L << 60);
 
-  /**
-   * The record with the writes of the block at height h has this id minus h.
-   */
+  /** The record with the writes of the block at height h has this id minus h. */
   private static final long FIRST_WRITES_ID = -(3L << 59);
 
   /**
-   * The offset that distinguishes the two forms of a version's record: a version between flushes has -1 there, and a flushed version has its height.
+   * The offset that distinguishes the two forms of a version's record: a version between flushes
+   * has -1 there, and a flushed version has its height.
    */
   private static final int MARK_OFFSET = 48;
 
@@ -51,7 +50,8 @@ final class History {
   private long bytes;
 
   /**
-   * The in-memory tries of the most recent retained versions, by height. Most historical reads ask for these.
+   * The in-memory tries of the most recent retained versions, by height. Most historical reads ask
+   * for these.
    */
   private final TreeMap<Long, Recent> recent = new TreeMap<>();
 
@@ -66,7 +66,8 @@ final class History {
    * @param flush the height of the last flush at or below the version
    * @param firstList the first list of stale records that the version needs
    * @param bytes the most space that the version takes in addition to its successor
-   * @param leaf the leaf of the version's block, kept in memory because one proof may need the leaves of all versions
+   * @param leaf the leaf of the version's block, kept in memory because one proof may need the
+   *     leaves of all versions
    */
   record Entry(
       Version version,
@@ -149,10 +150,12 @@ final class History {
   }
 
   /**
-   * Adds the version that a new block supersedes to the history, and drops the oldest versions beyond the limits.
+   * Adds the version that a new block supersedes to the history, and drops the oldest versions
+   * beyond the limits.
    *
    * @param head the head of the last flush
-   * @param writes the encoded writes that produced the version; not needed if the version was flushed
+   * @param writes the encoded writes that produced the version; not needed if the version was
+   *     flushed
    * @param replacedBytes the space of the records that the next block replaces
    */
   void supersede(

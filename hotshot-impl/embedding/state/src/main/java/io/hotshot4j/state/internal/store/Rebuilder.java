@@ -15,15 +15,14 @@ import java.util.stream.LongStream;
 final class Rebuilder {
   private static final int CACHE_BYTES = 16 << 20;
 
-  /**
-   * The estimated heap size of the new trie nodes for each written key.
-   */
+  /** The estimated heap size of the new trie nodes for each written key. */
   private static final int BYTES_PER_KEY = 1024;
 
   private final StoredNodes records;
 
   /**
-   * The recently rebuilt tries, by height. Readers tend to ask for one height many times, or for consecutive heights.
+   * The recently rebuilt tries, by height. Readers tend to ask for one height many times, or for
+   * consecutive heights.
    */
   private final Lru<Long, Rebuilt> cache =
       new Lru<>(CACHE_BYTES, it -> (int) Math.min(CACHE_BYTES, it.bytes()));

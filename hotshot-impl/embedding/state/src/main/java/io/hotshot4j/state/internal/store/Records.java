@@ -7,8 +7,6 @@ import java.util.Map;
 
 /** Reads records, whether or not they have reached the backend. Any thread. */
 public interface Records {
-  /**
-   * Returns the existing records with these ids, of which there may be at most 32.
-   */
+  /** Returns the existing records with these ids, of which there may be at most 32. */
   Map<Long, Bytes> read(List<Long> ids) throws IOException;
 }

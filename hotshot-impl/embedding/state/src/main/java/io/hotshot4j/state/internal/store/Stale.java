@@ -48,7 +48,8 @@ final class Stale {
   }
 
   /**
-   * Returns the ids that a step of the sweep deletes: the stale records that are due, and the lists whose records have then all been deleted.
+   * Returns the ids that a step of the sweep deletes: the stale records that are due, and the lists
+   * whose records have then all been deleted.
    */
   static List<Range> read(StoredNodes records, Sweep before, Sweep after) {
     long until = after.newest();

@@ -20,7 +20,8 @@ final class StoredNodes implements Nodes {
   static final int BATCH = 32;
 
   /**
-   * The estimated size at which a batch of reads ends, even with few ids, since a leaf may have 1 MiB.
+   * The estimated size at which a batch of reads ends, even with few ids, since a leaf may have 1
+   * MiB.
    */
   private static final long BATCH_BYTES = 16 << 20;
 
@@ -45,7 +46,8 @@ final class StoredNodes implements Nodes {
   }
 
   /**
-   * Loads nodes in batches and passes each to {@code loaded}. Does not cache them, because a scan would evict everything else.
+   * Loads nodes in batches and passes each to {@code loaded}. Does not cache them, because a scan
+   * would evict everything else.
    */
   @Override
   public void loadAll(List<Ref> refs, BiConsumer<Ref, Node> loaded) {

@@ -13,7 +13,8 @@ final class Sweep {
   static final int STRIPES = 32;
 
   /**
-   * The number of consecutive ids that belong to the same stripe. Their records fill dozens of pages.
+   * The number of consecutive ids that belong to the same stripe. Their records fill dozens of
+   * pages.
    */
   private static final int WIDTH = 1024;
 
@@ -33,7 +34,8 @@ final class Sweep {
   }
 
   /**
-   * Returns the progress after the next {@code stripes} stripes have had their records deleted for all lists below {@code untilList}.
+   * Returns the progress after the next {@code stripes} stripes have had their records deleted for
+   * all lists below {@code untilList}.
    */
   Sweep advance(int stripes, long untilList) {
     long[] next = positions.clone();
@@ -54,7 +56,9 @@ final class Sweep {
   }
 
   /**
-   * Returns whether the range that begins at an id, in this stale list, has been deleted. The history's records have negative ids and are deleted with the first stripe that reaches their list, so that a restart finds no version whose nodes are missing.
+   * Returns whether the range that begins at an id, in this stale list, has been deleted. The
+   * history's records have negative ids and are deleted with the first stripe that reaches their
+   * list, so that a restart finds no version whose nodes are missing.
    */
   boolean hasDeleted(long list, long id) {
     return list < (id < 0 ? newest() : positions[(int) (id / WIDTH % STRIPES)]);

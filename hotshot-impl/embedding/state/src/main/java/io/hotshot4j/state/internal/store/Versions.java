@@ -31,7 +31,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the decided state, in its latest version and the retained past ones. Records are never changed, and those of a pinned or retained version are not deleted, so readers and the writer do not wait for each other.
+ * Stores the decided state, in its latest version and the retained past ones. Records are never
+ * changed, and those of a pinned or retained version are not deleted, so readers and the writer do
+ * not wait for each other.
  *
  * <p>The backend holds a flush, and the consensus log the blocks above it. A flush <i>begins</i> by
  * numbering the new nodes of the latest version, and is then written while further blocks are
@@ -54,15 +56,14 @@ public final class Versions {
   /** The record of the latest block's writes, if the history needs one and they fit. */
   private Optional<Bytes> latestWrites = Optional.empty();
 
-  /**
-   * The head of the last flush that has begun.
-   */
+  /** The head of the last flush that has begun. */
   private Head head;
 
   private Sweep sweep;
 
   /**
-   * The number of further stale lists that the sweep may process. The limit works off a backlog without a long pause.
+   * The number of further stale lists that the sweep may process. The limit works off a backlog
+   * without a long pause.
    */
   private long sweepLists;
 
@@ -177,14 +178,16 @@ public final class Versions {
   }
 
   /**
-   * Returns the height of the state that is relied on to survive a power failure. A restart may need to replay the blocks above it. Thread-safe.
+   * Returns the height of the state that is relied on to survive a power failure. A restart may
+   * need to replay the blocks above it. Thread-safe.
    */
   public BlockHeight recoverableHeight() {
     return writer.recoverableHeight();
   }
 
   /**
-   * Makes flushes durable while a condition holds. Only durable flushes then advance the recoverable height.
+   * Makes flushes durable while a condition holds. Only durable flushes then advance the
+   * recoverable height.
    *
    * @param isOnlyCopy whether no snapshot could replace a flush that is lost
    */
@@ -198,7 +201,8 @@ public final class Versions {
   }
 
   /**
-   * Switches from writing each block during its commit to batched flushes in the background. Call it before the first commit.
+   * Switches from writing each block during its commit to batched flushes in the background. Call
+   * it before the first commit.
    *
    * @param listener called when a flush has begun, and for the first block after it
    */
@@ -260,7 +264,9 @@ public final class Versions {
   }
 
   /**
-   * Makes a decided block's trie, which {@code writes} derived from the current one, the latest version, and applies the changes to other records along with it. Blocks if a flush is due before the previous one is written.
+   * Makes a decided block's trie, which {@code writes} derived from the current one, the latest
+   * version, and applies the changes to other records along with it. Blocks if a flush is due
+   * before the previous one is written.
    *
    * @throws BackendException if a flush has failed. The state must then be opened again
    */
@@ -338,7 +344,8 @@ public final class Versions {
   }
 
   /**
-   * Begins a flush if there are changes and the previous flush is written. Returns whether the current version is now part of a flush that has begun.
+   * Begins a flush if there are changes and the previous flush is written. Returns whether the
+   * current version is now part of a flush that has begun.
    */
   private boolean tryBegin() {
     synchronized (lock) {
@@ -430,7 +437,8 @@ public final class Versions {
   }
 
   /**
-   * Writes a version that does not result from executing a block (the initial state or a snapshot), and only then makes it visible to readers.
+   * Writes a version that does not result from executing a block (the initial state or a snapshot),
+   * and only then makes it visible to readers.
    */
   private void switchTo(Version version, long firstId, Unwritten changes) {
     Flush next;
@@ -454,7 +462,8 @@ public final class Versions {
   }
 
   /**
-   * Returns the number of the first stale list that a retained version still needs. The last flush counts as retained, because the current version builds on it.
+   * Returns the number of the first stale list that a retained version still needs. The last flush
+   * counts as retained, because the current version builds on it.
    */
   private long firstRetained() {
     return history.oldest().map(History.Entry::firstList).orElse(head.nextStale());

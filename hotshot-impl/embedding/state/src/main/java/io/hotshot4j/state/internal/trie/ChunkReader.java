@@ -11,7 +11,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies a snapshot chunk by chunk, and accepts only the exact chunks that {@link ChunkWriter} produces. Each node's hash is known from its parent before the node arrives.
+ * Verifies a snapshot chunk by chunk, and accepts only the exact chunks that {@link ChunkWriter}
+ * produces. Each node's hash is known from its parent before the node arrives.
  */
 public final class ChunkReader implements SnapshotVerifier {
   private final Hash commitment;
@@ -34,7 +35,8 @@ public final class ChunkReader implements SnapshotVerifier {
   }
 
   /**
-   * Verifies the next chunk, passes each of its nodes to {@code verified}, and returns whether the snapshot is complete.
+   * Verifies the next chunk, passes each of its nodes to {@code verified}, and returns whether the
+   * snapshot is complete.
    */
   public boolean accept(Bytes chunk, BiConsumer<Ref, Node> verified) throws DecodeException {
     if (!hasHeader) {

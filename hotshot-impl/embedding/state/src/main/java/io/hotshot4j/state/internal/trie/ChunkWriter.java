@@ -7,9 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Cuts a trie into snapshot chunks: first its header, then its nodes in pre-order. */
 public final class ChunkWriter {
-  /**
-   * The target length of a chunk. A chunk ends with the first node that reaches this length.
-   */
+  /** The target length of a chunk. A chunk ends with the first node that reaches this length. */
   static final int CHUNK_BYTES = 256 << 10;
 
   private final Trie trie;

@@ -21,12 +21,14 @@ public final class Cursor {
   private static final long SUBTREE_BYTES = 32 << 10;
 
   /**
-   * The subtree size that may be read ahead for each node visited so far, so that a short scan reads less ahead.
+   * The subtree size that may be read ahead for each node visited so far, so that a short scan
+   * reads less ahead.
    */
   private static final long SUBTREE_BYTES_PER_NODE = 256;
 
   /**
-   * The number of nodes at the start of a scan that are loaded through the cache, because most scans want only an entry or two.
+   * The number of nodes at the start of a scan that are loaded through the cache, because most
+   * scans want only an entry or two.
    */
   private static final int CACHED_NODES = 8;
 

@@ -108,7 +108,8 @@ public final class Node {
   }
 
   /**
-   * Returns this node, or for a leaf with a long value a copy without the value. That is enough to replace the node, and takes less memory.
+   * Returns this node, or for a leaf with a long value a copy without the value. That is enough to
+   * replace the node, and takes less memory.
    */
   Node outline() {
     return value.length() <= SHORT_VALUE_BYTES

@@ -4,16 +4,12 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Loads the nodes of a trie. Failures are unchecked exceptions.
- */
+/** Loads the nodes of a trie. Failures are unchecked exceptions. */
 public interface Nodes {
   /** Returns a node that is likely to be needed again. */
   Node load(Ref ref);
 
-  /**
-   * Returns a node if it is available without reading from storage, or else null.
-   */
+  /** Returns a node if it is available without reading from storage, or else null. */
   default @Nullable Node inMemory(Ref ref) {
     return load(ref);
   }

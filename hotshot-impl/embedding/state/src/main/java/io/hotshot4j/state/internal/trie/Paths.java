@@ -12,11 +12,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prefetches the stored trie nodes on the paths to the keys that a block writes. They are loaded level by level, in batches, and held until the writes are applied, however small the cache is. Used by one thread.
+ * Prefetches the stored trie nodes on the paths to the keys that a block writes. They are loaded
+ * level by level, in batches, and held until the writes are applied, however small the cache is.
+ * Used by one thread.
  */
 public final class Paths {
   /**
-   * The number of waiting keys at which their paths are loaded. Loading during a call's writes, and not only at the end of the block, makes that time count in the budgets of leaders and voters.
+   * The number of waiting keys at which their paths are loaded. Loading during a call's writes, and
+   * not only at the end of the block, makes that time count in the budgets of leaders and voters.
    */
   private static final int KEYS_PER_ROUND = 512;
 
@@ -30,9 +33,7 @@ public final class Paths {
     this.trie = trie;
   }
 
-  /**
-   * Registers a key that will be written, so that the nodes on its path are loaded.
-   */
+  /** Registers a key that will be written, so that the nodes on its path are loaded. */
   public void add(Bytes key) {
     descend(key, trie.root());
     if (waiting.size() >= KEYS_PER_ROUND) {
@@ -40,9 +41,7 @@ public final class Paths {
     }
   }
 
-  /**
-   * Loads the remaining paths, and returns the trie after these writes, like {@link Trie#with}.
-   */
+  /** Loads the remaining paths, and returns the trie after these writes, like {@link Trie#with}. */
   public Trie with(SortedMap<Bytes, Optional<Bytes>> writes, Consumer<Ref> replaced) {
     loadWaiting();
     return new Trie(trie.nodes(), new Trie(this::load, trie.root()).with(writes, replaced).root());

@@ -62,7 +62,8 @@ public final class Ref {
   }
 
   /**
-   * Marks a new node as part of the decided state, and returns it. Returns null if it was marked before or already has a record id.
+   * Marks a new node as part of the decided state, and returns it. Returns null if it was marked
+   * before or already has a record id.
    */
   public @Nullable Node markDecided() {
     if (isDecided || id != 0) {

@@ -20,7 +20,8 @@ public record Trie(Nodes nodes, @Nullable Ref root) {
   }
 
   /**
-   * Returns the trie's header, which encodes the root's hash and size. The commitment is the hash of the header, and a snapshot starts with it.
+   * Returns the trie's header, which encodes the root's hash and size. The commitment is the hash
+   * of the header, and a snapshot starts with it.
    */
   static Bytes header(@Nullable Ref root) {
     Ref top = root == null ? new Ref(Hash.ZERO, 0, 0) : root;

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Encodes and decodes an L1 entry as a block's first transaction. Its first byte is a version that no request has.
+ * Encodes and decodes an L1 entry as a block's first transaction. Its first byte is a version that
+ * no request has.
  */
 public final class EntryForm {
   private static final int VERSION = 2;
@@ -42,7 +43,8 @@ public final class EntryForm {
   }
 
   /**
-   * Returns a block's requests: its transactions without a leading L1 entry or rules switch. A second entry or switch stays in the result, where it is a malformed request.
+   * Returns a block's requests: its transactions without a leading L1 entry or rules switch. A
+   * second entry or switch stays in the result, where it is a malformed request.
    */
   public static List<Transaction> requests(List<Transaction> block) {
     return hasEntry(block) || SwitchForm.rules(block).isPresent()

@@ -38,7 +38,8 @@ public record Envelope(
     Signature signature,
     Transaction encoded) {
   /**
-   * The maximum time by which a request's expiry may lie ahead of its block. It bounds how long the state has to remember a request.
+   * The maximum time by which a request's expiry may lie ahead of its block. It bounds how long the
+   * state has to remember a request.
    */
   public static final long MAX_LIFETIME_MILLIS = 3_600_000;
 

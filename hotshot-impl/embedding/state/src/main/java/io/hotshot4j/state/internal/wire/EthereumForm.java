@@ -20,9 +20,7 @@ import java.util.concurrent.CompletableFuture;
 public final class EthereumForm {
   static final int VERSION = 4;
 
-  /**
-   * The approximate cost of verifying one Ethereum signature, in Ed25519 verifications.
-   */
+  /** The approximate cost of verifying one Ethereum signature, in Ed25519 verifications. */
   private static final int WEIGHT = 4;
 
   private static final Hash TYPE =
@@ -56,7 +54,8 @@ public final class EthereumForm {
   }
 
   /**
-   * Throws unless EIP-712 typed data can express the request (a 20-byte address and one UTF-8 call) and its signature has the canonical encoding.
+   * Throws unless EIP-712 typed data can express the request (a 20-byte address and one UTF-8 call)
+   * and its signature has the canonical encoding.
    */
   static void requireWellFormed(Envelope request) throws DecodeException {
     int length = request.client().encoded().length();

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Encodes and decodes the transaction that switches the state rules, which is the only one in its block. Releases up to 4 reject it, so none of their blocks contains one, and their nodes cannot get past such a block.
+ * Encodes and decodes the transaction that switches the state rules, which is the only one in its
+ * block. Releases up to 4 reject it, so none of their blocks contains one, and their nodes cannot
+ * get past such a block.
  */
 public final class SwitchForm {
   private static final byte VERSION = 3;

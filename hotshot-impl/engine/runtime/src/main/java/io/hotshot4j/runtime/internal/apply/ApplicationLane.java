@@ -106,7 +106,8 @@ public final class ApplicationLane {
   // ---------------------------------------------------------------- build
 
   /**
-   * Asks the application to build a block. The answer may come late or never, so the caller enforces the deadline. Only the first answer counts.
+   * Asks the application to build a block. The answer may come late or never, so the caller
+   * enforces the deadline. Only the first answer counts.
    */
   public PendingBuild build(
       Effect.Build effect,
@@ -135,7 +136,8 @@ public final class ApplicationLane {
   }
 
   /**
-   * Returns the tracker of whether the application fails on drafts without transactions. Thread-safe.
+   * Returns the tracker of whether the application fails on drafts without transactions.
+   * Thread-safe.
    */
   public Outage outage() {
     return builder.drafts.outage;
@@ -159,7 +161,9 @@ public final class ApplicationLane {
   // ---------------------------------------------------------------- validate
 
   /**
-   * Asks the application to validate a block, and passes the verdict to the replica. There is no verdict if a decision makes the block obsolete meanwhile, or if the application fails: an error of one node says nothing about a block that others may certify.
+   * Asks the application to validate a block, and passes the verdict to the replica. There is no
+   * verdict if a decision makes the block obsolete meanwhile, or if the application fails: an error
+   * of one node says nothing about a block that others may certify.
    *
    * @param payload the block's payload, or the empty one if it is dispersed and not held
    * @param abandoned whether the verdict is no longer needed when the application is free. Faulty
@@ -244,7 +248,8 @@ public final class ApplicationLane {
   }
 
   /**
-   * Passes the application's verdict to the replica, and returns whether the block is accepted. A block whose state commitment differs from the application's is rejected.
+   * Passes the application's verdict to the replica, and returns whether the block is accepted. A
+   * block whose state commitment differs from the application's is rejected.
    */
   private boolean onVerdict(Block block, Payload payload, Verdict verdict) {
     if (verdict instanceof Verdict.Accepted accepted) {
@@ -316,7 +321,8 @@ public final class ApplicationLane {
   }
 
   /**
-   * Discards forwarded transactions and cached states after the suspended application's state has been replaced. Thread-safe.
+   * Discards forwarded transactions and cached states after the suspended application's state has
+   * been replaced. Thread-safe.
    *
    * @param validateAgain receives each accepted, undecided block on the lane, parents first
    */
@@ -341,7 +347,8 @@ public final class ApplicationLane {
   // ---------------------------------------------------------------- decide
 
   /**
-   * Records decided blocks in the states, the pool and the receipts. They take effect in the order of the calls, at the latest when the cursor is notified that they are durable. Thread-safe.
+   * Records decided blocks in the states, the pool and the receipts. They take effect in the order
+   * of the calls, at the latest when the cursor is notified that they are durable. Thread-safe.
    */
   public void decided(List<FinalBlock> blocks) {
     time.decided(blocks.get(blocks.size() - 1).block().view());
@@ -359,7 +366,9 @@ public final class ApplicationLane {
   }
 
   /**
-   * Records that a block is final although {@link #decided} must wait for a missing payload. This is needed because the replica builds on the block meanwhile, and asks for each verdict only once. Thread-safe.
+   * Records that a block is final although {@link #decided} must wait for a missing payload. This
+   * is needed because the replica builds on the block meanwhile, and asks for each verdict only
+   * once. Thread-safe.
    */
   public void decidedAhead(Block block) {
     lane.execute(() -> states.reached(block));
@@ -393,7 +402,8 @@ public final class ApplicationLane {
   }
 
   /**
-   * Records that the application has applied all blocks up to this height. Runs on the application lane.
+   * Records that the application has applied all blocks up to this height. Runs on the application
+   * lane.
    */
   public void onApplied(BlockHeight height) {
 

@@ -99,7 +99,8 @@ public final class ApplyCursor {
   }
 
   /**
-   * Notifies the listener that the application's state is the one after this block, which this cursor did not deliver. Thread-safe.
+   * Notifies the listener that the application's state is the one after this block, which this
+   * cursor did not deliver. Thread-safe.
    */
   public void onStateAfter(Block block) {
     lane.execute(() -> listener.onStateAfter(block));
@@ -125,7 +126,8 @@ public final class ApplyCursor {
   }
 
   /**
-   * Starts delivering the blocks in the log, up to {@code lastDecided}. Runs on the application lane.
+   * Starts delivering the blocks in the log, up to {@code lastDecided}. Runs on the application
+   * lane.
    */
   public void resume(BlockHeight lastDecided) {
     decided = lastDecided;
@@ -220,7 +222,9 @@ public final class ApplyCursor {
   }
 
   /**
-   * Returns whether the first block to apply must wait for its unreadable parent, and if so starts the repair. The parent is needed to determine which leaders missed their views. Not every application asks for those, so the block is applied even if the repair fails.
+   * Returns whether the first block to apply must wait for its unreadable parent, and if so starts
+   * the repair. The parent is needed to determine which leaders missed their views. Not every
+   * application asks for those, so the block is applied even if the repair fails.
    */
   private boolean awaitsParent(FinalBlock block) {
     boolean isFirst = !hasCheckedParent;

@@ -48,7 +48,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class BlockBuilder {
   /**
-   * The number of builds that prepare their empty fallback block first, after a build has blocked the lane past its deadline.
+   * The number of builds that prepare their empty fallback block first, after a build has blocked
+   * the lane past its deadline.
    */
   static final int GUARDED_BUILDS = 64;
 
@@ -65,7 +66,8 @@ final class BlockBuilder {
   private final StateChanges changes = new StateChanges();
 
   /**
-   * The number of further builds that prepare their empty fallback block first. It starts at 1, because the speed of the first build is unknown. Accessed on the application lane.
+   * The number of further builds that prepare their empty fallback block first. It starts at 1,
+   * because the speed of the first build is unknown. Accessed on the application lane.
    */
   private int guardedBuilds = 1;
 
@@ -97,7 +99,8 @@ final class BlockBuilder {
   }
 
   /**
-   * Runs the validation of any member's block, like {@link StateReads#call}, and records its duration and verdict for later drafts.
+   * Runs the validation of any member's block, like {@link StateReads#call}, and records its
+   * duration and verdict for later drafts.
    */
   void validate(
       BlockHeader header,
@@ -120,7 +123,8 @@ final class BlockBuilder {
   }
 
   /**
-   * Records how an accepted block of any member changed the state commitment, to predict which headers need correction. Runs on the application lane.
+   * Records how an accepted block of any member changed the state commitment, to predict which
+   * headers need correction. Runs on the application lane.
    */
   void onVerdict(BlockHeader header, States.State parent, @Nullable Verdict verdict) {
     if (verdict instanceof Verdict.Accepted accepted) {
@@ -145,14 +149,17 @@ final class BlockBuilder {
     private boolean emptyWanted;
 
     /**
-     * The postponed task that computes the empty block's header on the lane, or null if there is none.
+     * The postponed task that computes the empty block's header on the lane, or null if there is
+     * none.
      */
     private @Nullable Runnable deferred;
 
     private boolean hasDeferred;
 
     /**
-     * The application's block while it is being validated, to be proposed as it is if the deadline passes. Null if the block must be validated first, or its state commitment is expected to be wrong.
+     * The application's block while it is being validated, to be proposed as it is if the deadline
+     * passes. Null if the block must be validated first, or its state commitment is expected to be
+     * wrong.
      */
     private volatile @Nullable Arrival uncorrected;
 
@@ -218,7 +225,8 @@ final class BlockBuilder {
       }
 
       /**
-       * Returns whether the block must be empty, because it ends an epoch that has a settlement tree (W1).
+       * Returns whether the block must be empty, because it ends an epoch that has a settlement
+       * tree (W1).
        */
       private boolean mustBeEmpty() {
         return end.isPresent() && membership.hasSettlementTree();
@@ -351,7 +359,10 @@ final class BlockBuilder {
       }
 
       /**
-       * Replaces a failed draft. If the block must be empty, proposes the empty block, with the end of the epoch if one is due, provided that the application accepts it. In all other cases, runs {@code otherwise}. A rejected block would never be decided, so this leader would never try a payload again.
+       * Replaces a failed draft. If the block must be empty, proposes the empty block, with the end
+       * of the epoch if one is due, provided that the application accepts it. In all other cases,
+       * runs {@code otherwise}. A rejected block would never be decided, so this leader would never
+       * try a payload again.
        */
       private void replaceDraft(Runnable otherwise) {
         failed = true;
@@ -370,7 +381,9 @@ final class BlockBuilder {
     }
 
     /**
-     * Computes the header of the empty fallback block. If that takes a validation, which runs the application's hooks, it is postponed until the block is needed, unless {@code guardedBuilds} is positive.
+     * Computes the header of the empty fallback block. If that takes a validation, which runs the
+     * application's hooks, it is postponed until the block is needed, unless {@code guardedBuilds}
+     * is positive.
      */
     private void prepareEmpty(BlockHeader empty, States.State parent) {
       long generation = reads.generation();
@@ -397,7 +410,9 @@ final class BlockBuilder {
     }
 
     /**
-     * Passes the header to {@code next}, after correcting its state commitment by validation if it may be wrong. If the application rejects the block or fails, the header stays as it is; the validation of the proposal then reports the problem.
+     * Passes the header to {@code next}, after correcting its state commitment by validation if it
+     * may be wrong. If the application rejects the block or fails, the header stays as it is; the
+     * validation of the proposal then reports the problem.
      */
     private void correct(
         BlockHeader header, Payload payload, States.State parent, Consumer<BlockHeader> next) {

@@ -71,7 +71,8 @@ record BlockMaker(Application application, Genesis genesis, PayloadMemory memory
   }
 
   /**
-   * Returns the replica's input for a block that this node has built. Taking the input also keeps the payload and this node's share in memory.
+   * Returns the replica's input for a block that this node has built. Taking the input also keeps
+   * the payload and this node's share in memory.
    */
   Arrival built(Effect.Build effect, BlockHeader header, Payload payload) {
     Input built = new Input.Built(effect.view(), effect.parent().commitment(), header);

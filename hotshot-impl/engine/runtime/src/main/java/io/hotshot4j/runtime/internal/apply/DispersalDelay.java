@@ -6,7 +6,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delays a leader's large payloads while the view timeout is too short for them, so that it does not send one in every round. After two failures in a row, and as long as the last payload may be in transit, a payload of at least half that size is sent only once its view has lasted longer than the failed ones did. A view that ends before that fails as it would have anyway, so the timeout still grows. One failure proves nothing about the link: a short outage or faulty leaders can cause it. Runs on the replica thread.
+ * Delays a leader's large payloads while the view timeout is too short for them, so that it does
+ * not send one in every round. After two failures in a row, and as long as the last payload may be
+ * in transit, a payload of at least half that size is sent only once its view has lasted longer
+ * than the failed ones did. A view that ends before that fails as it would have anyway, so the
+ * timeout still grows. One failure proves nothing about the link: a short outage or faulty leaders
+ * can cause it. Runs on the replica thread.
  */
 public final class DispersalDelay {
   private final LongSupplier nanoTime;

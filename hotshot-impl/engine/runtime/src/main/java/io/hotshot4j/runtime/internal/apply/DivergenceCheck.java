@@ -42,7 +42,8 @@ public final class DivergenceCheck implements Execution {
   private boolean hasAccepted;
 
   /**
-   * Whether the application has reproduced a change of the state commitment, which confirms that its state is at the expected height.
+   * Whether the application has reproduced a change of the state commitment, which confirms that
+   * its state is at the expected height.
    */
   private boolean inStep;
 
@@ -78,7 +79,8 @@ public final class DivergenceCheck implements Execution {
   }
 
   /**
-   * Returns a description of a disagreement with a certified block that does not yet prove divergence, if any. It is cleared when the application accepts a later block. Thread-safe.
+   * Returns a description of a disagreement with a certified block that does not yet prove
+   * divergence, if any. It is cleared when the application accepts a later block. Thread-safe.
    */
   public Optional<String> doubt() {
     return doubt;
@@ -142,7 +144,8 @@ public final class DivergenceCheck implements Execution {
   }
 
   /**
-   * Returns a block's parent with its state: the last applied block or, after a start or a snapshot, the one in the log. Empty if that is pruned or unreadable.
+   * Returns a block's parent with its state: the last applied block or, after a start or a
+   * snapshot, the one in the log. Empty if that is pruned or unreadable.
    */
   private Optional<States.State> parentOf(Block block) {
     return last != null && last.block().commitment().equals(block.leaf().parent())

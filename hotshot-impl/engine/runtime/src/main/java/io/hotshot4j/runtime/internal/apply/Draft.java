@@ -11,9 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The outcome of one call of {@code build}, and of the validation of its block if there was one.
  */
 sealed interface Draft {
-  /**
-   * A block that can be proposed. Running {@code propose} proposes it.
-   */
+  /** A block that can be proposed. Running {@code propose} proposes it. */
   record Built(Payload payload, boolean isValidated, Runnable propose) implements Draft {}
 
   /**
@@ -30,7 +28,9 @@ sealed interface Draft {
     }
 
     /**
-     * Returns the failure that the outcome of a validation amounts to, or empty if the draft is valid. A header that claims the parent's state commitment may have any resulting state, because the leader can correct the header.
+     * Returns the failure that the outcome of a validation amounts to, or empty if the draft is
+     * valid. A header that claims the parent's state commitment may have any resulting state,
+     * because the leader can correct the header.
      */
     static Optional<Failed> of(
         Hash claimed, Hash parentState, @Nullable Verdict verdict, @Nullable Throwable thrown) {
@@ -47,7 +47,8 @@ sealed interface Draft {
     }
 
     /**
-     * Returns whether the failure points to a particular transaction, rather than to too many transactions.
+     * Returns whether the failure points to a particular transaction, rather than to too many
+     * transactions.
      */
     boolean isSpecific() {
       return cause == Cause.THROWN || cause == Cause.REJECTED;

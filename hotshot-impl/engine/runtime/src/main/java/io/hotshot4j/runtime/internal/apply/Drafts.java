@@ -52,12 +52,15 @@ final class Drafts {
   private final FailureReporter skips;
 
   /**
-   * The number of proposals since this leader's last turn whose validation has begun and has not accepted them.
+   * The number of proposals since this leader's last turn whose validation has begun and has not
+   * accepted them.
    */
   private int unaccepted;
 
   /**
-   * The number of further blocks whose drafts are validated before they are proposed, after a validation has failed. Otherwise a transaction that fails only in validation would cost each leader one view for each halving of the offer.
+   * The number of further blocks whose drafts are validated before they are proposed, after a
+   * validation has failed. Otherwise a transaction that fails only in validation would cost each
+   * leader one view for each halving of the offer.
    */
   private int validatedBlocks;
 
@@ -80,9 +83,7 @@ final class Drafts {
 
   /** The block that drafts are made for. */
   interface Target {
-    /**
-     * Selects up to {@code maxCount} transactions from the pool.
-     */
+    /** Selects up to {@code maxCount} transactions from the pool. */
     List<Transaction> select(int maxCount);
 
     /**
@@ -129,7 +130,8 @@ final class Drafts {
   }
 
   /**
-   * Records that the validation of a proposal, from any leader, has begun. The validation may fail, or never complete.
+   * Records that the validation of a proposal, from any leader, has begun. The validation may fail,
+   * or never complete.
    */
   void onProposal() {
     unaccepted++;
@@ -141,7 +143,9 @@ final class Drafts {
   }
 
   /**
-   * Handles a proposal that the application has rejected or failed on. If it is this leader's latest draft, an empty one begins an outage, and one that had passed validation halves the offer.
+   * Handles a proposal that the application has rejected or failed on. If it is this leader's
+   * latest draft, an empty one begins an outage, and one that had passed validation halves the
+   * offer.
    */
   void onProposalFailed(View view, Payload payload, Failed failure) {
     Search own = latest;
@@ -193,7 +197,8 @@ final class Drafts {
     private List<Transaction> passed = List.of();
 
     /**
-     * The transactions, beyond those in {@code passed}, of a draft that has failed. One of them is the cause.
+     * The transactions, beyond those in {@code passed}, of a draft that has failed. One of them is
+     * the cause.
      */
     private List<Transaction> failing = List.of();
 
@@ -237,7 +242,8 @@ final class Drafts {
     }
 
     /**
-     * Records a successful draft and adjusts the offer limit. Returns whether to try another draft with more transactions.
+     * Records a successful draft and adjusts the offer limit. Returns whether to try another draft
+     * with more transactions.
      */
     private boolean onBuilt(Offer offer, Built built) {
       boolean hasGrown = offer.all().size() > passed.size();
@@ -307,7 +313,8 @@ final class Drafts {
     }
 
     /**
-     * Limits the next offer to {@code count} of the failing transactions. With 0, marks them all as suspects, which are left out until their trials.
+     * Limits the next offer to {@code count} of the failing transactions. With 0, marks them all as
+     * suspects, which are left out until their trials.
      */
     private void narrow(int count) {
       limit = count;
@@ -368,7 +375,8 @@ final class Drafts {
     }
 
     /**
-     * Builds a draft without transactions and then runs {@code next}. If that draft shows an outage, no transaction is to blame, and the search ends with a proposal instead.
+     * Builds a draft without transactions and then runs {@code next}. If that draft shows an
+     * outage, no transaction is to blame, and the search ends with a proposal instead.
      */
     private void tryEmpty(Runnable next) {
       leftOut++;
@@ -386,7 +394,8 @@ final class Drafts {
     }
 
     /**
-     * Handles the failure of a draft without transactions. Returns true if the transactions cannot be blamed for earlier failures.
+     * Handles the failure of a draft without transactions. Returns true if the transactions cannot
+     * be blamed for earlier failures.
      */
     private boolean isOutage(Failed failure) {
       if (failure.cause() == Cause.TOO_LATE || !target.isCurrent()) {

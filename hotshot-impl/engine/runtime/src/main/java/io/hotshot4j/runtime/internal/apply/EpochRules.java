@@ -10,13 +10,12 @@ import java.util.Optional;
 /** Decides whether a block may end its epoch. On the application lane. */
 public interface EpochRules {
 
-  /**
-   * Returns the membership of the epoch that a child of this block belongs to.
-   */
+  /** Returns the membership of the epoch that a child of this block belongs to. */
   Membership after(Block parent);
 
   /**
-   * Returns the next epoch that this node's next block should declare, or empty if that block should not end the epoch.
+   * Returns the next epoch that this node's next block should declare, or empty if that block
+   * should not end the epoch.
    */
   Optional<NextEpoch> endToPropose(Epoch epoch, StateRef parentState);
 

@@ -23,9 +23,7 @@ public final class FailureReporter {
     this(trouble, nanoTime, 1);
   }
 
-  /**
-   * Creates a reporter that reports one cause up to {@code maxReports} times in 10 s.
-   */
+  /** Creates a reporter that reports one cause up to {@code maxReports} times in 10 s. */
   FailureReporter(Consumer<String> trouble, LongSupplier nanoTime, int maxReports) {
     this.maxReports = maxReports;
     this.trouble = trouble;
@@ -43,7 +41,8 @@ public final class FailureReporter {
   }
 
   /**
-   * Reports a message, subject to the rate limit. All messages passed to this method count as the same cause.
+   * Reports a message, subject to the rate limit. All messages passed to this method count as the
+   * same cause.
    */
   public void report(String message) {
     report("", message);

@@ -23,7 +23,8 @@ public final class LateValidations {
   private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
 
   /**
-   * After a timeout, calls fail at once for this long, so that the node spends only a small share of its time waiting for verdicts.
+   * After a timeout, calls fail at once for this long, so that the node spends only a small share
+   * of its time waiting for verdicts.
    */
   private static final long PAUSE_NANOS = 10 * LIMIT_NANOS;
 

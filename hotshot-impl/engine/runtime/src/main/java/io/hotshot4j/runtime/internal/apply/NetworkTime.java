@@ -20,20 +20,21 @@ import java.util.Optional;
  */
 final class NetworkTime {
   /**
-   * The unit to which a leader rounds a timestamp that it took from other members' clocks. Only such timestamps are whole seconds. Without this mark, members would keep echoing each other's time, and clocks that are corrected one by one would seem wrong.
+   * The unit to which a leader rounds a timestamp that it took from other members' clocks. Only
+   * such timestamps are whole seconds. Without this mark, members would keep echoing each other's
+   * time, and clocks that are corrected one by one would seem wrong.
    */
   private static final long BORROWED_MILLIS = 1_000;
 
   /** Clocks within this distance agree. It allows for the transit time of a proposal. */
   private static final long AGREEING_MILLIS = Limits.CLOCK_DRIFT_MILLIS / 2;
 
-  /**
-   * The most that other members' clocks can advance the voter's time at once: one hour.
-   */
+  /** The most that other members' clocks can advance the voter's time at once: one hour. */
   private static final long MAX_MOVED_MILLIS = 3_600_000;
 
   /**
-   * Marks an unknown clock offset. It exceeds any real offset, and the sum of two does not overflow.
+   * Marks an unknown clock offset. It exceeds any real offset, and the sum of two does not
+   * overflow.
    */
   private static final long UNKNOWN = Long.MAX_VALUE / 4;
 
@@ -44,9 +45,7 @@ final class NetworkTime {
   /** The lower bound on how far each member's clock is ahead of the local one. */
   private final long[] atLeast;
 
-  /**
-   * The upper bound on how far each member's clock is ahead of the local one.
-   */
+  /** The upper bound on how far each member's clock is ahead of the local one. */
   private final long[] atMost;
 
   private View decided;
@@ -91,9 +90,7 @@ final class NetworkTime {
     return time;
   }
 
-  /**
-   * Records the view of the latest decided block, and notes whether that decision ends a stall.
-   */
+  /** Records the view of the latest decided block, and notes whether that decision ends a stall. */
   synchronized void decided(View view) {
     if (isLongAfter(view, decided)) {
       resumed = Optional.of(view);
@@ -102,7 +99,8 @@ final class NetworkTime {
   }
 
   /**
-   * Returns whether {@code view} is so far after {@code earlier} that all members could have led in between.
+   * Returns whether {@code view} is so far after {@code earlier} that all members could have led in
+   * between.
    */
   private boolean isLongAfter(View view, View earlier) {
     return view.value() - earlier.value() > committee.size() + 2;
@@ -117,7 +115,8 @@ final class NetworkTime {
   }
 
   /**
-   * Updates the estimate of a leader's clock from its proposal, whether or not the block is accepted.
+   * Updates the estimate of a leader's clock from its proposal, whether or not the block is
+   * accepted.
    *
    * @param nowMillis the local time at which the proposal arrived
    * @return a message for the operator, if this shows that the local clock is wrong, or right again
@@ -182,21 +181,24 @@ final class NetworkTime {
   }
 
   /**
-   * Returns the largest offset from the local clock that at least one honest member's clock has certainly reached.
+   * Returns the largest offset from the local clock that at least one honest member's clock has
+   * certainly reached.
    */
   private long reached() {
     return ofOneHonest(atLeast, -1);
   }
 
   /**
-   * Returns the smallest offset from the local clock that at least one honest member's clock has certainly not passed.
+   * Returns the smallest offset from the local clock that at least one honest member's clock has
+   * certainly not passed.
    */
   private long notPassed() {
     return ofOneHonest(atMost, 1);
   }
 
   /**
-   * Adds up the members' stakes in the order of their clock offsets, and returns the offset at which the sum must include an honest member.
+   * Adds up the members' stakes in the order of their clock offsets, and returns the offset at
+   * which the sum must include an honest member.
    *
    * @param step 1 to count from the lowest, -1 from the highest
    */

@@ -42,7 +42,8 @@ final class Offer {
   }
 
   /**
-   * Adds candidates from the application's own pool to the offer, up to its limits, and returns those that are offered. The first allowed transaction is offered regardless of the limits.
+   * Adds candidates from the application's own pool to the offer, up to its limits, and returns
+   * those that are offered. The first allowed transaction is offered regardless of the limits.
    */
   synchronized List<Transaction> admit(List<Transaction> candidates) {
     List<Transaction> admitted = new ArrayList<>();
@@ -78,7 +79,8 @@ final class Offer {
   }
 
   /**
-   * Returns whether a transaction still waits in the application's own pool after this draft: one that a limit kept out if the draft is proposed, and otherwise any that was offered.
+   * Returns whether a transaction still waits in the application's own pool after this draft: one
+   * that a limit kept out if the draft is proposed, and otherwise any that was offered.
    */
   synchronized boolean leavesOwn(boolean isProposed) {
     return isProposed ? hasMoreOwn : !own.isEmpty();

@@ -15,13 +15,12 @@ import java.util.List;
  */
 final class OfferSize {
   /**
-   * The target time for building or validating a block's transactions. After a failed view, the other members wait only 500 ms for a leader.
+   * The target time for building or validating a block's transactions. After a failed view, the
+   * other members wait only 500 ms for a leader.
    */
   private static final long TARGET_NANOS = 400_000_000L;
 
-  /**
-   * The cap on the offer after a failed view is at least this many transactions.
-   */
+  /** The cap on the offer after a failed view is at least this many transactions. */
   private static final int AFTER_FAILED_VIEW = 64;
 
   private static final int CAUTIOUS_BLOCKS = 2;
@@ -42,14 +41,16 @@ final class OfferSize {
   /** The cost of one callback, estimated from its latest calls. */
   static final class Cost {
     /**
-     * The duration of a call without transactions. It is the shorter of the last two such calls, because one may have waited behind another call.
+     * The duration of a call without transactions. It is the shorter of the last two such calls,
+     * because one may have waited behind another call.
      */
     private long emptyNanos;
 
     private long lastEmptyNanos = Long.MAX_VALUE;
 
     /**
-     * The time that a call with one transaction takes beyond {@code emptyNanos}. No smaller offer can save this time.
+     * The time that a call with one transaction takes beyond {@code emptyNanos}. No smaller offer
+     * can save this time.
      */
     private long singleNanos;
 
@@ -85,7 +86,8 @@ final class OfferSize {
   }
 
   /**
-   * Sets the target time for a block to 400 ms or the configured block interval, whichever is longer.
+   * Sets the target time for a block to 400 ms or the configured block interval, whichever is
+   * longer.
    */
   OfferSize(ApplicationContext context) {
     targetNanos = Math.max(TARGET_NANOS, context.blockInterval().toNanos());
@@ -93,7 +95,8 @@ final class OfferSize {
   }
 
   /**
-   * Records the duration of a build. A build that used none of its offered transactions is ignored, because it says nothing about their cost.
+   * Records the duration of a build. A build that used none of its offered transactions is ignored,
+   * because it says nothing about their cost.
    */
   void onBuilt(List<Transaction> offered, Payload draft, long nanos) {
     int count = countUsed(offered, draft);

@@ -37,14 +37,16 @@ public final class Outage {
   }
 
   /**
-   * Ends the outage after a successful draft, unless {@code validate} caused the outage and this draft was not validated.
+   * Ends the outage after a successful draft, unless {@code validate} caused the outage and this
+   * draft was not validated.
    */
   synchronized void onBuilt(Draft.Built draft) {
     failure = isOfValidation() && !draft.isValidated() ? failure : null;
   }
 
   /**
-   * Records that the application has accepted a block of any leader, which ends an outage caused by {@code validate}.
+   * Records that the application has accepted a block of any leader, which ends an outage caused by
+   * {@code validate}.
    */
   synchronized void onAccepted(boolean hasTransactions) {
     failure = isOfValidation() ? null : failure;
@@ -56,7 +58,9 @@ public final class Outage {
   }
 
   /**
-   * Returns the outage as a reason why the node is not ready, or empty if there is none. An application may reject empty blocks on purpose, so a rejection counts only if {@code isStalled}: pending work is not being decided.
+   * Returns the outage as a reason why the node is not ready, or empty if there is none. An
+   * application may reject empty blocks on purpose, so a rejection counts only if {@code
+   * isStalled}: pending work is not being decided.
    */
   public synchronized Optional<String> reason(boolean isStalled) {
     if (failure == null

@@ -26,9 +26,7 @@ public final class PayloadAttempts {
   private final long maxNanos;
   private final LongSupplier nanoTime;
 
-  /**
-   * The view in which this leader has proposed a payload, or null once that view has ended.
-   */
+  /** The view in which this leader has proposed a payload, or null once that view has ended. */
   private @Nullable View attempt;
 
   private long sentNanos;
@@ -44,9 +42,7 @@ public final class PayloadAttempts {
     this.maxNanos = viewTimeout.toNanos() / 2; // // Half, since the view began before the attempt.
   }
 
-  /**
-   * Records that this leader has proposed a payload in a view.
-   */
+  /** Records that this leader has proposed a payload in a view. */
   public synchronized void onSent(View view, int payloadBytes) {
     sentBytes = payloadBytes;
     attempt = view;
@@ -54,7 +50,8 @@ public final class PayloadAttempts {
   }
 
   /**
-   * Ends the pending attempt when a later view begins. If that view begins after a timeout rather than by a quorum certificate, and the attempt has had enough time, a pause starts.
+   * Ends the pending attempt when a later view begins. If that view begins after a timeout rather
+   * than by a quorum certificate, and the attempt has had enough time, a pause starts.
    */
   public synchronized void onViewEntered(View view, boolean byQc) {
     View sent = attempt;
@@ -77,16 +74,12 @@ public final class PayloadAttempts {
     return pause > 1 ? Math.min(nanos, maxNanos) : 0;
   }
 
-  /**
-   * Ends the pause, because an empty block of this leader has been decided.
-   */
+  /** Ends the pause, because an empty block of this leader has been decided. */
   public synchronized void onEmptyBlockDecided() {
     paused = false;
   }
 
-  /**
-   * Clears all attempts and pauses at the start of an epoch, whose DA committee may differ.
-   */
+  /** Clears all attempts and pauses at the start of an epoch, whose DA committee may differ. */
   public synchronized void reset() {
     attempt = null;
     pauses = 0;
@@ -94,7 +87,8 @@ public final class PayloadAttempts {
   }
 
   /**
-   * Returns whether this leader's next block may have transactions. A block that ends the epoch has none while payloads fail, because it may be the only way to a working DA committee.
+   * Returns whether this leader's next block may have transactions. A block that ends the epoch has
+   * none while payloads fail, because it may be the only way to a working DA committee.
    */
   synchronized boolean allowsPayload(boolean endsEpoch) {
     return !paused && !(endsEpoch && pauses > 0);

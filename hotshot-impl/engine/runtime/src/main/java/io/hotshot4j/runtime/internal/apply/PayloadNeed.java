@@ -20,7 +20,8 @@ public record PayloadNeed(Application application, EpochHistory epochs)
   }
 
   /**
-   * Returns whether the application needs the payload to validate this header, regardless of the protocol version. Returns true if the application throws.
+   * Returns whether the application needs the payload to validate this header, regardless of the
+   * protocol version. Returns true if the application throws.
    */
   public boolean ask(BlockHeader header) {
     try {

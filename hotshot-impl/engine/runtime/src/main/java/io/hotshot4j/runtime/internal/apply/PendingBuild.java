@@ -3,7 +3,8 @@ package io.hotshot4j.runtime.internal.apply;
 /** The work on a block that the replica has asked for. Any thread. */
 public interface PendingBuild {
   /**
-   * Answers the replica with the best block available so far. Called when the time for building is up.
+   * Answers the replica with the best block available so far. Called when the time for building is
+   * up.
    */
   void onLate();
 

@@ -17,9 +17,7 @@ public final class Preparations {
   private final List<Lane> workers;
   private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
-  /**
-   * Creates an instance that spreads the tasks for each payload over the worker lanes.
-   */
+  /** Creates an instance that spreads the tasks for each payload over the worker lanes. */
   public Preparations(Screening screening, Lane application, List<Lane> workers) {
     this.screening = screening;
     this.application = application;
@@ -27,7 +25,9 @@ public final class Preparations {
   }
 
   /**
-   * Runs a payload's preparation tasks on the workers. The returned stage completes on the application lane, after the stages of earlier calls. For an empty payload it is already complete.
+   * Runs a payload's preparation tasks on the workers. The returned stage completes on the
+   * application lane, after the stages of earlier calls. For an empty payload it is already
+   * complete.
    *
    * @param isOver whether the remaining tasks are of no use any more
    */

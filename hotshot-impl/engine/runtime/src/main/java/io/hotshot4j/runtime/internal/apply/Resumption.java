@@ -4,7 +4,10 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 
 /**
- * Describes which blocks the application's state may already include at startup. The state may be ahead of the height that {@code onStart} returned: by one block after a crash (A4), and by any number if the application skips the blocks that it already has. Validating such a block against that state proves nothing.
+ * Describes which blocks the application's state may already include at startup. The state may be
+ * ahead of the height that {@code onStart} returned: by one block after a crash (A4), and by any
+ * number if the application skips the blocks that it already has. Validating such a block against
+ * that state proves nothing.
  *
  * @param repeatsUpTo the state may include the blocks up to this height
  * @param repeatsBeforeMillis it may also include blocks with an earlier timestamp than this
@@ -20,14 +23,16 @@ public record Resumption(BlockHeight repeatsUpTo, long repeatsBeforeMillis, bool
   }
 
   /**
-   * Returns the bounds for a node whose storage has recorded every block that the application was ever given.
+   * Returns the bounds for a node whose storage has recorded every block that the application was
+   * ever given.
    */
   public static Resumption onIntactStorage(BlockHeight lastDecided) {
     return new Resumption(lastDecided, Long.MIN_VALUE, false);
   }
 
   /**
-   * Returns the bounds for a node with an empty or restored storage: the state may include any block from before the start.
+   * Returns the bounds for a node with an empty or restored storage: the state may include any
+   * block from before the start.
    */
   public static Resumption onReplacedStorage(BlockHeight lastDecided, long startMillis) {
     return new Resumption(lastDecided, startMillis, false);

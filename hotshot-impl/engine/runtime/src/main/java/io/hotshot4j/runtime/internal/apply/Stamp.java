@@ -13,9 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The information that the application gets about the block that it is building.
- */
+/** The information that the application gets about the block that it is building. */
 record Stamp(
     Effect.Build build,
     Membership membership,

@@ -45,7 +45,8 @@ final class StateChanges {
   }
 
   /**
-   * Returns whether a header that carried its parent's state commitment has turned out to be wrong before, in a block of the same kind (with or without transactions).
+   * Returns whether a header that carried its parent's state commitment has turned out to be wrong
+   * before, in a block of the same kind (with or without transactions).
    */
   boolean needsCorrection(BlockHeader header) {
     return seen(header) == Seen.UNDECLARED_CHANGE;

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class States {
   /**
-   * The most states kept for decided blocks that are not applied yet. An application that is further behind executes those blocks again, so that states do not pile up.
+   * The most states kept for decided blocks that are not applied yet. An application that is
+   * further behind executes those blocks again, so that states do not pile up.
    */
   static final int MAX_UNAPPLIED = 64;
 
@@ -81,7 +82,8 @@ public final class States {
   }
 
   /**
-   * Returns whether the last decided block was not validated on this node, so that its state is available only once it is applied. Thread-safe.
+   * Returns whether the last decided block was not validated on this node, so that its state is
+   * available only once it is applied. Thread-safe.
    */
   boolean awaitsApply() {
     return awaitsApply;
@@ -93,7 +95,9 @@ public final class States {
   }
 
   /**
-   * Returns the state after a leaf, or null if it is unknown. Without a validated state, falls back to the applied state, but only if the leaf is the last decided block and exactly that block is applied.
+   * Returns the state after a leaf, or null if it is unknown. Without a validated state, falls back
+   * to the applied state, but only if the leaf is the last decided block and exactly that block is
+   * applied.
    */
   private @Nullable State find(Hash leaf) {
     State validated = byLeaf.get(leaf);
@@ -177,7 +181,8 @@ public final class States {
   }
 
   /**
-   * Advances the last decided block, and drops the waiting calls and invalidated blocks that it makes obsolete. The replica's next calls refer to the state after this block.
+   * Advances the last decided block, and drops the waiting calls and invalidated blocks that it
+   * makes obsolete. The replica's next calls refer to the state after this block.
    */
   void reached(Block block) {
     if (block.height().isAfter(decided.height())) {
@@ -193,7 +198,8 @@ public final class States {
   }
 
   /**
-   * Records that the application has applied the blocks up to this height, and runs the calls that waited for that state.
+   * Records that the application has applied the blocks up to this height, and runs the calls that
+   * waited for that state.
    */
   void applied(BlockHeight height) {
     applied = height;

@@ -18,7 +18,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The {@link Execution} for networks in which every node has every payload. The application gets whole blocks, and may provide snapshots.
+ * The {@link Execution} for networks in which every node has every payload. The application gets
+ * whole blocks, and may provide snapshots.
  *
  * @param lane the lane that it is called on
  * @param preparations precede each validation

@@ -42,12 +42,14 @@ public final class AttestLane {
   /** Receives the results of attest effects. Called on the replica thread. */
   public interface Outcome {
     /**
-     * Called when a statement is durable and signed. The implementation sends it and then informs the replica.
+     * Called when a statement is durable and signed. The implementation sends it and then informs
+     * the replica.
      */
     void attested(Recipients to, Message message);
 
     /**
-     * Called when the new safety record of a rejoining member is durable, so that the member may sign again.
+     * Called when the new safety record of a rejoining member is durable, so that the member may
+     * sign again.
      */
     void returned();
 
@@ -69,7 +71,8 @@ public final class AttestLane {
   }
 
   /**
-   * A vote or timeout is dropped unsigned once one for a view more than this many views later is durable.
+   * A vote or timeout is dropped unsigned once one for a view more than this many views later is
+   * durable.
    */
   private static final int STALE_VIEWS = 2;
 
@@ -124,7 +127,8 @@ public final class AttestLane {
   }
 
   /**
-   * Signs this node's announcement that it is ready for the next epoch. This bypasses the safety guard, because the statement cannot conflict with any other.
+   * Signs this node's announcement that it is ready for the next epoch. This bypasses the safety
+   * guard, because the statement cannot conflict with any other.
    */
   public void signReady(
       Statement statement, Consumer<Signature> signed, Consumer<Throwable> unsigned) {
@@ -172,7 +176,8 @@ public final class AttestLane {
   }
 
   /**
-   * Checks a statement with the safety guard, persists the safety record, and queues the statement for signing. A refusal by the guard is fatal.
+   * Checks a statement with the safety guard, persists the safety record, and queues the statement
+   * for signing. A refusal by the guard is fatal.
    */
   public void attest(Effect.Attest effect) {
     if (!isAllowed(effect)) {
@@ -211,7 +216,8 @@ public final class AttestLane {
   }
 
   /**
-   * Checks and stores a safety record that carries the signing floor, pause or reset of a joint recovery.
+   * Checks and stores a safety record that carries the signing floor, pause or reset of a joint
+   * recovery.
    */
   public void recover(SafetyRecord record) {
     boolean returns = !guard.hasRecord();
@@ -283,7 +289,9 @@ public final class AttestLane {
   }
 
   /**
-   * Returns whether a statement may be dropped once its view is long over. Proposals may not, because a late one still shows that its leader is alive. Reports may not, because a peer waits for them.
+   * Returns whether a statement may be dropped once its view is long over. Proposals may not,
+   * because a late one still shows that its leader is alive. Reports may not, because a peer waits
+   * for them.
    */
   private static boolean isDroppable(Pending each) {
     Unsigned statement = each.effect.statement();

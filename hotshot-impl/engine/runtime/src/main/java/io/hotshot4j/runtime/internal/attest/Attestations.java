@@ -41,7 +41,8 @@ public final class Attestations implements AttestLane.Outcome {
   private boolean hasSigned;
 
   /**
-   * The time since which statements have been waiting without any being signed. Empty if none waits.
+   * The time since which statements have been waiting without any being signed. Empty if none
+   * waits.
    */
   private OptionalLong waitingSinceNanos = OptionalLong.empty();
 

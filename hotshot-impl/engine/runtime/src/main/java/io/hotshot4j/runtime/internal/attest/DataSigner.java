@@ -16,7 +16,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs the application's data one request at a time, on a lane that is created for the first request. Thread-safe.
+ * Signs the application's data one request at a time, on a lane that is created for the first
+ * request. Thread-safe.
  */
 public final class DataSigner {
   private static final int MAX_WAITING = 1_024;
@@ -32,7 +33,8 @@ public final class DataSigner {
   private record Request(Statement statement, CompletableFuture<Signature> result) {}
 
   /**
-   * Creates a data signer. {@code whenIdle} must delay each task until consensus does not need the signer.
+   * Creates a data signer. {@code whenIdle} must delay each task until consensus does not need the
+   * signer.
    */
   public DataSigner(NodeContext node, Executor whenIdle) {
     this.whenIdle = whenIdle;

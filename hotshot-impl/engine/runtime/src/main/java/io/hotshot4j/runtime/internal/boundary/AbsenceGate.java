@@ -28,7 +28,8 @@ public final class AbsenceGate {
   private final Supplier<NodeReadiness> readiness;
 
   /**
-   * Resubmits the postponed transactions. Calls to the pool may run application code, which must not run on the replica thread.
+   * Resubmits the postponed transactions. Calls to the pool may run application code, which must
+   * not run on the replica thread.
    */
   private final Lane lane;
 
@@ -38,9 +39,7 @@ public final class AbsenceGate {
 
   private volatile boolean isStarting;
 
-  /**
-   * Creates the gate. Must be called before the replica starts.
-   */
+  /** Creates the gate. Must be called before the replica starts. */
   public AbsenceGate(
       NodeContext node, ReplicaLoop loop, Lane lane, Supplier<NodeReadiness> readiness) {
     this.node = node;
@@ -73,7 +72,9 @@ public final class AbsenceGate {
   }
 
   /**
-   * Queues a transaction and calls {@code again} when the wait for the first contact ends, unless the caller has completed the result by then. Throws {@code NotAdmittedException} if that wait is over or the queue is full.
+   * Queues a transaction and calls {@code again} when the wait for the first contact ends, unless
+   * the caller has completed the result by then. Throws {@code NotAdmittedException} if that wait
+   * is over or the queue is full.
    */
   public synchronized <T> CompletionStage<T> postpone(
       Transaction transaction, Supplier<CompletionStage<T>> again) {

@@ -40,7 +40,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the pending change of members or protocol version, announces when this node is ready for it, and requests blocks while the change needs them. Runs on the replica thread unless stated otherwise.
+ * Tracks the pending change of members or protocol version, announces when this node is ready for
+ * it, and requests blocks while the change needs them. Runs on the replica thread unless stated
+ * otherwise.
  */
 public final class DueChange {
   private static final long CHECK_NANOS = 100_000_000L;
@@ -50,9 +52,7 @@ public final class DueChange {
   /** A transport may need this long to find out whether it can serve a member. */
   private static final long TRANSPORT_CHECK_NANOS = 3_000_000_000L;
 
-  /**
-   * The number of blocks within which the network's view passes a new signing floor.
-   */
+  /** The number of blocks within which the network's view passes a new signing floor. */
   private static final int BLOCKS_PAST_A_FLOOR = 3;
 
   private final NodeContext node;
@@ -68,7 +68,8 @@ public final class DueChange {
   private volatile long appliedHeight;
 
   /**
-   * The earliest time for signing the next announcement. This limits the rate, because the application may name another committee in every block, and each needs a signature.
+   * The earliest time for signing the next announcement. This limits the rate, because the
+   * application may name another committee in every block, and each needs a signature.
    */
   private long nextSigningNanos;
 
@@ -78,12 +79,14 @@ public final class DueChange {
   private @Nullable Named posted;
 
   /**
-   * The committee that the applied state names, with the epoch of the block that follows that state.
+   * The committee that the applied state names, with the epoch of the block that follows that
+   * state.
    */
   private record Named(Epoch epoch, Committee committee) {}
 
   /**
-   * A pending change to a committee with a fixed set of keys. Their stakes and order may still change.
+   * A pending change to a committee with a fixed set of keys. Their stakes and order may still
+   * change.
    */
   private static final class Due {
     volatile NextEpoch next;
@@ -142,7 +145,8 @@ public final class DueChange {
   }
 
   /**
-   * Reads the committee that the application's state names after this applied block, and updates the pending change. Runs on the application lane.
+   * Reads the committee that the application's state names after this applied block, and updates
+   * the pending change. Runs on the application lane.
    */
   public void onApplied(Block block) {
     Membership latest = node.epochs().history().latest();
@@ -174,7 +178,8 @@ public final class DueChange {
   }
 
   /**
-   * Discards the previous epoch's announcements and pending change, after the replica of a new epoch has started.
+   * Discards the previous epoch's announcements and pending change, after the replica of a new
+   * epoch has started.
    */
   void onEpochBegun() {
     book = newBook();
@@ -266,7 +271,8 @@ public final class DueChange {
   }
 
   /**
-   * Returns the transport's reason why this node cannot become a member, if a change is pending and the problem has lasted for 3 s. Thread-safe.
+   * Returns the transport's reason why this node cannot become a member, if a change is pending and
+   * the problem has lasted for 3 s. Thread-safe.
    */
   public Optional<String> transportProblem() {
     Due change = due;
@@ -304,7 +310,8 @@ public final class DueChange {
   }
 
   /**
-   * Returns a reason not to announce readiness that also stops the retransmission of an earlier announcement, or empty if there is none.
+   * Returns a reason not to announce readiness that also stops the retransmission of an earlier
+   * announcement, or empty if there is none.
    */
   private Optional<String> unfitness(Due change) {
     return node.components()
@@ -386,7 +393,8 @@ public final class DueChange {
   }
 
   /**
-   * Requests a few blocks if a change is pending and a peer asks for safety reports. That peer is about to get a signing floor, and is not ready until the network has passed it.
+   * Requests a few blocks if a change is pending and a peer asks for safety reports. That peer is
+   * about to get a signing floor, and is not ready until the network has passed it.
    */
   void onReportRequest(PeerId from) {
     if (due != null && !node.net().nonMembers().appliesTo(from)) {
@@ -395,7 +403,8 @@ public final class DueChange {
   }
 
   /**
-   * Makes the network decide {@code count} more blocks even if it is idle. Does nothing unless this node is a signing member.
+   * Makes the network decide {@code count} more blocks even if it is idle. Does nothing unless this
+   * node is a signing member.
    */
   public void requestBlocks(int count) {
     if (loop.status().signs()) {

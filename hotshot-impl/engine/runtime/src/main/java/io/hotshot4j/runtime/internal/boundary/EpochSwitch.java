@@ -71,7 +71,8 @@ public final class EpochSwitch implements EpochSink {
   private final AtomicBoolean polling = new AtomicBoolean();
 
   /**
-   * The height of a snapshot from a later epoch that the chain is about to restart at. Empty once that epoch has begun.
+   * The height of a snapshot from a later epoch that the chain is about to restart at. Empty once
+   * that epoch has begun.
    */
   private Optional<BlockHeight> jump = Optional.empty();
 
@@ -154,7 +155,8 @@ public final class EpochSwitch implements EpochSink {
   }
 
   /**
-   * Schedules the switch to a new replica if the block after {@code last}, the last durable one, belongs to another epoch.
+   * Schedules the switch to a new replica if the block after {@code last}, the last durable one,
+   * belongs to another epoch.
    */
   public void onDurable(Block last, CommitProof proof) {
     if (!EpochTable.after(last).equals(epochs.current().epoch())) {
@@ -162,9 +164,7 @@ public final class EpochSwitch implements EpochSink {
     }
   }
 
-  /**
-   * Retires the replica, because the chain is about to restart at this block of a later epoch.
-   */
+  /** Retires the replica, because the chain is about to restart at this block of a later epoch. */
   public void jumpTo(Block block) {
     jump = Optional.of(block.height());
     loop.retire();
@@ -206,7 +206,8 @@ public final class EpochSwitch implements EpochSink {
   }
 
   /**
-   * Retransmits the end of the previous epoch to the old and the new committee until a block of this epoch is certified.
+   * Retransmits the end of the previous epoch to the old and the new committee until a block of
+   * this epoch is certified.
    */
   private void repeatEnd(Membership membership, Backoff pauses, int attempt) {
     Epoch ended = membership.root().leaf().epoch();
@@ -225,7 +226,9 @@ public final class EpochSwitch implements EpochSink {
   }
 
   /**
-   * Returns whether this node is among the few members chosen to respond for this task and attempt. A member that has just left uses its index in the previous committee, because it may be the only one that knows the epoch's end.
+   * Returns whether this node is among the few members chosen to respond for this task and attempt.
+   * A member that has just left uses its index in the previous committee, because it may be the
+   * only one that knows the epoch's end.
    */
   private boolean isResponder(Membership membership, long task, int attempt) {
     PublicKey self = node.components().self();
@@ -242,7 +245,8 @@ public final class EpochSwitch implements EpochSink {
   }
 
   /**
-   * Schedules one task that passes the epoch's end to the replica. The task is deferred because the replica may be in the middle of a step, and more ends may be added at once.
+   * Schedules one task that passes the epoch's end to the replica. The task is deferred because the
+   * replica may be in the middle of a step, and more ends may be added at once.
    */
   private void onEndAdded() {
     if (!endsAdded) {
@@ -302,7 +306,10 @@ public final class EpochSwitch implements EpochSink {
   }
 
   /**
-   * Sends the answer to a request for epoch ends. A peer that already knows all ends first gets the highest certificate. From that, a genesis member that has lost its storage learns that the network exists, and an observer learns how far to catch up. A member that may be out of date itself does not confirm that there are no more ends.
+   * Sends the answer to a request for epoch ends. A peer that already knows all ends first gets the
+   * highest certificate. From that, a genesis member that has lost its storage learns that the
+   * network exists, and an observer learns how far to catch up. A member that may be out of date
+   * itself does not confirm that there are no more ends.
    */
   private void send(PeerId to, EpochMessage.EndsRequest request, EpochMessage.Ends answer) {
     if (request.from().equals(epochs.latest()) && hasCertified()) {
@@ -328,9 +335,7 @@ public final class EpochSwitch implements EpochSink {
     freshness.onReportRequest(from);
   }
 
-  /**
-   * Handles the transport's report that a peer has connected or disconnected.
-   */
+  /** Handles the transport's report that a peer has connected or disconnected. */
   public void onPeer(PeerId peer, boolean present) {
     change.onPeer(peer, present);
     node.net().roundTrips().onPeer(peer);

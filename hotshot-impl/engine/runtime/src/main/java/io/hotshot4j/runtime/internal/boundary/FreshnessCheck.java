@@ -68,7 +68,9 @@ final class FreshnessCheck {
   }
 
   /**
-   * Returns the epoch in which a quorum has confirmed that this node is up to date, if any. In the first epoch the members are not asked until this is called, because they may run a release without epochs. Thread-safe.
+   * Returns the epoch in which a quorum has confirmed that this node is up to date, if any. In the
+   * first epoch the members are not asked until this is called, because they may run a release
+   * without epochs. Thread-safe.
    */
   Optional<Epoch> confirmedEpoch() {
     if (!isWanted) {
@@ -114,18 +116,14 @@ final class FreshnessCheck {
     return loop.status().homecoming().filter(way -> way.floor().isEmpty()).isEmpty();
   }
 
-  /**
-   * Marks a peer as rejoining, because it has asked for safety reports. Thread-safe.
-   */
+  /** Marks a peer as rejoining, because it has asked for safety reports. Thread-safe. */
   void onReportRequest(PeerId from) {
     if (!node.net().nonMembers().appliesTo(from)) {
       rejoining.add(from);
     }
   }
 
-  /**
-   * Discards the answers and starts asking again, after the replica of an epoch has started.
-   */
+  /** Discards the answers and starts asking again, after the replica of an epoch has started. */
   void onEpochBegun() {
     rejoining.retainAll(Set.copyOf(node.epochs().current().peers()));
     stakes.clear();
@@ -139,7 +137,8 @@ final class FreshnessCheck {
   }
 
   /**
-   * Discards a member's answer and asks again when it connects or disconnects, because this node may have missed its messages.
+   * Discards a member's answer and asks again when it connects or disconnects, because this node
+   * may have missed its messages.
    */
   void onPeer(PeerId peer, boolean present) {
     if (!present) {
@@ -152,7 +151,8 @@ final class FreshnessCheck {
   }
 
   /**
-   * Counts a member's answer as a confirmation if it contains no epoch ends and names this node's epoch as the latest.
+   * Counts a member's answer as a confirmation if it contains no epoch ends and names this node's
+   * epoch as the latest.
    */
   void onEnds(PeerId from, EpochMessage.Ends ends) {
     if (ends.pieces().isEmpty() && ends.latest().equals(node.epochs().current().epoch())) {

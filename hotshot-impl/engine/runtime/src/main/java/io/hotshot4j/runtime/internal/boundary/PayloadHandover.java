@@ -26,7 +26,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects receipts from the current members for the blocks, payloads and shares that a former member stores, up to the end of its last epoch. The data is safe once members with more than a third of the stake have all of it, because one of those is neither faulty nor offline. Blocks outside a member's retention count only towards a quorum, so a minority cannot discard what the others want to keep. This node waits for a member that keeps more than the others as long as that member makes progress.
+ * Collects receipts from the current members for the blocks, payloads and shares that a former
+ * member stores, up to the end of its last epoch. The data is safe once members with more than a
+ * third of the stake have all of it, because one of those is neither faulty nor offline. Blocks
+ * outside a member's retention count only towards a quorum, so a minority cannot discard what the
+ * others want to keep. This node waits for a member that keeps more than the others as long as that
+ * member makes progress.
  *
  * <p>Receipts are not stored: after a restart the node asks again. On the replica thread unless
  * stated otherwise.
@@ -42,13 +47,12 @@ public final class PayloadHandover {
   private static final long FIRST_GRACE_NANOS = 5_000_000_000L;
 
   /**
-   * How long this node waits for a member that is fetching blocks, counted from that member's last progress.
+   * How long this node waits for a member that is fetching blocks, counted from that member's last
+   * progress.
    */
   private static final long GRACE_NANOS = 60_000_000_000L;
 
-  /**
-   * The limit on the total wait for one member, because a faulty member can feign progress.
-   */
+  /** The limit on the total wait for one member, because a faulty member can feign progress. */
   private static final long MAX_GRACE_NANOS = 60 * GRACE_NANOS;
 
   private final NodeContext node;
@@ -79,31 +83,24 @@ public final class PayloadHandover {
     final PublicKey key;
     final long sinceNanos;
 
-    /**
-     * The member needs nothing from this node below this height.
-     */
+    /** The member needs nothing from this node below this height. */
     long next = 1;
 
     /**
-     * The member has pruned the blocks below this height, which this node offers. 0 if it has pruned none of them.
+     * The member has pruned the blocks below this height, which this node offers. 0 if it has
+     * pruned none of them.
      */
     long prunedBelow;
 
-    /**
-     * The lowest start of its log that the member has reported while fetching, or 0.
-     */
+    /** The lowest start of its log that the member has reported while fetching, or 0. */
     long fetchedFrom;
 
-    /**
-     * The time until which this node waits for the member, even if the other receipts suffice.
-     */
+    /** The time until which this node waits for the member, even if the other receipts suffice. */
     long graceNanos;
 
     long stake;
 
-    /**
-     * The kind of the member's last answer, or null if it has not answered.
-     */
+    /** The kind of the member's last answer, or null if it has not answered. */
     @Nullable Kind kind;
 
     boolean hasConnected;
@@ -130,9 +127,7 @@ public final class PayloadHandover {
     }
   }
 
-  /**
-   * Creates the handover. {@code inventory} is present if payloads are dispersed.
-   */
+  /** Creates the handover. {@code inventory} is present if payloads are dispersed. */
   public PayloadHandover(
       NodeContext node,
       ReplicaLoop loop,
@@ -155,7 +150,8 @@ public final class PayloadHandover {
   }
 
   /**
-   * Starts collecting receipts from the new epoch's members, if this node is a former member. Called once the epoch's replica has started.
+   * Starts collecting receipts from the new epoch's members, if this node is a former member.
+   * Called once the epoch's replica has started.
    */
   void onEpochBegun() {
     Membership current = node.epochs().current().membership();
@@ -351,7 +347,8 @@ public final class PayloadHandover {
   }
 
   /**
-   * Advances a member's position past the blocks for which this node has neither the payload nor a share. Such a payload may be permanently lost, and must not keep this node from leaving.
+   * Advances a member's position past the blocks for which this node has neither the payload nor a
+   * share. Such a payload may be permanently lost, and must not keep this node from leaving.
    */
   private void skipAbsent(Inventory stored, Successor successor, long lastHeight) {
     successor.skipping = true;

@@ -31,14 +31,16 @@ import java.util.Optional;
  */
 public final class PayloadTakeover {
   /**
-   * The pause after a request, per byte read. Requests are served one at a time, so this limits log reads to about 64 MB/s.
+   * The pause after a request, per byte read. Requests are served one at a time, so this limits log
+   * reads to about 64 MB/s.
    */
   private static final long NANOS_PER_BYTE = 16;
 
   private static final long MIN_PAUSE_NANOS = 10_000_000L;
 
   /**
-   * The backoff for repeated requests that make no progress. It is half the backoff that {@link PayloadHandover} uses between such requests.
+   * The backoff for repeated requests that make no progress. It is half the backoff that {@link
+   * PayloadHandover} uses between such requests.
    */
   private static final long FIRST_REPEAT_NANOS = 50_000_000L;
 
@@ -60,11 +62,13 @@ public final class PayloadTakeover {
   private boolean busy;
 
   /**
-   * Limits the rate of one former member's requests, each of which costs reads, a sync and a signature. A request that makes progress is served at once, and repeated ones with backoff.
+   * Limits the rate of one former member's requests, each of which costs reads, a sync and a
+   * signature. A request that makes progress is served at once, and repeated ones with backoff.
    */
   private static final class Throttle {
     /**
-     * The lowest start height at which a request counts as progress. {@code Long.MAX_VALUE} while this node is still fetching blocks.
+     * The lowest start height at which a request counts as progress. {@code Long.MAX_VALUE} while
+     * this node is still fetching blocks.
      */
     long next;
 
@@ -84,9 +88,7 @@ public final class PayloadTakeover {
     }
   }
 
-  /**
-   * Creates the takeover. {@code inventory} is present if payloads are dispersed.
-   */
+  /** Creates the takeover. {@code inventory} is present if payloads are dispersed. */
   public PayloadTakeover(
       NodeContext node,
       ReplicaLoop loop,
@@ -118,7 +120,8 @@ public final class PayloadTakeover {
   }
 
   /**
-   * Returns whether this node is a member of the latest epoch, and may therefore give receipts. A node that has left may already have been told that it can stop.
+   * Returns whether this node is a member of the latest epoch, and may therefore give receipts. A
+   * node that has left may already have been told that it can stop.
    */
   private boolean isLatestMember() {
     return node.isMember() && node.epochs().current().epoch().equals(node.epochs().latest());
@@ -170,7 +173,9 @@ public final class PayloadTakeover {
   }
 
   /**
-   * Syncs the storage, sends the receipt, and schedules the next request. The sync is needed because retrieved payloads are written without one, and the receipt must hold after a power loss.
+   * Syncs the storage, sends the receipt, and schedules the next request. The sync is needed
+   * because retrieved payloads are written without one, and the receipt must hold after a power
+   * loss.
    */
   private void sync(PeerId peer, PayloadReceipt request, Inventory.Found found) {
     long before = throttle(peer).next;

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Hands over the pending transactions of a node whose key has been removed from the committee. The node accepts no new ones, forwards those that it has while the members still take them, and reports the rest. Runs on the replica thread unless stated otherwise.
+ * Hands over the pending transactions of a node whose key has been removed from the committee. The
+ * node accepts no new ones, forwards those that it has while the members still take them, and
+ * reports the rest. Runs on the replica thread unless stated otherwise.
  */
 public final class TransactionHandover {
   private static final long TICK_NANOS = 1_000_000_000L;
@@ -37,9 +39,7 @@ public final class TransactionHandover {
   /** The removal that {@link #update} last saw. */
   private volatile Optional<Removal> known = Optional.empty();
 
-  /**
-   * Creates the handover. Must be called before the node accepts transactions.
-   */
+  /** Creates the handover. Must be called before the node accepts transactions. */
   public TransactionHandover(
       NodeContext node, ReplicaLoop loop, TransactionPool pool, Receipts receipts) {
     this.node = node;
@@ -52,7 +52,8 @@ public final class TransactionHandover {
   }
 
   /**
-   * Rechecks this node's removal when the member peers change. A pending change that adds a removed key again may be withdrawn, after the node has accepted more transactions.
+   * Rechecks this node's removal when the member peers change. A pending change that adds a removed
+   * key again may be withdrawn, after the node has accepted more transactions.
    */
   private void onMembers() {
     if (known.isPresent() || removal().isPresent()) {
@@ -114,7 +115,8 @@ public final class TransactionHandover {
   }
 
   /**
-   * Forwards transactions to a peer, unless this node has been removed and the time for the handover is over.
+   * Forwards transactions to a peer, unless this node has been removed and the time for the
+   * handover is over.
    */
   public void forward(PeerId to, TransactionForward transactions) {
     Optional<Removal> removal = removal();
@@ -132,7 +134,8 @@ public final class TransactionHandover {
   }
 
   /**
-   * Checks whether this node's key has been removed, and if so logs that and starts the handover. Called when the replica has started, and whenever the key may have been removed or added again.
+   * Checks whether this node's key has been removed, and if so logs that and starts the handover.
+   * Called when the replica has started, and whenever the key may have been removed or added again.
    */
   public void update() {
     Optional<Removal> now = removal();

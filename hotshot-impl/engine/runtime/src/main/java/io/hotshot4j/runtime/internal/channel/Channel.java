@@ -25,11 +25,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * One message channel of the application, with a rate limit and a queue for each sender. Thread-safe.
+ * One message channel of the application, with a rate limit and a queue for each sender.
+ * Thread-safe.
  */
 final class Channel implements MessageChannel {
   /**
-   * The bytes that each message is charged in addition to its length, so that empty messages count against the rate limit.
+   * The bytes that each message is charged in addition to its length, so that empty messages count
+   * against the rate limit.
    */
   private static final int OVERHEAD_BYTES = 256;
 
@@ -61,7 +63,8 @@ final class Channel implements MessageChannel {
   }
 
   /**
-   * Creates the rate limiter for incoming messages. It allows twice the sender's burst, because the network may bunch messages.
+   * Creates the rate limiter for incoming messages. It allows twice the sender's burst, because the
+   * network may bunch messages.
    */
   private TokenBucket allowance() {
     return new TokenBucket(2L * rate, rate, node::nanoTime);

@@ -31,7 +31,8 @@ public final class Channels {
   private boolean closed;
 
   /**
-   * Registers the application's side channel on a transport, and returns the transport that the engine should use.
+   * Registers the application's side channel on a transport, and returns the transport that the
+   * engine should use.
    */
   public Transport wrap(Transport transport) {
     return SideChannels.register(transport, TOPIC, SideChannels.APPLICATION, this::onFrame);

@@ -1,6 +1,4 @@
-/**
- * Carries the application's own messages between nodes, on rate-limited channels.
- */
+/** Carries the application's own messages between nodes, on rate-limited channels. */
 @NullMarked
 package io.hotshot4j.runtime.internal.channel;
 

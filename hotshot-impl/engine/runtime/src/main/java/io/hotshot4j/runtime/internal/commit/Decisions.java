@@ -86,7 +86,8 @@ public final class Decisions {
   private long prunedNanos;
 
   /**
-   * Creates a writer that prunes the log below {@code keptFrom}, and passes the last block of each durable batch of decisions to {@code onDurable}.
+   * Creates a writer that prunes the log below {@code keptFrom}, and passes the last block of each
+   * durable batch of decisions to {@code onDurable}.
    */
   public Decisions(
       NodeContext node,
@@ -167,7 +168,9 @@ public final class Decisions {
   }
 
   /**
-   * Builds the log record for a block. A complete record has the payload if that is available, and otherwise this node's share. Even a node that stores only shares has the payloads of its own blocks.
+   * Builds the log record for a block. A complete record has the payload if that is available, and
+   * otherwise this node's share. Even a node that stores only shares has the payloads of its own
+   * blocks.
    */
   private BlockRecord record(Effect.StoreBlock effect) {
     Block block = effect.block();
@@ -215,7 +218,9 @@ public final class Decisions {
   }
 
   /**
-   * Returns whether a decision may wait for the sync of the next one: it covers a single empty block, which no transaction waits for, and that block's child has transactions and is decided next.
+   * Returns whether a decision may wait for the sync of the next one: it covers a single empty
+   * block, which no transaction waits for, and that block's child has transactions and is decided
+   * next.
    */
   private boolean mayDefer(Effect.Decide effect) {
     Effect.Decided first = effect.blocks().get(0);
@@ -252,7 +257,8 @@ public final class Decisions {
   }
 
   /**
-   * Requests a decided block's missing payload from peers, and resumes the waiting decisions when it arrives. A decision cannot be undone, so later ones have to wait.
+   * Requests a decided block's missing payload from peers, and resumes the waiting decisions when
+   * it arrives. A decision cannot be undone, so later ones have to wait.
    */
   private void awaitRepair(Effect.Decided decided) {
     Block block = decided.block();
@@ -279,7 +285,8 @@ public final class Decisions {
   }
 
   /**
-   * Announces decided blocks to the application lane, prunes payloads from memory, and queues the blocks for {@link #flush}. None of this has to wait until the decision is durable.
+   * Announces decided blocks to the application lane, prunes payloads from memory, and queues the
+   * blocks for {@link #flush}. None of this has to wait until the decision is durable.
    */
   private void defer(List<FinalBlock> blocks) {
     for (FinalBlock each : blocks) {

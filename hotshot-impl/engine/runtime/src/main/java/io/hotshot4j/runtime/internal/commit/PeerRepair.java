@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerRepair {
   /**
-   * The interval, in ticks, at which the local read is retried, because the storage error may be transient.
+   * The interval, in ticks, at which the local read is retried, because the storage error may be
+   * transient.
    */
   private static final int TICKS_PER_READ = 2;
 
@@ -45,14 +46,10 @@ public final class PeerRepair {
   /** The last range that was supplied, because damage often covers consecutive blocks. */
   private @Nullable RangeResponse latest;
 
-  /**
-   * The number of confirmed blocks at the start of {@code latest}.
-   */
+  /** The number of confirmed blocks at the start of {@code latest}. */
   private int confirmed;
 
-  /**
-   * The commit proofs derived from {@code latest}, by index in that range.
-   */
+  /** The commit proofs derived from {@code latest}, by index in that range. */
   private final Map<Integer, CommitProof> proofs = new HashMap<>();
 
   private record Request(
@@ -99,7 +96,8 @@ public final class PeerRepair {
   }
 
   /**
-   * Returns whether a request is still open. First ends the request if its requester has continued from a snapshot, or without the block.
+   * Returns whether a request is still open. First ends the request if its requester has continued
+   * from a snapshot, or without the block.
    */
   private boolean isOpen(Request request) {
     if (request.wanted().found().isDone()
@@ -172,7 +170,8 @@ public final class PeerRepair {
   }
 
   /**
-   * Returns the block at this height from the confirmed part of the latest range, if it is there, and rewrites it in the log.
+   * Returns the block at this height from the confirmed part of the latest range, if it is there,
+   * and rewrites it in the log.
    */
   private Optional<FinalBlock> supplied(BlockHeight height) {
     RangeResponse range = latest;
@@ -195,7 +194,8 @@ public final class PeerRepair {
   }
 
   /**
-   * Returns a commit proof for the block at this index of a range, if one can be derived. Prefers a proof that leads to the next intact block of the log, because no supplier can pad such a proof.
+   * Returns a commit proof for the block at this index of a range, if one can be derived. Prefers a
+   * proof that leads to the next intact block of the log, because no supplier can pad such a proof.
    */
   private Optional<CommitProof> proofOf(RangeResponse range, int index) {
     if (proofs.containsKey(index)) {

@@ -22,7 +22,8 @@ public final class RecentDecisionLoader {
   private static final long MAX_BYTES = 32 << 20;
 
   /**
-   * Loading stops after this many unreadable blocks, because a failing disk may take seconds for each.
+   * Loading stops after this many unreadable blocks, because a failing disk may take seconds for
+   * each.
    */
   private static final int MAX_UNREADABLE = 64;
 

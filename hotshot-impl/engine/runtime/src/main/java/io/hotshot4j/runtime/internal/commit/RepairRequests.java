@@ -28,7 +28,8 @@ public final class RepairRequests implements BlockRepair {
   }
 
   /**
-   * Returns a future that completes when the node first waits for a block repair. The replica thread must be running for the repair to proceed.
+   * Returns a future that completes when the node first waits for a block repair. The replica
+   * thread must be running for the repair to proceed.
    */
   public CompletableFuture<Void> needed() {
     return needed;

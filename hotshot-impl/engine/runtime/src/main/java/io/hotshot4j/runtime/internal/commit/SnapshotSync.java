@@ -31,9 +31,7 @@ import org.jspecify.annotations.Nullable;
  * SnapshotJoin}).
  */
 public final class SnapshotSync {
-  /**
-   * The delay before a search that found no snapshot is repeated.
-   */
+  /** The delay before a search that found no snapshot is repeated. */
   private static final long AGAIN_NANOS = 30_000_000_000L;
 
   /** How long a restore waits for running builds and validations, which may never complete. */
@@ -110,9 +108,7 @@ public final class SnapshotSync {
     node.scheduling().detach("snapshot-sync", () -> run(above, needless));
   }
 
-  /**
-   * Returns whether a snapshot search or restore is running. Runs on the replica thread.
-   */
+  /** Returns whether a snapshot search or restore is running. Runs on the replica thread. */
   boolean isUnderway() {
     return underway;
   }
@@ -122,9 +118,7 @@ public final class SnapshotSync {
     return restoredHeight;
   }
 
-  /**
-   * Warns that no reachable member retains the blocks above this height, once for each height.
-   */
+  /** Warns that no reachable member retains the blocks above this height, once for each height. */
   private void tell(BlockHeight decided, String why) {
     if (!told.equals(Optional.of(decided))) {
       told = Optional.of(decided);
@@ -255,7 +249,8 @@ public final class SnapshotSync {
   }
 
   /**
-   * Suspends the application lane's use of the state. The future completes when the running builds and validations have ended, or after 5 s.
+   * Suspends the application lane's use of the state. The future completes when the running builds
+   * and validations have ended, or after 5 s.
    */
   private CompletableFuture<Void> suspended() {
     CompletableFuture<Void> idle = application.suspend();
@@ -265,7 +260,8 @@ public final class SnapshotSync {
   }
 
   /**
-   * Restarts the chain at the snapshot's block, unless the log already has that block. The future completes once the restart is durable.
+   * Restarts the chain at the snapshot's block, unless the log already has that block. The future
+   * completes once the restart is durable.
    */
   private CompletableFuture<Void> begun(SnapshotRecord record) {
     CompletableFuture<Void> begun = new CompletableFuture<>();

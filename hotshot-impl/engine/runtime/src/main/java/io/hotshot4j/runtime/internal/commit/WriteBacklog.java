@@ -14,7 +14,8 @@ final class WriteBacklog {
   static final long MAX_BYTES = 64L << 20;
 
   /**
-   * The largest number of unwritten batches at which more blocks are requested. Batches are counted because empty blocks take memory too. The limit allows for two block ranges.
+   * The largest number of unwritten batches at which more blocks are requested. Batches are counted
+   * because empty blocks take memory too. The limit allows for two block ranges.
    */
   static final int MAX_BATCHES = 128;
 
@@ -43,7 +44,8 @@ final class WriteBacklog {
   }
 
   /**
-   * Returns whether the backlog is so large that the node must stop taking messages. The batch limit is doubled here, so that answers to the node's own requests alone do not reach it.
+   * Returns whether the backlog is so large that the node must stop taking messages. The batch
+   * limit is doubled here, so that answers to the node's own requests alone do not reach it.
    */
   boolean isFull() {
     return bytes > MAX_BYTES || batches > 2 * MAX_BATCHES;

@@ -21,7 +21,8 @@ public final class Closers {
   /**
    * Creates an empty set of components.
    *
-   * @param await waits for an earlier call to finish; used instead of a lock, which a simulated scheduler could not release
+   * @param await waits for an earlier call to finish; used instead of a lock, which a simulated
+   *     scheduler could not release
    * @param steps runs each closing step and waits for it, for a limited time
    */
   public Closers(Consumer<CompletableFuture<Void>> await, Executor steps) {

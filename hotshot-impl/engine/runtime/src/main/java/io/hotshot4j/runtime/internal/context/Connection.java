@@ -49,7 +49,8 @@ public final class Connection {
   }
 
   /**
-   * Switches to another committee, and recounts the reachable stake from the peers that are present.
+   * Switches to another committee, and recounts the reachable stake from the peers that are
+   * present.
    */
   public synchronized void setCommittee(Committee committee, Set<PeerId> present) {
     count(committee, present);

@@ -40,7 +40,8 @@ final class EquivocationProofs {
   }
 
   /**
-   * Creates a claim with a copy of the signature, so that the proof does not retain the received frame.
+   * Creates a claim with a copy of the signature, so that the proof does not retain the received
+   * frame.
    */
   private static Claim claim(PublicKey key, Statement statement, Signature signature) {
     return new Claim(key, statement, new Signature(Bytes.wrap(signature.encoded().toByteArray())));

@@ -6,17 +6,20 @@ import java.util.Optional;
 /** Whether a member holds the blocks, payloads and shares that it is meant to keep. Any thread. */
 public interface Holdings {
   /**
-   * The holdings of a node whose blocks all come with their payloads, so that nothing is ever missing.
+   * The holdings of a node whose blocks all come with their payloads, so that nothing is ever
+   * missing.
    */
   Holdings COMPLETE = new Holdings() {};
 
   /**
-   * Called while the node is caught up, and has rejoined if it had to. Called often; must not block.
+   * Called while the node is caught up, and has rejoined if it had to. Called often; must not
+   * block.
    */
   default void onCaughtUp(ReplicaStatus status) {}
 
   /**
-   * Starts checking the whole log again. Runs {@code then} once the request is durable, so that the check would also run after a restart.
+   * Starts checking the whole log again. Runs {@code then} once the request is durable, so that the
+   * check would also run after a restart.
    */
   default void recheck(Runnable then) {
     then.run();
@@ -27,9 +30,7 @@ public interface Holdings {
     return Optional.empty();
   }
 
-  /**
-   * Describes the lost data that the node has stopped trying to retrieve, if any.
-   */
+  /** Describes the lost data that the node has stopped trying to retrieve, if any. */
   default Optional<String> losses() {
     return Optional.empty();
   }

@@ -7,15 +7,14 @@ package io.hotshot4j.runtime.internal.context;
  * Not thread-safe.
  */
 public final class Lag {
-  /**
-   * The application is behind once its lag exceeds both this time and {@code BEHIND_BLOCKS}.
-   */
+  /** The application is behind once its lag exceeds both this time and {@code BEHIND_BLOCKS}. */
   private static final long BEHIND_NANOS = 3_000_000_000L;
 
   public static final long BEHIND_BLOCKS = 8;
 
   /**
-   * The application has caught up if it reaches the target height within this time, or is then within {@code CAUGHT_UP_BLOCKS} of the network.
+   * The application has caught up if it reaches the target height within this time, or is then
+   * within {@code CAUGHT_UP_BLOCKS} of the network.
    */
   private static final long CAUGHT_UP_NANOS = 1_000_000_000L;
 
@@ -25,9 +24,7 @@ public final class Lag {
   private long sinceNanos;
   private boolean behind = true;
 
-  /**
-   * Creates a tracker that initially counts as behind, with the network's height as its target.
-   */
+  /** Creates a tracker that initially counts as behind, with the network's height as its target. */
   Lag(long network, long nowNanos) {
     target = network;
     sinceNanos = nowNanos;

@@ -100,7 +100,8 @@ public final class Lifecycle {
   }
 
   /**
-   * Records that all components are closed, and completes the {@code ended} and {@code termination} futures.
+   * Records that all components are closed, and completes the {@code ended} and {@code termination}
+   * futures.
    */
   void end() {
     synchronized (this) {

@@ -18,23 +18,28 @@ import io.hotshot4j.core.safety.SafetyRecord.LeafChoice;
 import java.util.Optional;
 
 /**
- * The views that a recovery from backups abandons: those after {@code block}, up to the signing floor. A participant ignores their certificates, because it is possible that no member has their blocks (B4).
+ * The views that a recovery from backups abandons: those after {@code block}, up to the signing
+ * floor. A participant ignores their certificates, because it is possible that no member has their
+ * blocks (B4).
  *
  * @param block the view of the block from which the chain continues
  */
 public record LostViews(View block, View floor) {
   /**
-   * The least number of views between a reset's floor and its block. Ordinary failed views never leave such a gap.
+   * The least number of views between a reset's floor and its block. Ordinary failed views never
+   * leave such a gap.
    */
   private static final long JUMP = 1_000_000;
 
   /**
-   * The last three decimal digits of a reset's floor, which mark it as a reset. The floor of a forced rejoin ends in 000.
+   * The last three decimal digits of a reset's floor, which mark it as a reset. The floor of a
+   * forced rejoin ends in 000.
    */
   private static final int RESET_MICROS = 999;
 
   /**
-   * A wall-clock time in 2001. A chain reaches the views that correspond to such a time only through a signing floor derived from a clock.
+   * A wall-clock time in 2001. A chain reaches the views that correspond to such a time only
+   * through a signing floor derived from a clock.
    */
   private static final long YEAR_2001_MILLIS = 1_000_000_000_000L;
 
@@ -48,7 +53,8 @@ public record LostViews(View block, View floor) {
   }
 
   /**
-   * Returns the record's last vote if a reset has written it. Only such a vote is at or below the signing floor.
+   * Returns the record's last vote if a reset has written it. Only such a vote is at or below the
+   * signing floor.
    */
   public static Optional<LeafChoice> resetVote(SafetyRecord record) {
     return record.lastVote().filter(vote -> !vote.view().isAfter(record.floor()));
@@ -69,7 +75,9 @@ public record LostViews(View block, View floor) {
   }
 
   /**
-   * Returns whether a recovery from backups has abandoned a final block of this view that the node's chain lacks (B6). A member that was forced to rejoin takes such a block as evidence of a second chain instead, because no quorum has agreed to the loss.
+   * Returns whether a recovery from backups has abandoned a final block of this view that the
+   * node's chain lacks (B6). A member that was forced to rejoin takes such a block as evidence of a
+   * second chain instead, because no quorum has agreed to the loss.
    */
   public static boolean isGivenUp(View view, NodeContext node, ReplicaStatus status) {
     View decided = status.decided().view();
@@ -90,7 +98,8 @@ public record LostViews(View block, View floor) {
   }
 
   /**
-   * Returns whether a message belongs to a lost view, or carries an undecided block or a quorum certificate of a lost view.
+   * Returns whether a message belongs to a lost view, or carries an undecided block or a quorum
+   * certificate of a lost view.
    */
   public boolean appearIn(Message message) {
     if (message instanceof ViewMessage own && contain(own.view())) {

@@ -13,7 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The peers that are treated as members when this node allots its queues and bandwidth: the members of the replica's epoch, of the latest known epoch, and of the committee named as the next. Used by one thread at a time.
+ * The peers that are treated as members when this node allots its queues and bandwidth: the members
+ * of the replica's epoch, of the latest known epoch, and of the committee named as the next. Used
+ * by one thread at a time.
  */
 public final class MemberPeers {
   private final EpochTable epochs;
@@ -29,9 +31,7 @@ public final class MemberPeers {
     this.peerSet = Set.copyOf(peers);
   }
 
-  /**
-   * Returns whether a peer is treated as a member. Thread-safe.
-   */
+  /** Returns whether a peer is treated as a member. Thread-safe. */
   boolean contains(PeerId peer) {
     return peerSet.contains(peer);
   }
@@ -58,7 +58,8 @@ public final class MemberPeers {
   }
 
   /**
-   * Recomputes the peers and notifies the listeners of a change. Must be called when the replica's epoch or the latest one has changed.
+   * Recomputes the peers and notifies the listeners of a change. Must be called when the replica's
+   * epoch or the latest one has changed.
    */
   public void update() {
     Stream<Committee> known =

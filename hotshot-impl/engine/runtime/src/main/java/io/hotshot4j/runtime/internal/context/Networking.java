@@ -71,7 +71,8 @@ public record Networking(
   }
 
   /**
-   * Requests a block range from a peer for the replica. A non-member first announces that it will acknowledge the response.
+   * Requests a block range from a peer for the replica. A non-member first announces that it will
+   * acknowledge the response.
    */
   public void askForRange(PeerId peer, RangeRequest request) {
     if (nonMembers.appliesTo(self)) {
@@ -81,7 +82,9 @@ public record Networking(
   }
 
   /**
-   * Passes a range response to the fetcher. Returns false if it answers the replica's request, so that the caller must deliver it to the replica, and true if it was consumed or dropped. Thread-safe.
+   * Passes a range response to the fetcher. Returns false if it answers the replica's request, so
+   * that the caller must deliver it to the replica, and true if it was consumed or dropped.
+   * Thread-safe.
    */
   public boolean takesRange(PeerId from, Bytes frame) {
     try {

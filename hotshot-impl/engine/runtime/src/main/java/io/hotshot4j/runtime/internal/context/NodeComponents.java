@@ -116,7 +116,8 @@ public record NodeComponents(
   }
 
   /**
-   * Returns a copy with this pacing. If {@code spacing} is zero, the spacing in the options' timing is used.
+   * Returns a copy with this pacing. If {@code spacing} is zero, the spacing in the options' timing
+   * is used.
    */
   public NodeComponents withPacing(Duration spacing, boolean trailingBlock) {
     Duration chosen = spacing.isZero() ? SpacedTiming.spacing(options.timing()) : spacing;

@@ -41,7 +41,8 @@ public record NodeContext(
     ParentLeaves parents) {
 
   /**
-   * Creates the context and takes ownership of the storage and the transport. The lifecycle closes them even if this method fails.
+   * Creates the context and takes ownership of the storage and the transport. The lifecycle closes
+   * them even if this method fails.
    */
   public static NodeContext open(
       NodeComponents components, Scheduling scheduling, Lifecycle lifecycle, StepTimer steps) {
@@ -119,7 +120,8 @@ public record NodeContext(
   }
 
   /**
-   * Raises the codec's size limits for this next committee, so that the block that names it and the messages of its epoch are accepted.
+   * Raises the codec's size limits for this next committee, so that the block that names it and the
+   * messages of its epoch are accepted.
    */
   public void allowFramesOf(Committee next) {
     net.codec().allow(components.wireLimits(next));
@@ -131,7 +133,9 @@ public record NodeContext(
   }
 
   /**
-   * Returns the peers to fetch data from: the other members of the latest known epoch, followed by the remaining members of the replica's epoch with a stake of 0. The latter are included because all new members may lack data that the former ones still have.
+   * Returns the peers to fetch data from: the other members of the latest known epoch, followed by
+   * the remaining members of the replica's epoch with a stake of 0. The latter are included because
+   * all new members may lack data that the former ones still have.
    */
   public Sources sources() {
     Committee committee = epochs.history().latest().committee();
@@ -151,7 +155,9 @@ public record NodeContext(
   }
 
   /**
-   * Sends the root certificate of the latest known epoch to a non-member, if no quorum is reachable. All members that this node knows may have left, and a member of a later epoch answers with the epoch ends. Older releases ignore the message.
+   * Sends the root certificate of the latest known epoch to a non-member, if no quorum is
+   * reachable. All members that this node knows may have left, and a member of a later epoch
+   * answers with the epoch ends. Older releases ignore the message.
    */
   public void probe(PeerId peer) {
     if (net.nonMembers().appliesTo(peer) && !net.connection().isConnected()) {

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Records the view or height that each member first claimed after it connected. The claims are not verified. A claim counts only when this node's own certificates reach as far, so a member that exaggerates only keeps its own stake from being counted, until it votes in a lower view. Thread-safe.
+ * Records the view or height that each member first claimed after it connected. The claims are not
+ * verified. A claim counts only when this node's own certificates reach as far, so a member that
+ * exaggerates only keeps its own stake from being counted, until it votes in a lower view.
+ * Thread-safe.
  */
 public final class PeerPositions {
   private final PublicKey self;
@@ -31,7 +34,8 @@ public final class PeerPositions {
   /** The member has left every view below this one, and has decided this height. */
   private record Position(long view, long height) {
     /**
-     * Returns whether a member that is now in view {@code current} cannot have been at this position. The height is compared too, because a block's height never exceeds its view.
+     * Returns whether a member that is now in view {@code current} cannot have been at this
+     * position. The height is compared too, because a block's height never exceeds its view.
      */
     boolean isRefutedBy(View current) {
       return Math.max(view, height) - 1 > current.value();

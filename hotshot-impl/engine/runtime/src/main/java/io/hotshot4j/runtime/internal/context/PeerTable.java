@@ -63,9 +63,7 @@ public final class PeerTable {
     return new LinkedHashSet<>(present);
   }
 
-  /**
-   * Sets the committee against which the connection's quorum is measured.
-   */
+  /** Sets the committee against which the connection's quorum is measured. */
   public synchronized void setCommittee(Committee committee) {
     connection.setCommittee(committee, present);
   }

@@ -105,7 +105,9 @@ public final class ReadinessTracker {
   }
 
   /**
-   * Returns the advice to run a joint recovery, if this member is rejoining and nothing has been decided for 10 s. Returns empty if the other members have less than a third of the stake (half a quorum).
+   * Returns the advice to run a joint recovery, if this member is rejoining and nothing has been
+   * decided for 10 s. Returns empty if the other members have less than a third of the stake (half
+   * a quorum).
    */
   private Optional<String> advice() {
     return replica != null
@@ -180,7 +182,9 @@ public final class ReadinessTracker {
   }
 
   /**
-   * Returns whether this member is waiting to join an existing chain of which no peer has reported anything. Such a member must not bootstrap a network, and is recognized by having a signing floor before any report.
+   * Returns whether this member is waiting to join an existing chain of which no peer has reported
+   * anything. Such a member must not bootstrap a network, and is recognized by having a signing
+   * floor before any report.
    */
   private boolean waitsForChain() {
     ReplicaStatus status = replica;
@@ -230,7 +234,9 @@ public final class ReadinessTracker {
   }
 
   /**
-   * Estimates the height that the network has decided. The highest certified block is not decided yet, and each failed view can leave one more block undecided. Faulty leaders cause those views, so they do not count as lag.
+   * Estimates the height that the network has decided. The highest certified block is not decided
+   * yet, and each failed view can leave one more block undecided. Faulty leaders cause those views,
+   * so they do not count as lag.
    */
   public static long decidedByNetwork(ReplicaStatus status) {
     long decided = status.decided().height().value();

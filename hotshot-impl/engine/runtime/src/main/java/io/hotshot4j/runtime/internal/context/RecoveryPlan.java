@@ -32,9 +32,7 @@ public record RecoveryPlan(
     return isFromBackups ? Setting.RECOVER_FROM_BACKUPS : Setting.RECOVER_FROM;
   }
 
-  /**
-   * Formats a block as {@code height:commitment}, the form in which operators specify it.
-   */
+  /** Formats a block as {@code height:commitment}, the form in which operators specify it. */
   public static String name(Block block) {
     return block.height() + ":" + block.commitment();
   }

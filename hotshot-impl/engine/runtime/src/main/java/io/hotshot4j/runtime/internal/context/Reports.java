@@ -49,13 +49,12 @@ public final class Reports {
   private final AtomicLong decidedByCommitVotes = new AtomicLong();
 
   /**
-   * The last view of this epoch in which each member has equivocated, by member index. A member gets one log line for each such view, and one proof per epoch.
+   * The last view of this epoch in which each member has equivocated, by member index. A member
+   * gets one log line for each such view, and one proof per epoch.
    */
   private final Map<Integer, View> warned = new ConcurrentHashMap<>();
 
-  /**
-   * The first equivocation proof for each member and epoch.
-   */
+  /** The first equivocation proof for each member and epoch. */
   private final List<EquivocationProof> proofs = new CopyOnWriteArrayList<>();
 
   Reports(String node, Committee committee, EventStream events, LongSupplier nanoClock) {
@@ -137,9 +136,7 @@ public final class Reports {
     return names(members.stream().map(member -> committee.member(member).key()), members.size());
   }
 
-  /**
-   * Formats the first few keys for a log line. {@code count} is the total number of keys.
-   */
+  /** Formats the first few keys for a log line. {@code count} is the total number of keys. */
   public static String names(Stream<PublicKey> keys, int count) {
     String named =
         keys.limit(MISSING_NAMED).map(PublicKey::toString).collect(Collectors.joining(", "));
@@ -221,7 +218,8 @@ public final class Reports {
   }
 
   /**
-   * Logs which members a pending change is waiting for. {@code obstacle} is the reason why this node itself is not ready, if any.
+   * Logs which members a pending change is waiting for. {@code obstacle} is the reason why this
+   * node itself is not ready, if any.
    */
   public void changeWaits(List<PublicKey> missing, Optional<String> obstacle) {
     info(

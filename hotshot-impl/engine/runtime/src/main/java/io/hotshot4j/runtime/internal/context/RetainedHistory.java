@@ -8,8 +8,10 @@ import java.util.function.BiPredicate;
 /**
  * Describes which blocks an application keeps in the log.
  *
- * @param mayBeKept tests whether the block in its first argument may be kept while the block in its second is the latest
- * @param blocks the largest distance from the latest block at which a block can be guaranteed to be kept
+ * @param mayBeKept tests whether the block in its first argument may be kept while the block in its
+ *     second is the latest
+ * @param blocks the largest distance from the latest block at which a block can be guaranteed to be
+ *     kept
  * @param age the largest age at which a block can be guaranteed to be kept
  */
 public record RetainedHistory(BiPredicate<Block, Block> mayBeKept, long blocks, Duration age) {

@@ -61,7 +61,8 @@ public final class Submitters {
   }
 
   /**
-   * Creates the filter. Must be called before the stored epoch ends are loaded, because it learns of removals from them.
+   * Creates the filter. Must be called before the stored epoch ends are loaded, because it learns
+   * of removals from them.
    */
   Submitters(
       EpochTable epochs,
@@ -100,7 +101,9 @@ public final class Submitters {
   }
 
   /**
-   * Returns whether the transactions that a peer forwards may enter the pool. A removed key must first send an empty forward, which announces that it sends only what it accepted as a member. Earlier releases never send that announcement.
+   * Returns whether the transactions that a peer forwards may enter the pool. A removed key must
+   * first send an empty forward, which announces that it sends only what it accepted as a member.
+   * Earlier releases never send that announcement.
    */
   public boolean admit(PeerId from, boolean isEmpty) {
     Removal removal = removal(from).orElse(null);

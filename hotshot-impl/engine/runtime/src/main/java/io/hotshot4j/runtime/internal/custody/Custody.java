@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** Assigns payloads and shares to the members of an epoch, and computes shares. Any thread. */
 public class Custody {
   /**
-   * The number of cached dispersals. A dispersal is needed to build a block, to send it, and for each request for one of its shares.
+   * The number of cached dispersals. A dispersal is needed to build a block, to send it, and for
+   * each request for one of its shares.
    */
   private static final int DISPERSALS_HELD = 2;
 
@@ -45,9 +46,7 @@ public class Custody {
 
   private record Made(Payload payload, Dispersal dispersal) {}
 
-  /**
-   * Creates the payload and share assignment of a node in the first epoch.
-   */
+  /** Creates the payload and share assignment of a node in the first epoch. */
   protected Custody(Genesis genesis, PublicKey self) {
     this(Membership.of(genesis), self);
   }
@@ -62,16 +61,12 @@ public class Custody {
         membership.genesis().availability().isDispersed() ? VidScheme.of(committee) : null;
   }
 
-  /**
-   * Returns this node's payload and share assignment in another epoch.
-   */
+  /** Returns this node's payload and share assignment in another epoch. */
   public Custody in(Membership membership) {
     return new Custody(membership, key);
   }
 
-  /**
-   * Returns the payload and share assignment of a node in the first epoch.
-   */
+  /** Returns the payload and share assignment of a node in the first epoch. */
   public static Custody of(Genesis genesis, PublicKey self) {
     return new Custody(genesis, self);
   }
@@ -92,7 +87,8 @@ public class Custody {
   }
 
   /**
-   * Returns whether nodes store and serve evidence: the shares that prove that no payload matches a block's header.
+   * Returns whether nodes store and serve evidence: the shares that prove that no payload matches a
+   * block's header.
    */
   public boolean keepsEvidence() {
     return keepsEvidence;
@@ -167,7 +163,8 @@ public class Custody {
   }
 
   /**
-   * Computes the shares of a non-empty payload and returns their VID commitment. The shares are cached until {@link #sent} is called.
+   * Computes the shares of a non-empty payload and returns their VID commitment. The shares are
+   * cached until {@link #sent} is called.
    */
   public Hash disperse(Payload payload) {
     return dispersal(payload).commitment();
@@ -213,7 +210,8 @@ public class Custody {
   }
 
   /**
-   * Returns a member's share of a stored block, if it is available. Another member's share can only be taken from the stored evidence or computed from the payload.
+   * Returns a member's share of a stored block, if it is available. Another member's share can only
+   * be taken from the stored evidence or computed from the payload.
    */
   public Optional<VidShare> share(BlockRecord stored, int member) {
     View view = stored.block().view();

@@ -42,7 +42,9 @@ public final class PayloadMemory {
     }
 
     /**
-     * Returns whether this payload matches the header's VID commitment, length and transaction count. Always true if payloads are not dispersed, because validation compares the header then.
+     * Returns whether this payload matches the header's VID commitment, length and transaction
+     * count. Always true if payloads are not dispersed, because validation compares the header
+     * then.
      */
     private boolean isOf(BlockHeader header) {
       return vid.equals(Hash.ZERO)
@@ -74,9 +76,7 @@ public final class PayloadMemory {
         new UndecidedCache<>(maxBlockBytes, each -> each.common().length() + each.share().length());
   }
 
-  /**
-   * Returns this node's payload and share assignment in the replica's epoch.
-   */
+  /** Returns this node's payload and share assignment in the replica's epoch. */
   public Custody custody() {
     return custody;
   }
@@ -192,9 +192,7 @@ public final class PayloadMemory {
             Bytes.EMPTY));
   }
 
-  /**
-   * Clears the caches and switches to the share assignment of the epoch that begins.
-   */
+  /** Clears the caches and switches to the share assignment of the epoch that begins. */
   public void begin(Custody next) {
     custody = next;
     prune(new View(View.MAX_VALUE));

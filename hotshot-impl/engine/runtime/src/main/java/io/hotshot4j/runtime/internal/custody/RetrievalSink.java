@@ -17,14 +17,17 @@ public interface RetrievalSink {
   }
 
   /**
-   * Returns the share assignment for the block with this VID commitment, or empty if that block's payload is not being retrieved.
+   * Returns the share assignment for the block with this VID commitment, or empty if that block's
+   * payload is not being retrieved.
    */
   default Optional<Custody> takesShares(Hash vid) {
     return Optional.empty();
   }
 
   /**
-   * Returns whether to accept a share as evidence that no payload matches its block, and if so counts it against the sender's quota. Only a peer that was asked for the payload may send evidence.
+   * Returns whether to accept a share as evidence that no payload matches its block, and if so
+   * counts it against the sender's quota. Only a peer that was asked for the payload may send
+   * evidence.
    */
   default boolean admitsEvidence(PeerId from, Hash vid) {
     return false;

@@ -19,7 +19,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects verified shares of one block until they either reconstruct its payload or prove that no payload matches its header. Not thread-safe.
+ * Collects verified shares of one block until they either reconstruct its payload or prove that no
+ * payload matches its header. Not thread-safe.
  */
 public final class Shares {
   private final BlockHeader header;

@@ -22,12 +22,14 @@ import java.util.stream.Collectors;
  */
 final class AbandonedPayloads {
   /**
-   * The most retries that one member can trigger by connecting. A member that keeps connecting and leaving must not keep this node unready.
+   * The most retries that one member can trigger by connecting. A member that keeps connecting and
+   * leaving must not keep this node unready.
    */
   static final int MAX_RETRIES_PER_MEMBER = 8;
 
   /**
-   * How long an abandoned height counts as recent. Members may still appear connected for this long after this node's own link has failed.
+   * How long an abandoned height counts as recent. Members may still appear connected for this long
+   * after this node's own link has failed.
    */
   private static final long RECENT_NANOS = 60_000_000_000L;
 
@@ -39,13 +41,12 @@ final class AbandonedPayloads {
   private final Set<PeerId> unasked = new LinkedHashSet<>();
   private final Map<PeerId, Integer> retries = new HashMap<>();
 
-  /**
-   * The time at which each recent height was abandoned, oldest first.
-   */
+  /** The time at which each recent height was abandoned, oldest first. */
   private final Map<Long, Long> recent = new LinkedHashMap<>();
 
   /**
-   * Whether {@code heights} has overflowed, so that it omits some between its lowest and its highest. From then on, those two are not removed individually.
+   * Whether {@code heights} has overflowed, so that it omits some between its lowest and its
+   * highest. From then on, those two are not removed individually.
    */
   private boolean overflowed;
 
@@ -64,7 +65,8 @@ final class AbandonedPayloads {
   }
 
   /**
-   * Removes a height whose payload has arrived after all, or whose block is pruned. Returns whether the set of abandoned heights has changed.
+   * Removes a height whose payload has arrived after all, or whose block is pruned. Returns whether
+   * the set of abandoned heights has changed.
    */
   synchronized boolean remove(long height) {
     recent.remove(height);
@@ -106,7 +108,8 @@ final class AbandonedPayloads {
   }
 
   /**
-   * Clears all heights so that they are retried, and counts the retry against the member whose connection triggered it.
+   * Clears all heights so that they are retried, and counts the retry against the member whose
+   * connection triggered it.
    */
   synchronized void clear(PeerId newcomer) {
     retries.merge(newcomer, 1, Integer::sum);

@@ -23,7 +23,8 @@ public final class Inventory {
   private final Retrieval retrieval;
 
   /**
-   * The start of the height range, up to {@code completeUntil}, in which all payloads were last found stored. Cached so that requests from several former members cost one pass.
+   * The start of the height range, up to {@code completeUntil}, in which all payloads were last
+   * found stored. Cached so that requests from several former members cost one pass.
    */
   private long completeFrom;
 

@@ -16,7 +16,8 @@ final class KeeperSelector {
   private final long[] waited;
 
   /**
-   * The least time charged to any reachable keeper. A keeper that is offline is raised to this level, so that it does not get all requests when it returns.
+   * The least time charged to any reachable keeper. A keeper that is offline is raised to this
+   * level, so that it does not get all requests when it returns.
    */
   private long level;
 
@@ -56,7 +57,8 @@ final class KeeperSelector {
   }
 
   /**
-   * Credits a keeper that has delivered a payload with the unused part of the timeout that it was charged.
+   * Credits a keeper that has delivered a payload with the unused part of the timeout that it was
+   * charged.
    */
   void onDelivered(int keeper, long spareNanos) {
     waited[keeper] -= Math.max(0, spareNanos);

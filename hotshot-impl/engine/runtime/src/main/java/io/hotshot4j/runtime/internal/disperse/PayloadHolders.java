@@ -90,7 +90,8 @@ final class PayloadHolders {
   }
 
   /**
-   * Credits a peer that has delivered a payload with the unused part of the timeout that it was charged.
+   * Credits a peer that has delivered a payload with the unused part of the timeout that it was
+   * charged.
    */
   void onDelivered(PeerId from, long spareNanos) {
     int index = peers.indexOf(from);

@@ -55,7 +55,8 @@ public final class Refill implements Holdings, Retrieval.Follower {
   private final AtomicBoolean hasBegun;
 
   /**
-   * The heights whose payloads are being retrieved, each with the number of times that its block could not be read.
+   * The heights whose payloads are being retrieved, each with the number of times that its block
+   * could not be read.
    */
   private final TreeMap<Long, Integer> missing = new TreeMap<>();
 
@@ -275,7 +276,8 @@ public final class Refill implements Holdings, Retrieval.Follower {
   }
 
   /**
-   * Returns whether the next block may be checked now. The search stops at the applied height, because the application itself asks for the payloads of later blocks.
+   * Returns whether the next block may be checked now. The search stops at the applied height,
+   * because the application itself asks for the payloads of later blocks.
    */
   private boolean maySearch() {
     return missing.size() < MAX_MISSING && next <= Math.min(last, parts.applied().get().value());
@@ -308,7 +310,10 @@ public final class Refill implements Holdings, Retrieval.Follower {
   }
 
   /**
-   * Returns whether this node must store a block's whole payload. That holds if it was on the DA committee of the block's epoch. For a past epoch it also holds if this node has retrieval on or is on the current DA committee, because such members take over the payloads of former members, or if the payload may be a sole copy.
+   * Returns whether this node must store a block's whole payload. That holds if it was on the DA
+   * committee of the block's epoch. For a past epoch it also holds if this node has retrieval on or
+   * is on the current DA committee, because such members take over the payloads of former members,
+   * or if the payload may be a sole copy.
    */
   private boolean needsPayload(Block block) {
     Custody current = node.epochs().current().custody();
@@ -328,7 +333,8 @@ public final class Refill implements Holdings, Retrieval.Follower {
   }
 
   /**
-   * Syncs the log before the refill counts as complete. Retrieved payloads are written without a sync, and the operator may replace another member's disk as soon as this node is ready.
+   * Syncs the log before the refill counts as complete. Retrieved payloads are written without a
+   * sync, and the operator may replace another member's disk as soon as this node is ready.
    */
   private void sync() {
     needsSync = false;

@@ -73,25 +73,20 @@ public final class Retrieval implements RetrievalSink {
   /** Tasks for the loop. The outstanding requests bound their number. */
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
-  /**
-   * A snapshot of the attempts that are waiting for answers, published for other threads.
-   */
+  /** A snapshot of the attempts that are waiting for answers, published for other threads. */
   private volatile List<RetrievalAttempt> open = List.of();
 
   private final Set<BlockHeight> waiting = new LinkedHashSet<>();
 
-  /**
-   * The heights being retrieved that only the log needs, and not the application.
-   */
+  /** The heights being retrieved that only the log needs, and not the application. */
   private final Set<BlockHeight> logOnly = new HashSet<>();
 
-  /**
-   * Copies of waiting blocks whose local records are damaged, as supplied by other members.
-   */
+  /** Copies of waiting blocks whose local records are damaged, as supplied by other members. */
   private final Map<BlockHeight, Block> copies = new HashMap<>();
 
   /**
-   * The heights of payloads that no peer has supplied, each with the number of passes through the committee that its next attempt may take.
+   * The heights of payloads that no peer has supplied, each with the number of passes through the
+   * committee that its next attempt may take.
    */
   private final Map<BlockHeight, Long> postponed = new LinkedHashMap<>();
 
@@ -111,9 +106,7 @@ public final class Retrieval implements RetrievalSink {
 
   private Follower follower = new Follower() {};
 
-  /**
-   * A task that runs on the retrieval's loop and is told the outcome for each payload.
-   */
+  /** A task that runs on the retrieval's loop and is told the outcome for each payload. */
   interface Follower {
     /** Does the work that is due, and returns the nanoseconds until there is more. */
     default long turn() {
@@ -121,14 +114,16 @@ public final class Retrieval implements RetrievalSink {
     }
 
     /**
-     * Returns whether the follower needs the outcome for this height. Such a height is kept even if the queue of postponed payloads is full.
+     * Returns whether the follower needs the outcome for this height. Such a height is kept even if
+     * the queue of postponed payloads is full.
      */
     default boolean awaits(BlockHeight height) {
       return false;
     }
 
     /**
-     * Returns whether the log needs only this node's share of the block's payload. Asked only for payloads that the application does not need.
+     * Returns whether the log needs only this node's share of the block's payload. Asked only for
+     * payloads that the application does not need.
      */
     default boolean needsOnlyShare(Block block) {
       return false;
@@ -137,7 +132,8 @@ public final class Retrieval implements RetrievalSink {
     default void onStoredOrPruned(BlockHeight height) {}
 
     /**
-     * Called when every connected member has been asked for a payload in vain. {@code absent} lists the possible holders that were unreachable.
+     * Called when every connected member has been asked for a payload in vain. {@code absent} lists
+     * the possible holders that were unreachable.
      */
     default void onAllAsked(BlockHeight height, Collection<PeerId> absent) {}
 
@@ -195,9 +191,7 @@ public final class Retrieval implements RetrievalSink {
     loop.close();
   }
 
-  /**
-   * Queues the retrieval of this decided block's missing payload. Thread-safe.
-   */
+  /** Queues the retrieval of this decided block's missing payload. Thread-safe. */
   public void want(BlockHeight height) {
     want(List.of(height), false);
   }
@@ -246,7 +240,8 @@ public final class Retrieval implements RetrievalSink {
   }
 
   /**
-   * Gives a payload an extra retrieval slot, so that it does not wait behind others that may all be lost. Runs on the retrieval's loop.
+   * Gives a payload an extra retrieval slot, so that it does not wait behind others that may all be
+   * lost. Runs on the retrieval's loop.
    */
   void hasten(BlockHeight height) {
     awaited = Optional.of(height);
@@ -264,9 +259,7 @@ public final class Retrieval implements RetrievalSink {
     requests.askAlso(formerMember);
   }
 
-  /**
-   * Frees the retrieval slot of a payload that the application has taken. Thread-safe.
-   */
+  /** Frees the retrieval slot of a payload that the application has taken. Thread-safe. */
   public void delivered(BlockHeight height) {
     execute(() -> active.remove(height));
   }
@@ -349,9 +342,7 @@ public final class Retrieval implements RetrievalSink {
     }
   }
 
-  /**
-   * Returns whether the queue has space for more heights. Runs on the retrieval's loop.
-   */
+  /** Returns whether the queue has space for more heights. Runs on the retrieval's loop. */
   boolean hasRoom() {
     return waiting.size() < MAX_WAITING;
   }
@@ -406,7 +397,9 @@ public final class Retrieval implements RetrievalSink {
   }
 
   /**
-   * Postpones the idle attempts that have used up their passes while other payloads wait, and drops those whose blocks are pruned. A payload may be lost with the members that held it, and must not hold up the others.
+   * Postpones the idle attempts that have used up their passes while other payloads wait, and drops
+   * those whose blocks are pruned. A payload may be lost with the members that held it, and must
+   * not hold up the others.
    */
   private void postponeFruitless() {
     long now = scheduling.nanoTime();
@@ -448,7 +441,8 @@ public final class Retrieval implements RetrievalSink {
   }
 
   /**
-   * Returns the next waiting height: the first one queued or, while any payload is postponed, the highest. Older payloads may then be lost too, and are slow to fail.
+   * Returns the next waiting height: the first one queued or, while any payload is postponed, the
+   * highest. Older payloads may then be lost too, and are slow to fail.
    */
   private BlockHeight nextWaiting() {
     return postponed.isEmpty() ? waiting.iterator().next() : Collections.max(waiting);
@@ -494,7 +488,8 @@ public final class Retrieval implements RetrievalSink {
   }
 
   /**
-   * Reads a decided block's record, or returns empty if it is pruned or unreadable. An unreadable block is tried again later, because the error may be transient.
+   * Reads a decided block's record, or returns empty if it is pruned or unreadable. An unreadable
+   * block is tried again later, because the error may be transient.
    */
   private Optional<BlockRecord> read(BlockHeight height) {
     Block copy = copies.remove(height);

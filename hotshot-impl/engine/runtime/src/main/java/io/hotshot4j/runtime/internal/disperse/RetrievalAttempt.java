@@ -30,17 +30,20 @@ import org.jspecify.annotations.Nullable;
 /** One attempt to retrieve the payload of a decided block. One thread at a time. */
 final class RetrievalAttempt {
   /**
-   * After this many timeouts, the attempt asks all members for shares without waiting for the rest of the DA committee.
+   * After this many timeouts, the attempt asks all members for shares without waiting for the rest
+   * of the DA committee.
    */
   private static final int MAX_TIMEOUTS = 2;
 
   /**
-   * The most passes through the committee that one attempt may take. Up to this limit, each attempt may take twice as many as the previous one.
+   * The most passes through the committee that one attempt may take. Up to this limit, each attempt
+   * may take twice as many as the previous one.
    */
   private static final long MAX_PASSES = 16;
 
   /**
-   * The number of passes in which every member is asked for the payload before it counts as unavailable. More than one, so that a single lost frame does not matter.
+   * The number of passes in which every member is asked for the payload before it counts as
+   * unavailable. More than one, so that a single lost frame does not matter.
    */
   static final long FULL_PASSES = 2;
 
@@ -61,9 +64,7 @@ final class RetrievalAttempt {
   /** When the last requests were made; negative before the first. */
   private long askedNanos = -1;
 
-  /**
-   * The timeout of the last requests.
-   */
+  /** The timeout of the last requests. */
   private long timeoutNanos;
 
   /** The peer that was last asked for the whole payload. */
@@ -281,7 +282,8 @@ final class RetrievalAttempt {
   }
 
   /**
-   * Records a peer's answer to a request for the whole payload. An answer without the payload makes the next request due at once, but only if it comes from the peer that was asked last.
+   * Records a peer's answer to a request for the whole payload. An answer without the payload makes
+   * the next request due at once, but only if it comes from the peer that was asked last.
    */
   void onAnswer(RetrievalRequests requests, PeerId from, boolean hasPayload, long now) {
     boolean isLate = !Objects.equals(from, asked);
@@ -305,7 +307,8 @@ final class RetrievalAttempt {
   }
 
   /**
-   * Marks the request for a member's share as answered, and records the transfer time if that share completes the set.
+   * Marks the request for a member's share as answered, and records the transfer time if that share
+   * completes the set.
    */
   void onShare(RetrievalRequests requests, int member, long now) {
     Sent request = unanswered.remove(new Asked(requests.holders(block).peer(member), true));
@@ -321,7 +324,8 @@ final class RetrievalAttempt {
   }
 
   /**
-   * Returns whether a share belongs to this block and verifies in the block's epoch. A matching commitment is not enough, because a block of another epoch may claim the same one.
+   * Returns whether a share belongs to this block and verifies in the block's epoch. A matching
+   * commitment is not enough, because a block of another epoch may claim the same one.
    */
   boolean isOf(VidShare message) {
     return block.header().vidCommitment().equals(message.vid())

@@ -36,9 +36,7 @@ final class RetrievalRequests {
   /** Former members that still offer their payloads. */
   private final Set<PeerId> formerMembers = new LinkedHashSet<>();
 
-  /**
-   * The cached holders of each epoch, least recently used first.
-   */
+  /** The cached holders of each epoch, least recently used first. */
   private final Map<Epoch, PayloadHolders> holders = new LinkedHashMap<>(EPOCHS, 1, true);
 
   private final TransferTimes transfers = new TransferTimes();
@@ -106,7 +104,8 @@ final class RetrievalRequests {
   }
 
   /**
-   * Records that answers of this total length may still arrive, although their payload has already been supplied.
+   * Records that answers of this total length may still arrive, although their payload has already
+   * been supplied.
    */
   void onNeedless(long bytes, long now) {
     transfers.onNeedless(bytes, now);

@@ -9,26 +9,28 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Tracks the epochs whose payloads may exist on only a single disk, such as that of the only member of a new network. The members of later epochs copy those payloads, so that this disk can be replaced. Thread-safe.
+ * Tracks the epochs whose payloads may exist on only a single disk, such as that of the only member
+ * of a new network. The members of later epochs copy those payloads, so that this disk can be
+ * replaced. Thread-safe.
  */
 final class SoleCopies {
   private final NodeContext node;
   private final RefillMarker marker;
 
   /**
-   * The first epoch that has not been examined for sole copies. This field and the following ones are guarded by this.
+   * The first epoch that has not been examined for sole copies. This field and the following ones
+   * are guarded by this.
    */
   private Epoch considered = Epoch.FIRST;
 
   private boolean isMember;
 
-  /**
-   * The last height of the latest ended epoch whose payloads may be on a single disk.
-   */
+  /** The last height of the latest ended epoch whose payloads may be on a single disk. */
   private long needed;
 
   /**
-   * The height up to which a check for missing payloads has begun. {@code copied} is the height up to which one has ended.
+   * The height up to which a check for missing payloads has begun. {@code copied} is the height up
+   * to which one has ended.
    */
   private long taken;
 
@@ -44,7 +46,8 @@ final class SoleCopies {
   }
 
   /**
-   * Returns whether an epoch's payloads may be on a single disk, because one member of its DA committee has a quorum of the stake by itself.
+   * Returns whether an epoch's payloads may be on a single disk, because one member of its DA
+   * committee has a quorum of the stake by itself.
    */
   static boolean areIn(Membership epoch) {
     return IntStream.range(0, epoch.committee().size())
@@ -55,7 +58,8 @@ final class SoleCopies {
   }
 
   /**
-   * Returns whether this node is a member and has not yet checked all ended epochs whose payloads may be on a single disk.
+   * Returns whether this node is a member and has not yet checked all ended epochs whose payloads
+   * may be on a single disk.
    */
   synchronized boolean isDue() {
     for (; considered.compareTo(node.epochs().latest()) < 0; considered = considered.next()) {
@@ -82,7 +86,8 @@ final class SoleCopies {
   }
 
   /**
-   * Records that the payloads of these heights are durable or abandoned. If a possible holder was absent, this is not persisted, so the next start checks them again. Called on one thread.
+   * Records that the payloads of these heights are durable or abandoned. If a possible holder was
+   * absent, this is not persisted, so the next start checks them again. Called on one thread.
    */
   void onChecked(Heights heights, boolean wasHolderAbsent) {
     if (!wasHolderAbsent) {

@@ -8,19 +8,22 @@ import io.hotshot4j.core.internal.Transit;
  */
 final class TransferTimes {
   /**
-   * The slowest transfer rate that is assumed. An answer that arrives at this rate or faster is waited for.
+   * The slowest transfer rate that is assumed. An answer that arrives at this rate or faster is
+   * waited for.
    */
   private static final double SLOWEST_NANOS_PER_BYTE = Transit.NANOS_PER_BYTE;
 
   private static final double FASTEST_NANOS_PER_BYTE = SLOWEST_NANOS_PER_BYTE / 16;
 
   /**
-   * The upper limit of all estimates. It is far above {@link Transit#MAX_NANOS}, because a payload may be abandoned after this time.
+   * The upper limit of all estimates. It is far above {@link Transit#MAX_NANOS}, because a payload
+   * may be abandoned after this time.
    */
   private static final long MAX_NANOS = 300_000_000_000L;
 
   /**
-   * The smallest transfer that is used to measure the link. The first {@code LATENCY_NANOS} of a transfer are ignored too, because they say nothing about bandwidth.
+   * The smallest transfer that is used to measure the link. The first {@code LATENCY_NANOS} of a
+   * transfer are ignored too, because they say nothing about bandwidth.
    */
   private static final long MIN_SAMPLE_BYTES = 32 << 10;
 
@@ -35,14 +38,16 @@ final class TransferTimes {
   private double nanosPerByte;
 
   /**
-   * The time, counted from {@code busySinceNanos}, for which answers that are no longer needed will occupy the link.
+   * The time, counted from {@code busySinceNanos}, for which answers that are no longer needed will
+   * occupy the link.
    */
   private long busyNanos;
 
   private long busySinceNanos;
 
   /**
-   * Updates the rate estimate from an answer that took {@code nanos} while payloads with a total length of {@code bytes} were being retrieved.
+   * Updates the rate estimate from an answer that took {@code nanos} while payloads with a total
+   * length of {@code bytes} were being retrieved.
    */
   void onTransfer(long bytes, long nanos) {
     if (bytes >= MIN_SAMPLE_BYTES) {
@@ -53,7 +58,8 @@ final class TransferTimes {
   }
 
   /**
-   * Adds the transfer time of answers that are no longer needed to the link's busy time. Requests cannot be withdrawn, so later answers queue behind these bytes.
+   * Adds the transfer time of answers that are no longer needed to the link's busy time. Requests
+   * cannot be withdrawn, so later answers queue behind these bytes.
    */
   void onNeedless(long bytes, long now) {
     busyNanos = Math.min(MAX_NANOS, busyNanos(now) + nanos(bytes, nanosPerByte));

@@ -21,7 +21,9 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Exchanges epoch ends with peers: sends them to peers in earlier epochs, and requests them from peers in later ones. Sends nothing in a network whose first epoch has not ended, unless it is polled. Used by one thread at a time.
+ * Exchanges epoch ends with peers: sends them to peers in earlier epochs, and requests them from
+ * peers in later ones. Sends nothing in a network whose first epoch has not ended, unless it is
+ * polled. Used by one thread at a time.
  */
 public final class EndExchange {
   /** A peer is told or asked at most once in this time, unless a transfer is making progress. */
@@ -59,7 +61,8 @@ public final class EndExchange {
   }
 
   /**
-   * Reacts to the epoch of a peer's message. Asks the peer for epoch ends if it is ahead of this node, and sends it the ends if it is behind.
+   * Reacts to the epoch of a peer's message. Asks the peer for epoch ends if it is ahead of this
+   * node, and sends it the ends if it is behind.
    */
   public void onEpochSeen(PeerId peer, Epoch epoch) {
     int order = epoch.compareTo(epochs.latest());

@@ -15,11 +15,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the proof of an epoch's end into pieces that fit in a frame, and reassembles received pieces. Only leaves that a valid certificate covers are kept, and a piece is taken only if it gets closer to the ending block, so a faulty peer can neither fill the memory nor undo progress.
+ * Splits the proof of an epoch's end into pieces that fit in a frame, and reassembles received
+ * pieces. Only leaves that a valid certificate covers are kept, and a piece is taken only if it
+ * gets closer to the ending block, so a faulty peer can neither fill the memory nor undo progress.
  */
 final class EndPieces {
   /**
-   * The most leaves in a piece that also carries the ending block, which may nearly fill a frame by itself.
+   * The most leaves in a piece that also carries the ending block, which may nearly fill a frame by
+   * itself.
    */
   private static final int LEAVES_WITH_BLOCK = 16;
 

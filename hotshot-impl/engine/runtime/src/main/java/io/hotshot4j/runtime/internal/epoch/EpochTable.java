@@ -35,11 +35,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * A node's history of epochs, built from the blocks that ended them. An epoch end is verified and durable before anything depends on it. Any thread may read; one thread at a time writes.
+ * A node's history of epochs, built from the blocks that ended them. An epoch end is verified and
+ * durable before anything depends on it. Any thread may read; one thread at a time writes.
  */
 public final class EpochTable implements KnownEpochs {
   /**
-   * The number of epochs whose parts are cached. A few are enough, because past epochs are needed for one range of blocks at a time.
+   * The number of epochs whose parts are cached. A few are enough, because past epochs are needed
+   * for one range of blocks at a time.
    */
   private static final int CACHED = 8;
 
@@ -165,7 +167,8 @@ public final class EpochTable implements KnownEpochs {
   }
 
   /**
-   * Rejects, from now on, every epoch end and snapshot whose block has a view that matches {@code givenUp}.
+   * Rejects, from now on, every epoch end and snapshot whose block has a view that matches {@code
+   * givenUp}.
    */
   public void ignore(Predicate<View> givenUp) {
     isGivenUp = givenUp;
@@ -220,9 +223,7 @@ public final class EpochTable implements KnownEpochs {
         : epochs.end(Epoch.FIRST).map(end -> end.block().height().value()).orElse(Long.MAX_VALUE);
   }
 
-  /**
-   * Returns the epoch of a child of this block: the next epoch if the block ends its own.
-   */
+  /** Returns the epoch of a child of this block: the next epoch if the block ends its own. */
   public static Epoch after(Block block) {
     Epoch own = block.leaf().epoch();
     return block.header().end().isPresent() ? own.next() : own;

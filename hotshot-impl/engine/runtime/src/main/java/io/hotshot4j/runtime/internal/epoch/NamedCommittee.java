@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the application which committee should run the network. An invalid answer is replaced by the current committee, in the same way on every node. Runs on the application lane.
+ * Asks the application which committee should run the network. An invalid answer is replaced by the
+ * current committee, in the same way on every node. Runs on the application lane.
  */
 public final class NamedCommittee {
   private final Application application;

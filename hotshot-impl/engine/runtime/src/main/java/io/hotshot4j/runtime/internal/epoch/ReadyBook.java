@@ -38,17 +38,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadyBook {
   /**
-   * The age at which an announcement becomes stale, so that a leader no longer counts it. Members repeat their announcement at least every 64 s.
+   * The age at which an announcement becomes stale, so that a leader no longer counts it. Members
+   * repeat their announcement at least every 64 s.
    */
   private static final long FRESH_NANOS = 150_000_000_000L;
 
   /**
-   * The number of committees for which each member's announcements are kept. More than one, because an announcement may arrive before this node has seen the change that it is for.
+   * The number of committees for which each member's announcements are kept. More than one, because
+   * an announcement may arrive before this node has seen the change that it is for.
    */
   private static final int COMMITTEES_PER_MEMBER = 3;
 
   /**
-   * The number of recently named committees whose sizes are remembered. A member whose latest announcement is for an older one does not count as ready.
+   * The number of recently named committees whose sizes are remembered. A member whose latest
+   * announcement is for an older one does not count as ready.
    */
   private static final int RECENT_COMMITTEES = 1_024;
 
@@ -75,9 +78,7 @@ public final class ReadyBook {
   /** A member's latest own announcement for a committee whose size this node knows. */
   private record Standing(int members, int protocolVersion, long nanos) {}
 
-  /**
-   * An announcement, and the time at which its signer last confirmed it.
-   */
+  /** An announcement, and the time at which its signer last confirmed it. */
   private record Heard(Announcement announcement, long nanos) {}
 
   /** Creates an empty book. */
@@ -116,7 +117,8 @@ public final class ReadyBook {
   }
 
   /**
-   * Returns whether the required quorums are ready for this committee. Counts announcements for committees of any size, because members may not have had time to announce for a larger one.
+   * Returns whether the required quorums are ready for this committee. Counts announcements for
+   * committees of any size, because members may not have had time to announce for a larger one.
    */
   private boolean hasQuorums(Committee named) {
     NextEpoch next = NextEpoch.of(membership.protocolVersion(), named);
@@ -203,7 +205,8 @@ public final class ReadyBook {
   }
 
   /**
-   * Marks the announcements of an unreachable peer as stale, so that this node proposes no epoch end that relies on that peer.
+   * Marks the announcements of an unreachable peer as stale, so that this node proposes no epoch
+   * end that relies on that peer.
    */
   public synchronized void onAbsent(PeerId peer) {
     long stale = nanoTime.getAsLong() - FRESH_NANOS;
@@ -256,7 +259,8 @@ public final class ReadyBook {
   }
 
   /**
-   * Returns why the host delays this epoch end, or empty if it does not. The host may exclude members from the count; the end is delayed while the other ready members are not a quorum.
+   * Returns why the host delays this epoch end, or empty if it does not. The host may exclude
+   * members from the count; the end is delayed while the other ready members are not a quorum.
    */
   public Optional<String> heldBack(NextEpoch next) {
     return heldBack(next, any -> true);
@@ -290,7 +294,9 @@ public final class ReadyBook {
   }
 
   /**
-   * Returns why a member must not announce that it is ready yet, or empty if it may. A member that the host excludes from a committee's count waits until the others are a quorum there, because peers may not know that it does not count.
+   * Returns why a member must not announce that it is ready yet, or empty if it may. A member that
+   * the host excludes from a committee's count waits until the others are a quorum there, because
+   * peers may not know that it does not count.
    */
   public Optional<String> objectionToAnnouncing(PublicKey member, Committee named) {
     NextEpoch next = NextEpoch.of(membership.protocolVersion(), named);
@@ -318,7 +324,9 @@ public final class ReadyBook {
   }
 
   /**
-   * Returns whether a change no longer waits for this member: it has been named for the whole timeout, or the change has been pending for twice the timeout. The second limit keeps a series of newly named, silent members from preventing every change.
+   * Returns whether a change no longer waits for this member: it has been named for the whole
+   * timeout, or the change has been pending for twice the timeout. The second limit keeps a series
+   * of newly named, silent members from preventing every change.
    */
   private boolean isOverdue(PublicKey member) {
     long now = nanoTime.getAsLong();

@@ -18,14 +18,18 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Measures the round-trip time to the other members when a view is overdue, so that the node can lengthen its timeouts at once in a congested network. The probe is a request for the ends of a future epoch, which every release with epochs answers with a few bytes. Runs on the replica thread.
+ * Measures the round-trip time to the other members when a view is overdue, so that the node can
+ * lengthen its timeouts at once in a congested network. The probe is a request for the ends of a
+ * future epoch, which every release with epochs answers with a few bytes. Runs on the replica
+ * thread.
  *
  * <p>It asks a few members, and all of them if none answers soon. The result is the time for which
  * connected members with over a third of the stake have not answered, so one of them is honest.
  */
 public final class RoundTripProbe {
   /**
-   * The time after which all members are probed if the first few have not answered. A shorter round trip fits within the minimum view timeout.
+   * The time after which all members are probed if the first few have not answered. A shorter round
+   * trip fits within the minimum view timeout.
    */
   private static final long LATE_NANOS = 250_000_000L;
 
@@ -36,7 +40,8 @@ public final class RoundTripProbe {
   private static final long TICK_NANOS = 50_000_000L;
 
   /**
-   * The least time between two probes of one member. A member answers a peer only once in 500 ms, so an earlier probe would look like a slow answer.
+   * The least time between two probes of one member. A member answers a peer only once in 500 ms,
+   * so an earlier probe would look like a slow answer.
    */
   private static final long PAUSE_NANOS = 1_000_000_000L;
 
@@ -54,9 +59,7 @@ public final class RoundTripProbe {
   /** The stakes of the members that have yet to answer. */
   private final Map<PeerId, Long> awaited = new HashMap<>();
 
-  /**
-   * The time of the last probe of each member that was probed within {@code PAUSE_NANOS}.
-   */
+  /** The time of the last probe of each member that was probed within {@code PAUSE_NANOS}. */
   private final Map<PeerId, Long> lastNanos = new HashMap<>();
 
   private Stage stage = Stage.IDLE;
@@ -83,9 +86,7 @@ public final class RoundTripProbe {
     tickNanos = nanoTime.getAsLong();
   }
 
-  /**
-   * Starts a probe unless one is running. Called when a view takes longer than expected.
-   */
+  /** Starts a probe unless one is running. Called when a view takes longer than expected. */
   public void onOverdue() {
     if (stage == Stage.IDLE) {
       ask(Stage.ASKED_FEW, Responders.FIRST);
@@ -123,7 +124,8 @@ public final class RoundTripProbe {
   }
 
   /**
-   * Stops waiting for a peer that has answered or disconnected, and ends the probe if enough members have.
+   * Stops waiting for a peer that has answered or disconnected, and ends the probe if enough
+   * members have.
    */
   public void onPeer(PeerId peer) {
     if (awaited.remove(peer) != null && (stage == Stage.ASKED_FEW || !awaitsHonestMember())) {

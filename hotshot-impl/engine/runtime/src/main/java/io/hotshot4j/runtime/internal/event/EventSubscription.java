@@ -27,7 +27,8 @@ final class EventSubscription implements Flow.Subscription {
   private boolean ended;
 
   /**
-   * Whether a subscriber callback is running. Still true after the loop is closed if that callback blocks.
+   * Whether a subscriber callback is running. Still true after the loop is closed if that callback
+   * blocks.
    */
   private volatile boolean calling;
 

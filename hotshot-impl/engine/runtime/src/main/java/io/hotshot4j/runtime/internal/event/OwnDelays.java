@@ -16,7 +16,8 @@ public final class OwnDelays {
   private static final int CALLS = 3;
 
   /**
-   * The time per payload byte that is subtracted from a sync's duration. It corresponds to a disk that writes 10 MB/s.
+   * The time per payload byte that is subtracted from a sync's duration. It corresponds to a disk
+   * that writes 10 MB/s.
    */
   private static final long NANOS_PER_BYTE = 100;
 
@@ -34,9 +35,7 @@ public final class OwnDelays {
   private long syncedBytes;
   private volatile Delay longest = new Delay(Step.SYNC, 0);
 
-  /**
-   * A step, and the least time that it has recently taken.
-   */
+  /** A step, and the least time that it has recently taken. */
   public record Delay(Step step, long nanos) {}
 
   /** The latest calls of one step. */
@@ -53,9 +52,7 @@ public final class OwnDelays {
       this.step = step;
     }
 
-    /**
-     * Returns the minimum of the first {@code count} entries of {@code nanos}.
-     */
+    /** Returns the minimum of the first {@code count} entries of {@code nanos}. */
     long least(int count) {
       long least = Long.MAX_VALUE;
       for (int i = 0; i < count; i++) {
@@ -65,7 +62,8 @@ public final class OwnDelays {
     }
 
     /**
-     * Records a call's duration. A quick call lowers all recorded durations at once; a slow one is recorded only if it did not overlap the previous call.
+     * Records a call's duration. A quick call lowers all recorded durations at once; a slow one is
+     * recorded only if it did not overlap the previous call.
      */
     void add(long began, long ended, long duration, boolean hasTransactions) {
       Arrays.setAll(nanos, i -> Math.min(nanos[i], duration));

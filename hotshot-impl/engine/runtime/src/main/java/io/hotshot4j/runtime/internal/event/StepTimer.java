@@ -26,7 +26,8 @@ public final class StepTimer {
           .isPresent();
 
   /**
-   * Whether this timer may emit JFR events. False without JFR, and for the temporary nodes of a warm-up, whose events would hide those of the real node.
+   * Whether this timer may emit JFR events. False without JFR, and for the temporary nodes of a
+   * warm-up, whose events would hide those of the real node.
    */
   private final boolean mayRecord = HAS_JFR && !WarmUpThreads.isCurrent();
 

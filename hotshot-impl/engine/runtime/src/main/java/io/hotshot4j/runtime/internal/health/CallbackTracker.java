@@ -103,7 +103,8 @@ public final class CallbackTracker {
   }
 
   /**
-   * Closes the tracker. From now on, a node thread that enters or leaves the application throws {@code Abandoned}, which ends it.
+   * Closes the tracker. From now on, a node thread that enters or leaves the application throws
+   * {@code Abandoned}, which ends it.
    */
   public void close() {
     closed = true;
@@ -130,7 +131,8 @@ public final class CallbackTracker {
   }
 
   /**
-   * Records that a call has thrown or returned. If it returned an incomplete stage, tracking continues until that stage completes.
+   * Records that a call has thrown or returned. If it returned an incomplete stage, tracking
+   * continues until that stage completes.
    */
   void end(Call call, @Nullable CompletionStage<?> stage) {
     // // Convert only a CompletableFuture, because other stages may refuse toCompletableFuture().

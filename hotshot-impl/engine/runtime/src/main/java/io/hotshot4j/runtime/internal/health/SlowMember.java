@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Reports why this member skips its turns as leader when it is slow, and detects when its clients' transactions need it to lead anyway. Runs on the replica thread, unless a method says otherwise.
+ * Reports why this member skips its turns as leader when it is slow, and detects when its clients'
+ * transactions need it to lead anyway. Runs on the replica thread, unless a method says otherwise.
  */
 public final class SlowMember {
   private static final long LOG_NANOS = 60_000_000_000L;
@@ -62,21 +63,26 @@ public final class SlowMember {
   }
 
   /**
-   * Clears the reason for skipping turns. Called when this member leads again, and when an epoch begins in which it may have no turn.
+   * Clears the reason for skipping turns. Called when this member leads again, and when an epoch
+   * begins in which it may have no turn.
    */
   public void clear() {
     reason = Optional.empty();
   }
 
   /**
-   * Records that a block is requested, perhaps for transactions that only this member has. Thread-safe.
+   * Records that a block is requested, perhaps for transactions that only this member has.
+   * Thread-safe.
    */
   public void onBlockRequested() {
     isRequested.set(true);
   }
 
   /**
-   * Returns whether this member must take its turn as leader although it may be slow. If its application has fallen behind while turns were skipped, the other members then have to wait until it has caught up. In that case this returns true only while the application makes progress and keeps requesting blocks.
+   * Returns whether this member must take its turn as leader although it may be slow. If its
+   * application has fallen behind while turns were skipped, the other members then have to wait
+   * until it has caught up. In that case this returns true only while the application makes
+   * progress and keeps requesting blocks.
    */
   public boolean needsTurn(boolean canBuild, BlockHeight applied) {
     if (!canBuild) {
@@ -94,7 +100,8 @@ public final class SlowMember {
   }
 
   /**
-   * Appends the reason for skipping leader turns to a readiness detail, without changing whether the node is ready. Thread-safe.
+   * Appends the reason for skipping leader turns to a readiness detail, without changing whether
+   * the node is ready. Thread-safe.
    */
   public NodeReadiness explain(NodeReadiness readiness) {
     return reason

@@ -20,12 +20,14 @@ import java.util.stream.IntStream;
 /** Detects that work is pending and is not decided. It must be checked regularly. Any thread. */
 public final class StallDetector {
   /**
-   * The time added to the stall limit for each member that may be faulty, because faulty members may lead one after the other.
+   * The time added to the stall limit for each member that may be faulty, because faulty members
+   * may lead one after the other.
    */
   private static final long FAULTY_LEADER_NANOS = 3_000_000_000L;
 
   /**
-   * The number of views that pending work may normally take. Work may arrive just after a proposal, and its block is decided only by the proposal that follows that block.
+   * The number of views that pending work may normally take. Work may arrive just after a proposal,
+   * and its block is decided only by the proposal that follows that block.
    */
   private static final int VIEWS = 3;
 
@@ -170,7 +172,10 @@ public final class StallDetector {
   }
 
   /**
-   * Returns a stall message if payloads are dispersed and no transaction has been decided for too long. Without a quorum of the DA committee, only empty blocks are decided. The same happens when the application skips a transaction, which is not a stall. In that case, however, no view needs to fail, and a member stops waiting for the transaction once it has led a view.
+   * Returns a stall message if payloads are dispersed and no transaction has been decided for too
+   * long. Without a quorum of the DA committee, only empty blocks are decided. The same happens
+   * when the application skips a transaction, which is not a stall. In that case, however, no view
+   * needs to fail, and a member stops waiting for the transaction once it has led a view.
    */
   private Optional<String> leftOut(NodeStatus status, Membership membership, long limit, long now) {
     if (!membership.genesis().availability().isDispersed()) {

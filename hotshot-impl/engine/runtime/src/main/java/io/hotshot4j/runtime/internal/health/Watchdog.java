@@ -64,7 +64,8 @@ public final class Watchdog {
   }
 
   /**
-   * Polls the application's {@code unreadyReason}. Runs on a loop of its own, because the application may block it.
+   * Polls the application's {@code unreadyReason}. Runs on a loop of its own, because the
+   * application may block it.
    */
   private long ask() {
     try {

@@ -126,14 +126,16 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
   }
 
   /**
-   * Returns the name under which a call is tracked. {@code validateForVote} counts as {@code validate}, so that either supersedes an incomplete call of the other.
+   * Returns the name under which a call is tracked. {@code validateForVote} counts as {@code
+   * validate}, so that either supersedes an incomplete call of the other.
    */
   private static String name(Method method) {
     return method.getName().equals("validateForVote") ? "validate" : method.getName();
   }
 
   /**
-   * Wraps snapshot chunks so that each read restarts the restore call's timer. A restore may take hours, and is not overdue while it reads chunks.
+   * Wraps snapshot chunks so that each read restarts the restore call's timer. A restore may take
+   * hours, and is not overdue while it reads chunks.
    */
   private SnapshotChunks renewing(SnapshotChunks chunks, CallbackTracker.Call restore) {
     return () -> {

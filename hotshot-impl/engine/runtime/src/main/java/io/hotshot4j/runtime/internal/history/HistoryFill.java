@@ -36,7 +36,10 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Backfills a member's log with the blocks below the snapshot that it started from, as far back as its retention reaches, while the member votes. Afterwards it triggers a check for the missing payloads of those blocks. A new member begins as soon as a pending change names it. Public methods are thread-safe.
+ * Backfills a member's log with the blocks below the snapshot that it started from, as far back as
+ * its retention reaches, while the member votes. Afterwards it triggers a check for the missing
+ * payloads of those blocks. A new member begins as soon as a pending change names it. Public
+ * methods are thread-safe.
  */
 public final class HistoryFill implements Holdings {
   /** The pause after an error, and between the checks whether an observer has become a member. */
@@ -46,22 +49,26 @@ public final class HistoryFill implements Holdings {
   private static final long RETRY_NANOS = 60_000_000_000L;
 
   /**
-   * The longest pause between two checks of payloads. Each check makes the node unready, so the pause doubles up to this limit.
+   * The longest pause between two checks of payloads. Each check makes the node unready, so the
+   * pause doubles up to this limit.
    */
   private static final long MAX_CHECK_PAUSE_NANOS = 64 * RETRY_NANOS;
 
   /**
-   * The most retries that one member can trigger by connecting. A member that keeps connecting and leaving must not keep this node unready.
+   * The most retries that one member can trigger by connecting. A member that keeps connecting and
+   * leaving must not keep this node unready.
    */
   private static final int MAX_RETRIES_PER_MEMBER = 8;
 
   /**
-   * The number of failed steps after which the fill gives up. The pauses between them give peers time to repair the lowest block.
+   * The number of failed steps after which the fill gives up. The pauses between them give peers
+   * time to repair the lowest block.
    */
   private static final int MAX_FAILURES = 60;
 
   /**
-   * After this long without a quorum in reach, the fill no longer promises older blocks, so that the application serves those that it has.
+   * After this long without a quorum in reach, the fill no longer promises older blocks, so that
+   * the application serves those that it has.
    */
   private static final long MAX_DISCONNECTED_NANOS = 5_000_000_000L;
 
@@ -90,7 +97,8 @@ public final class HistoryFill implements Holdings {
   private final Map<PeerId, Integer> retries = new HashMap<>();
 
   /**
-   * The fill's loop, created on first use because most nodes never need it. This field and {@code isClosed} are guarded by this.
+   * The fill's loop, created on first use because most nodes never need it. This field and {@code
+   * isClosed} are guarded by this.
    */
   private @Nullable Loop loop;
 
@@ -170,7 +178,8 @@ public final class HistoryFill implements Holdings {
   }
 
   /**
-   * Records that a fill is due below a snapshot that a running node restores, unless the log already has that height. The fill must be suspended.
+   * Records that a fill is due below a snapshot that a running node restores, unless the log
+   * already has that height. The fill must be suspended.
    */
   public CompletableFuture<Void> scheduleBelow(BlockHeight snapshot) {
     var recorded = new CompletableFuture<Void>();
@@ -190,9 +199,7 @@ public final class HistoryFill implements Holdings {
     return recorded;
   }
 
-  /**
-   * Starts the fill if one is due. Called once the node is listening for peers.
-   */
+  /** Starts the fill if one is due. Called once the node is listening for peers. */
   public void start() {
     startedNanos = Optional.of(node.nanoTime());
     if (state != State.COMPLETE) {
@@ -276,7 +283,9 @@ public final class HistoryFill implements Holdings {
   }
 
   /**
-   * Returns whether this node should fetch older blocks: it is a member, or a pending change names it and payloads are not dispersed. Dispersed blocks are useless without their payloads, which only members retrieve.
+   * Returns whether this node should fetch older blocks: it is a member, or a pending change names
+   * it and payloads are not dispersed. Dispersed blocks are useless without their payloads, which
+   * only members retrieve.
    */
   private boolean needsHistory() {
     NodeComponents own = node.components();
@@ -485,7 +494,8 @@ public final class HistoryFill implements Holdings {
   }
 
   /**
-   * Pauses the fill until the returned callback is run. The callback then runs {@code task} on the fill's loop, unless the log may have been replaced in the meantime.
+   * Pauses the fill until the returned callback is run. The callback then runs {@code task} on the
+   * fill's loop, unless the log may have been replaced in the meantime.
    */
   private Runnable afterWaiting(Runnable task) {
     isWaiting = true;
@@ -529,7 +539,9 @@ public final class HistoryFill implements Holdings {
   }
 
   /**
-   * Ends the fill in the given state, and persists the heights that are still missing. If blocks were added, the check of their payloads is scheduled first, so that neither a readiness query nor a crash can fall between the two.
+   * Ends the fill in the given state, and persists the heights that are still missing. If blocks
+   * were added, the check of their payloads is scheduled first, so that neither a readiness query
+   * nor a crash can fall between the two.
    */
   private void end(State next, Optional<Heights> missing) {
     Runnable then =

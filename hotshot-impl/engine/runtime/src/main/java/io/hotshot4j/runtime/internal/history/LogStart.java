@@ -58,15 +58,15 @@ final class LogStart {
     return !log.keeps(lowest.height());
   }
 
-  /**
-   * Returns whether the retention requires the block below the lowest one.
-   */
+  /** Returns whether the retention requires the block below the lowest one. */
   boolean needsParent() {
     return height() > 1 && (isKeptByApplication() || isKeptByOptions(distance(0), age(), 1));
   }
 
   /**
-   * Returns whether to report it as a loss that no member supplies the block below the lowest one. It is no loss if members with the same retention have just pruned it. Automatic retention is an estimate, so it gets a margin.
+   * Returns whether to report it as a loss that no member supplies the block below the lowest one.
+   * It is no loss if members with the same retention have just pruned it. Automatic retention is an
+   * estimate, so it gets a margin.
    *
    * @param mayExist whether a member that has not denied the block may have it
    */
@@ -122,7 +122,8 @@ final class LogStart {
   }
 
   /**
-   * Returns whether a verified range contains the parent of the lowest block, which authenticates the range's blocks up to that parent.
+   * Returns whether a verified range contains the parent of the lowest block, which authenticates
+   * the range's blocks up to that parent.
    */
   boolean hasParentIn(RangeResponse range) {
     return (range.proof().isPresent() || lowestProof.isPresent())
@@ -130,7 +131,8 @@ final class LogStart {
   }
 
   /**
-   * Adds the retained blocks of a range to the batch, from the parent of the lowest block downwards, and lowers the start accordingly.
+   * Adds the retained blocks of a range to the batch, from the parent of the lowest block
+   * downwards, and lowers the start accordingly.
    */
   void extend(RangeResponse range) {
     for (int i = (int) (height() - 1 - RangeProofs.first(range)); i >= 0 && needsParent(); i--) {
@@ -151,7 +153,8 @@ final class LogStart {
   }
 
   /**
-   * Returns whether another range is needed and fits in the batch. Batches are kept small, because a vote may have to wait for their sync.
+   * Returns whether another range is needed and fits in the batch. Batches are kept small, because
+   * a vote may have to wait for their sync.
    */
   boolean hasRoom() {
     return batchBytes < BATCH_BYTES && needsParent();

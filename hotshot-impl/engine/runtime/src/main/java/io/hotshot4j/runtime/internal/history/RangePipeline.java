@@ -29,7 +29,8 @@ final class RangePipeline {
   static final long MAX_BYTES = 8 << 20;
 
   /**
-   * An answer within this time grows the window by one range. An answer that takes at least twice this time halves the window.
+   * An answer within this time grows the window by one range. An answer that takes at least twice
+   * this time halves the window.
    */
   private static final long PROMPT_NANOS = 1_000_000_000L;
 
@@ -37,7 +38,8 @@ final class RangePipeline {
   private static final int MAX_USUAL_PATH = RangeResponse.MAX_BLOCKS + 8;
 
   /**
-   * How often the parent of the lowest block is requested. More than once, because a supplier's denial may have been meant for an earlier request.
+   * How often the parent of the lowest block is requested. More than once, because a supplier's
+   * denial may have been meant for an earlier request.
    */
   private static final int ATTEMPTS = 3;
 
@@ -183,7 +185,8 @@ final class RangePipeline {
   }
 
   /**
-   * Walks down from the lowest height over the ranges that are received or requested, and schedules requests for the gaps, within the window.
+   * Walks down from the lowest height over the ranges that are received or requested, and schedules
+   * requests for the gaps, within the window.
    */
   private void plan(long lowest) {
     NavigableMap<Long, Long> covered = search.wanted();

@@ -12,7 +12,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues received frames and hands them out round-robin by peer, so a peer that floods fills only its own queue and delays the others by one frame each. Each member has a queue. All other peers share one queue, which is served round-robin by account. An account is the identity that a non-member's traffic is charged to.
+ * Queues received frames and hands them out round-robin by peer, so a peer that floods fills only
+ * its own queue and delays the others by one frame each. Each member has a queue. All other peers
+ * share one queue, which is served round-robin by account. An account is the identity that a
+ * non-member's traffic is charged to.
  */
 public final class MessageInbox {
   // All guarded by this.
@@ -43,7 +46,8 @@ public final class MessageInbox {
   }
 
   /**
-   * Queues a frame and returns whether it was accepted. A full queue evicts frames of an account that holds more than the sender's, if there is one.
+   * Queues a frame and returns whether it was accepted. A full queue evicts frames of an account
+   * that holds more than the sender's, if there is one.
    */
   public synchronized boolean offer(PeerId from, Bytes frame) {
     PeerQueue queue = members.getOrDefault(from, nonMembers);

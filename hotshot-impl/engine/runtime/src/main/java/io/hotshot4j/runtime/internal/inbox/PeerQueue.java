@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerQueue {
   /**
-   * One in this many queue slots is reserved for block ranges, because frames that are already being processed cannot be evicted to make space.
+   * One in this many queue slots is reserved for block ranges, because frames that are already
+   * being processed cannot be evicted to make space.
    */
   private static final int RANGE_RESERVE = 32;
 

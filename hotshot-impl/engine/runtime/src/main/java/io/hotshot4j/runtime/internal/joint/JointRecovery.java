@@ -39,7 +39,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Runs this node's rounds of a joint recovery until a later block is decided. Recovery messages travel as epoch messages, so this class wraps the sink for those and picks out its own. Runs on the replica thread unless stated otherwise.
+ * Runs this node's rounds of a joint recovery until a later block is decided. Recovery messages
+ * travel as epoch messages, so this class wraps the sink for those and picks out its own. Runs on
+ * the replica thread unless stated otherwise.
  */
 public final class JointRecovery implements EpochSink {
   private static final long TICK_NANOS = 250_000_000L;
@@ -134,7 +136,8 @@ public final class JointRecovery implements EpochSink {
   }
 
   /**
-   * Returns why this member can neither send nor answer recovery requests (R1, and the quorum of R3), or empty if it can.
+   * Returns why this member can neither send nor answer recovery requests (R1, and the quorum of
+   * R3), or empty if it can.
    */
   private Optional<String> obstacle() {
     Block decided = loop.status().decided();

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A request for a member's signing state ({@code Standing}) in a joint recovery, or the answer. It is encoded as readiness announcements for epoch 0, which earlier releases ignore, whereas they would log a new kind of frame as invalid.
+ * A request for a member's signing state ({@code Standing}) in a joint recovery, or the answer. It
+ * is encoded as readiness announcements for epoch 0, which earlier releases ignore, whereas they
+ * would log a new kind of frame as invalid.
  */
 record RecoveryMessage(Hash plan, Hash nonce, Optional<Standing> standing) {
   static final Signature UNSIGNED = new Signature(Bytes.EMPTY);

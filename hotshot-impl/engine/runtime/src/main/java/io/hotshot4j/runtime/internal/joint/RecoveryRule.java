@@ -18,11 +18,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides a member's next step in a joint recovery: rules R2 to R6, and B2 and B5 of a recovery from backups. A round maps the index of each participant to its standing, the summary of its safety record.
+ * Decides a member's next step in a joint recovery: rules R2 to R6, and B2 and B5 of a recovery
+ * from backups. A round maps the index of each participant to its standing, the summary of its
+ * safety record.
  */
 final class RecoveryRule {
   /**
-   * How many views a participant may initially be ahead of this node's highest certificate. Each recovery attempt advances honest members by at most two views.
+   * How many views a participant may initially be ahead of this node's highest certificate. Each
+   * recovery attempt advances honest members by at most two views.
    */
   private static final long VIEWS_AHEAD = 1000;
 
@@ -41,16 +44,16 @@ final class RecoveryRule {
   private RecoveryRule() {}
 
   /**
-   * Returns whether a node with this record accepts another participant's standing: its quorum certificate must not be higher than the node's own, and its views must be within a limit. The limit grows with time, so that a lying member cannot push honest members beyond it permanently.
+   * Returns whether a node with this record accepts another participant's standing: its quorum
+   * certificate must not be higher than the node's own, and its views must be within a limit. The
+   * limit grows with time, so that a lying member cannot push honest members beyond it permanently.
    */
   static boolean counts(Standing other, SafetyRecord own, Duration sinceStart) {
     return countsUpTo(
         other, own, Standing.certified(own).value() + VIEWS_AHEAD + sinceStart.toMillis());
   }
 
-  /**
-   * Like {@code counts}, but with an explicit limit on the other participant's views.
-   */
+  /** Like {@code counts}, but with an explicit limit on the other participant's views. */
   static boolean countsUpTo(Standing other, SafetyRecord own, long highestView) {
     return !other.highQc().isAfter(own.highQc().view())
         && View.max(other.reached(), other.awaited()).value() <= highestView;
@@ -135,7 +138,9 @@ final class RecoveryRule {
   }
 
   /**
-   * Returns the next step under R5 and R6: waits until every participant has a signing floor, stores a pause up to the highest awaited view, and skips past that view once all participants have confirmed the pause in two rounds.
+   * Returns the next step under R5 and R6: waits until every participant has a signing floor,
+   * stores a pause up to the highest awaited view, and skips past that view once all participants
+   * have confirmed the pause in two rounds.
    */
   private static Step stopAndSkip(
       SafetyRecord record,

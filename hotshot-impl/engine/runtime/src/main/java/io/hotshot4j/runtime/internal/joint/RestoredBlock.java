@@ -37,9 +37,7 @@ public final class RestoredBlock {
   private @Nullable VoteCollector votes;
   private Optional<Vote> own = Optional.empty();
 
-  /**
-   * Creates the check. {@code inventory} is present if payloads are dispersed.
-   */
+  /** Creates the check. {@code inventory} is present if payloads are dispersed. */
   public RestoredBlock(
       NodeContext node,
       ReplicaLoop loop,
@@ -110,7 +108,9 @@ public final class RestoredBlock {
   }
 
   /**
-   * Signs the vote for the restored block that this member's reset safety record contains. Does nothing if the vote is already signed, or if the block is the epoch's root, which needs no vote.
+   * Signs the vote for the restored block that this member's reset safety record contains. Does
+   * nothing if the vote is already signed, or if the block is the epoch's root, which needs no
+   * vote.
    */
   void sign(Consumer<Throwable> onFailure) {
     if (own.isEmpty() && !isRoot(loop.status().decided())) {

@@ -18,7 +18,8 @@ record Standing(Kind kind, Hash start, View reached, View closed, View awaited, 
   enum Kind {
     LOST(1),
     /**
-     * The record has a signing floor, but may lack the lock of a vote cast before the record was lost.
+     * The record has a signing floor, but may lack the lock of a vote cast before the record was
+     * lost.
      */
     FLOOR_ONLY(2),
     INTACT(3);
@@ -31,7 +32,8 @@ record Standing(Kind kind, Hash start, View reached, View closed, View awaited, 
   }
 
   /**
-   * Summarizes a safety record. If {@code isLost}, the record is a placeholder that holds certificates.
+   * Summarizes a safety record. If {@code isLost}, the record is a placeholder that holds
+   * certificates.
    */
   static Standing of(SafetyRecord record, boolean isLost, Hash start) {
     View floor = record.floor();

@@ -26,7 +26,8 @@ public final class InOrder {
   }
 
   /**
-   * Creates an empty sequence. A failed stage is reported to {@code onFailure} at once, and no continuation that was added after it runs.
+   * Creates an empty sequence. A failed stage is reported to {@code onFailure} at once, and no
+   * continuation that was added after it runs.
    */
   public InOrder(Executor executor, Consumer<Throwable> onFailure) {
     this.executor = executor;

@@ -9,7 +9,8 @@ import java.util.function.Function;
 /** A loop on a thread of its own, parked while there is nothing to do. */
 final class LoopThread implements Loop, SpinWait.Waiter {
   /**
-   * How long {@link #close} lets the current turn run, counted from the start of the turn. It always waits for at least {@code GRACE_MILLIS}.
+   * How long {@link #close} lets the current turn run, counted from the start of the turn. It
+   * always waits for at least {@code GRACE_MILLIS}.
    */
   private static final long TURN_MILLIS = 5_000;
 

@@ -13,7 +13,8 @@ public interface Scheduling {
   }
 
   /**
-   * Returns monotonic nanoseconds since some moment before the node started. The value is never negative and does not overflow while the node runs, so times can be compared directly.
+   * Returns monotonic nanoseconds since some moment before the node started. The value is never
+   * negative and does not overflow while the node runs, so times can be compared directly.
    */
   long nanoTime();
 
@@ -37,7 +38,8 @@ public interface Scheduling {
   Loop loop(String name, Turn turn, Consumer<Throwable> onFailure);
 
   /**
-   * Like {@link #loop}, for the latency-critical loop that processes every message. The loop may spin between turns.
+   * Like {@link #loop}, for the latency-critical loop that processes every message. The loop may
+   * spin between turns.
    */
   default Loop urgentLoop(String name, Turn turn, Consumer<Throwable> onFailure) {
     return loop(name, turn, onFailure);
@@ -57,7 +59,8 @@ public interface Scheduling {
   void detach(String name, Runnable task);
 
   /**
-   * Returns whether the current thread has been abandoned: the node's shutdown has stopped waiting for it.
+   * Returns whether the current thread has been abandoned: the node's shutdown has stopped waiting
+   * for it.
    */
   default boolean isAbandoned() {
     return false;

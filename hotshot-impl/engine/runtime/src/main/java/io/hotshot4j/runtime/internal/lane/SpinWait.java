@@ -6,7 +6,8 @@ package io.hotshot4j.runtime.internal.lane;
  */
 final class SpinWait {
   /**
-   * The number of consecutive short waits after which spinning begins. One long wait cancels this many short ones.
+   * The number of consecutive short waits after which spinning begins. One long wait cancels this
+   * many short ones.
    */
   static final int SHORT_WAITS = 8;
 
@@ -20,9 +21,7 @@ final class SpinWait {
     /** Lets other threads have the processor, if any want it. */
     void giveWay();
 
-    /**
-     * Sleeps until woken, for at most {@code nanos}; {@link Turn#IDLE} means no limit.
-     */
+    /** Sleeps until woken, for at most {@code nanos}; {@link Turn#IDLE} means no limit. */
     void park(long nanos);
   }
 
@@ -30,21 +29,22 @@ final class SpinWait {
   private final Waiter waiter;
 
   /**
-   * A score that rises with short waits and falls with long ones; the thread spins while it is at least {@link #SHORT_WAITS}. It ranges from 0 to twice that, so that one long wait among short ones does not stop the spinning.
+   * A score that rises with short waits and falls with long ones; the thread spins while it is at
+   * least {@link #SHORT_WAITS}. It ranges from 0 to twice that, so that one long wait among short
+   * ones does not stop the spinning.
    */
   private int credit;
 
   /**
-   * Creates a waiting strategy that spins for at most {@code limitNanos} per wait. With 0, the thread always parks.
+   * Creates a waiting strategy that spins for at most {@code limitNanos} per wait. With 0, the
+   * thread always parks.
    */
   SpinWait(long limitNanos, Waiter waiter) {
     this.limitNanos = limitNanos;
     this.waiter = waiter;
   }
 
-  /**
-   * Waits until the waiter is woken or {@code nanos} have passed.
-   */
+  /** Waits until the waiter is woken or {@code nanos} have passed. */
   void await(long nanos) {
     if (limitNanos == 0) {
       waiter.park(nanos);

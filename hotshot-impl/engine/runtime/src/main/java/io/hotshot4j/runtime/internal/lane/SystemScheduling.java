@@ -16,7 +16,8 @@ public final class SystemScheduling implements Scheduling {
   private static final long STEP_NANOS = 10_000_000_000L;
 
   /**
-   * How long {@code awaitThreads} waits for the node's threads to end. The wait is limited because the last thread runs the host's termination callbacks, which may wait for close to return.
+   * How long {@code awaitThreads} waits for the node's threads to end. The wait is limited because
+   * the last thread runs the host's termination callbacks, which may wait for close to return.
    */
   private static final long CALLBACK_NANOS = 1_000_000_000L;
 
@@ -24,7 +25,8 @@ public final class SystemScheduling implements Scheduling {
   private final long spinNanos;
 
   /**
-   * The zero point of {@code nanoTime()}. The JVM's clock may start at any value, and overflow while the node runs.
+   * The zero point of {@code nanoTime()}. The JVM's clock may start at any value, and overflow
+   * while the node runs.
    */
   private final long originNanos = System.nanoTime();
 
@@ -32,15 +34,14 @@ public final class SystemScheduling implements Scheduling {
 
   private final Set<Thread> abandoned = ConcurrentHashMap.newKeySet();
 
-  /**
-   * Creates the scheduling for a node whose threads are named {@code hotshot-<lane>-<node>}.
-   */
+  /** Creates the scheduling for a node whose threads are named {@code hotshot-<lane>-<node>}. */
   public SystemScheduling(String node) {
     this(node, Duration.ZERO);
   }
 
   /**
-   * Creates the scheduling for a node whose urgent loop may spin for up to {@code spinWait} before it parks.
+   * Creates the scheduling for a node whose urgent loop may spin for up to {@code spinWait} before
+   * it parks.
    */
   public SystemScheduling(String node, Duration spinWait) {
     this.node = node;

@@ -5,7 +5,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Decides whether the node takes more messages from its inbox. Messages cause nearly all of the node's work, so while the disk, the signer or the application is stuck they stay in the inbox, which is bounded. Timers keep running, and add one statement to sign per view. Runs on the replica thread.
+ * Decides whether the node takes more messages from its inbox. Messages cause nearly all of the
+ * node's work, so while the disk, the signer or the application is stuck they stay in the inbox,
+ * which is bounded. Timers keep running, and add one statement to sign per view. Runs on the
+ * replica thread.
  */
 public final class Backpressure {
   /** The maximum number of statements that wait to be durable and signed. */

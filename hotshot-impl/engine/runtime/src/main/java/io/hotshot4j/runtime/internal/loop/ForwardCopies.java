@@ -43,9 +43,7 @@ final class ForwardCopies {
   private final BiConsumer<PeerId, TransactionForward> network;
   private final LongSupplier nanoTime;
 
-  /**
-   * The transactions that have been forwarded but not yet copied. They fit in one frame.
-   */
+  /** The transactions that have been forwarded but not yet copied. They fit in one frame. */
   private final List<Transaction> batch = new ArrayList<>();
 
   private int batchBytes;
@@ -127,7 +125,8 @@ final class ForwardCopies {
   }
 
   /**
-   * Returns the leaders of view {@code open} and the next two views that lack the batch. The list stops at this node's own turn, in which it proposes the remaining transactions itself.
+   * Returns the leaders of view {@code open} and the next two views that lack the batch. The list
+   * stops at this node's own turn, in which it proposes the remaining transactions itself.
    */
   private List<Proposer> recipients(View open) {
     List<Proposer> recipients = new ArrayList<>();

@@ -58,7 +58,8 @@ public final class Forwarder {
    *
    * @param network sends to a peer
    * @param minTransactions the number of transactions that is enough to propose a block
-   * @param isSpaced whether the replica limits its rate of blocks. Large blocks are exempt, so the replica is then also told when the pool holds enough for a large block
+   * @param isSpaced whether the replica limits its rate of blocks. Large blocks are exempt, so the
+   *     replica is then also told when the pool holds enough for a large block
    * @param repeated called at most once a second, when transactions are forwarded again
    */
   public Forwarder(
@@ -87,7 +88,8 @@ public final class Forwarder {
   }
 
   /**
-   * Returns the window that limits the size of this leader's blocks. The caller must report the outcome of this leader's payloads to it.
+   * Returns the window that limits the size of this leader's blocks. The caller must report the
+   * outcome of this leader's payloads to it.
    */
   public PayloadWindow window() {
     return pool.window();
@@ -109,7 +111,8 @@ public final class Forwarder {
   }
 
   /**
-   * Switches to a new epoch, and resets the announced transaction count, because the new replica has not been told about the pool. Runs on the replica thread.
+   * Switches to a new epoch, and resets the announced transaction count, because the new replica
+   * has not been told about the pool. Runs on the replica thread.
    */
   public void onEpoch(EpochParts next) {
     copies.onEpoch(next.membership());
@@ -125,7 +128,8 @@ public final class Forwarder {
   }
 
   /**
-   * Ends the request made with {@code requestUpTo} once its height is decided, and keeps it active until then. Runs on the replica thread.
+   * Ends the request made with {@code requestUpTo} once its height is decided, and keeps it active
+   * until then. Runs on the replica thread.
    */
   public void onDecided(BlockHeight height) {
     if (requesting != (height.value() < requestedHeight)) {
@@ -136,17 +140,17 @@ public final class Forwarder {
   /**
    * Limits this member's demand for blocks, which could otherwise cause new blocks endlessly.
    *
-   * @param canBuildNow if false, the member demands no blocks for the application's own pool, so that the application catches up
-   * @param canLeadSoon if false, the member demands no blocks at all, because it would never learn that leaders skip one of its transactions
+   * @param canBuildNow if false, the member demands no blocks for the application's own pool, so
+   *     that the application catches up
+   * @param canLeadSoon if false, the member demands no blocks at all, because it would never learn
+   *     that leaders skip one of its transactions
    */
   public void setAbility(boolean canBuildNow, boolean canLeadSoon) {
     canBuild = canBuildNow;
     canLead = canLeadSoon;
   }
 
-  /**
-   * Tells the pool that the block of a view has no transactions. Runs on the replica thread.
-   */
+  /** Tells the pool that the block of a view has no transactions. Runs on the replica thread. */
   public void onEmptyBlock(View view) {
     pool.onEmptyBlock(view);
   }
@@ -159,7 +163,9 @@ public final class Forwarder {
   }
 
   /**
-   * Returns the transaction count to announce to the replica: capped at {@code minTransactions}, or {@code Integer.MAX_VALUE} if there is enough for a large block. The replica needs no more precise count.
+   * Returns the transaction count to announce to the replica: capped at {@code minTransactions}, or
+   * {@code Integer.MAX_VALUE} if there is enough for a large block. The replica needs no more
+   * precise count.
    */
   private int enough() {
     if (!canLead) {
@@ -173,7 +179,8 @@ public final class Forwarder {
   }
 
   /**
-   * Returns whether {@code count} transactions make a large block, by number or by size. The size is estimated from the pool's average transaction length.
+   * Returns whether {@code count} transactions make a large block, by number or by size. The size
+   * is estimated from the pool's average transaction length.
    */
   private boolean isLarge(int count) {
     return Pacing.isLarge(genesis, count, 0)
@@ -203,7 +210,8 @@ public final class Forwarder {
   }
 
   /**
-   * Holds back further forwards for {@code GATHER_NANOS}, so that they are batched. The timer need not flush, because every turn of the replica's loop ends with a flush.
+   * Holds back further forwards for {@code GATHER_NANOS}, so that they are batched. The timer need
+   * not flush, because every turn of the replica's loop ends with a flush.
    */
   private void gather(Timers timers) {
     if (gathered != null) {
@@ -214,7 +222,9 @@ public final class Forwarder {
   }
 
   /**
-   * Schedules pending transactions to be forwarded again in a second, unless that is already scheduled. An idle view can last half a minute, and a lost transaction must not wait for its end.
+   * Schedules pending transactions to be forwarded again in a second, unless that is already
+   * scheduled. An idle view can last half a minute, and a lost transaction must not wait for its
+   * end.
    */
   private void repeatLater(Timers timers) {
     if (!repeating) {

@@ -11,7 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * An event that a component of the node raises on the {@link ReplicaLoop}, to reach components that are created after it.
+ * An event that a component of the node raises on the {@link ReplicaLoop}, to reach components that
+ * are created after it.
  */
 public sealed interface LoopEvent {
   /** Transactions that a proposer has received are still pending, and were forwarded again. */

@@ -89,7 +89,8 @@ public final class ReplicaLoop implements Executor {
   }
 
   /**
-   * Stops passing inputs to the current replica, and cancels its timers. Must not be called within a step.
+   * Stops passing inputs to the current replica, and cancels its timers. Must not be called within
+   * a step.
    */
   public void retire() {
     retired = true;
@@ -110,7 +111,8 @@ public final class ReplicaLoop implements Executor {
   }
 
   /**
-   * Forbids this replica and its successors to sign until {@link #release}. Must be called before the loop starts.
+   * Forbids this replica and its successors to sign until {@link #release}. Must be called before
+   * the loop starts.
    */
   public void hold() {
     isHeld = true;
@@ -119,7 +121,8 @@ public final class ReplicaLoop implements Executor {
   }
 
   /**
-   * Returns whether {@link #hold} currently forbids the replica to sign. Runs on the replica thread.
+   * Returns whether {@link #hold} currently forbids the replica to sign. Runs on the replica
+   * thread.
    */
   public boolean isHeld() {
     return isHeld;
@@ -149,7 +152,8 @@ public final class ReplicaLoop implements Executor {
   }
 
   /**
-   * Queues a task to run on the replica thread. Tasks are never dropped; the queue is bounded by the number of outstanding operations.
+   * Queues a task to run on the replica thread. Tasks are never dropped; the queue is bounded by
+   * the number of outstanding operations.
    */
   @Override
   public void execute(Runnable completion) {
@@ -178,15 +182,14 @@ public final class ReplicaLoop implements Executor {
   }
 
   /**
-   * Wakes the loop because there is something new in the inbox, the pool or the peer table. Thread-safe.
+   * Wakes the loop because there is something new in the inbox, the pool or the peer table.
+   * Thread-safe.
    */
   public void wake() {
     loop.wake();
   }
 
-  /**
-   * Permanently stops passing inputs to the replica. Thread-safe.
-   */
+  /** Permanently stops passing inputs to the replica. Thread-safe. */
   private void halt() {
     halted = true;
     loop.wake();
@@ -284,7 +287,9 @@ public final class ReplicaLoop implements Executor {
   }
 
   /**
-   * Stores the payloads or shares that came with an input in memory, and then passes the input to the replica. Must not be called within a step, because the replica relies on that memory staying unchanged.
+   * Stores the payloads or shares that came with an input in memory, and then passes the input to
+   * the replica. Must not be called within a step, because the replica relies on that memory
+   * staying unchanged.
    */
   public void take(Arrival arrival) {
     if (stepping) {

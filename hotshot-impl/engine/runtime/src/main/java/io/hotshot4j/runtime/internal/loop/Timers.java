@@ -13,9 +13,7 @@ public final class Timers {
   private final Map<TimerKind, Timer> byKind = new EnumMap<>(TimerKind.class);
   private long sequence;
 
-  /**
-   * A scheduled action and the time at which it is due.
-   */
+  /** A scheduled action and the time at which it is due. */
   public record Timer(long atNanos, long sequence, Runnable action) implements Comparable<Timer> {
     void fire() {
       action.run();

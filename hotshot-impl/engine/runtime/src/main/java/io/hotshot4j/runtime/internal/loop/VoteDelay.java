@@ -39,7 +39,8 @@ public final class VoteDelay {
   private record Withheld(Input verdict, long untilHeight, Timers.Timer timer) {}
 
   /**
-   * Creates the delay. A vote stops waiting once the application has spent a quarter of {@code viewTimeout} on one block.
+   * Creates the delay. A vote stops waiting once the application has spent a quarter of {@code
+   * viewTimeout} on one block.
    */
   public VoteDelay(
       ReplicaLoop loop, LongSupplier nanoTime, Duration viewTimeout, BlockHeight applied) {
@@ -73,9 +74,7 @@ public final class VoteDelay {
     proposal = block;
   }
 
-  /**
-   * Releases any withheld verdict and forgets the proposal, because a new view begins.
-   */
+  /** Releases any withheld verdict and forgets the proposal, because a new view begins. */
   public void onViewEntered() {
     release();
     proposal = null;

@@ -115,7 +115,9 @@ public final class AnswerBuilder {
   }
 
   /**
-   * Returns the certificate of a block's parent, to send with the block. A block that was received in a range has none. With dispersed payloads the epoch's root certificate is then used instead, because this node may be the only holder of the payload.
+   * Returns the certificate of a block's parent, to send with the block. A block that was received
+   * in a range has none. With dispersed payloads the epoch's root certificate is then used instead,
+   * because this node may be the only holder of the payload.
    */
   private Optional<QuorumCertificate> justify(BlockRecord record) {
     return record.justify().isPresent() || !dispersed
@@ -138,9 +140,7 @@ public final class AnswerBuilder {
         .map(share -> new Answer(share, share.share().length(), work));
   }
 
-  /**
-   * Returns the payload to include in a range, which is empty if payloads are dispersed.
-   */
+  /** Returns the payload to include in a range, which is empty if payloads are dispersed. */
   private Bytes payloadOf(BlockRecord record) {
     return dispersed ? Bytes.EMPTY : record.payload();
   }

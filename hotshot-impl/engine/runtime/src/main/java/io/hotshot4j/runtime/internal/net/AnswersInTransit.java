@@ -15,7 +15,8 @@ import java.util.function.LongSupplier;
  */
 final class AnswersInTransit {
   /**
-   * The minimum length of a tracked answer. A shorter one is cheap to repeat, and may have changed, as an empty range may.
+   * The minimum length of a tracked answer. A shorter one is cheap to repeat, and may have changed,
+   * as an empty range may.
    */
   static final int MIN_BYTES = 8 << 10;
 

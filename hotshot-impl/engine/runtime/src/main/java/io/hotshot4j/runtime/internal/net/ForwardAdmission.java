@@ -26,7 +26,8 @@ import java.util.function.Supplier;
  */
 public final class ForwardAdmission {
   /**
-   * The budget of one share per view, in bytes of work. It exceeds what an honest node forwards in a view, even if all its transactions are short.
+   * The budget of one share per view, in bytes of work. It exceeds what an honest node forwards in
+   * a view, even if all its transactions are short.
    */
   static final long WORK_OF_A_VIEW = 2 << 20;
 
@@ -34,12 +35,14 @@ public final class ForwardAdmission {
   private static final int WORK_OF_A_TRANSACTION = 256;
 
   /**
-   * The time after which the budgets are refilled although the view has not changed. A view may last long, and peers forward again every second.
+   * The time after which the budgets are refilled although the view has not changed. A view may
+   * last long, and peers forward again every second.
    */
   private static final long MAX_NANOS = 500_000_000L;
 
   /**
-   * The maximum number of elapsed views that one forward adds to the turn counter, so that the refill calculation cannot overflow.
+   * The maximum number of elapsed views that one forward adds to the turn counter, so that the
+   * refill calculation cannot overflow.
    */
   private static final long MAX_TURNS = 4096;
 
@@ -57,13 +60,12 @@ public final class ForwardAdmission {
   private final Share ofNonMembers = new Share();
   private final Map<PeerId, Share> ofAccounts = new LinkedHashMap<>(16, 0.75f, true);
 
-  /**
-   * The budget of the non-member account that is overdrawn the most.
-   */
+  /** The budget of the non-member account that is overdrawn the most. */
   private Share overdrawn = new Share();
 
   /**
-   * The work admitted in this turn from non-member accounts that stayed within their portions of the common budget.
+   * The work admitted in this turn from non-member accounts that stayed within their portions of
+   * the common budget.
    */
   private long withinPortions;
 

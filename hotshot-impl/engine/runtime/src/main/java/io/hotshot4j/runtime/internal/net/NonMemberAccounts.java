@@ -7,14 +7,18 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Maps non-members to accounts, the units among which the rate limits for non-members are divided. Keys cost nothing to create, so new keys get an account of their own only at a limited rate. The remaining new keys share one account until they send again at least a second later. A sender that keeps changing its key therefore competes mostly with itself. Thread-safe.
+ * Maps non-members to accounts, the units among which the rate limits for non-members are divided.
+ * Keys cost nothing to create, so new keys get an account of their own only at a limited rate. The
+ * remaining new keys share one account until they send again at least a second later. A sender that
+ * keeps changing its key therefore competes mostly with itself. Thread-safe.
  */
 final class NonMemberAccounts {
   /** The maximum number of accounts. The one that has been silent longest is closed first. */
   static final int MAX_ACCOUNTS = 1024;
 
   /**
-   * The number of new keys that can get an account in a burst. After that, one more gets an account every ten seconds.
+   * The number of new keys that can get an account in a burst. After that, one more gets an account
+   * every ten seconds.
    */
   static final int AT_ONCE = 16;
 
@@ -23,7 +27,8 @@ final class NonMemberAccounts {
   private static final long PROBATION_NANOS = 1_000_000_000L;
 
   /**
-   * The account shared by new keys that have none of their own yet. Its id is shorter than any real key.
+   * The account shared by new keys that have none of their own yet. Its id is shorter than any real
+   * key.
    */
   private static final PeerId SHARED = PeerId.of(new byte[1]);
 

@@ -22,7 +22,8 @@ public final class NonMemberLimits {
   static final long BURST_BYTES = 1 << 20;
 
   /**
-   * The overdraft above which an answer is booked as a loan to the requesting account, instead of against the common budget. Snapshot chunks and ranges of small blocks cost less.
+   * The overdraft above which an answer is booked as a loan to the requesting account, instead of
+   * against the common budget. Snapshot chunks and ranges of small blocks cost less.
    */
   private static final long LOAN_BYTES = BURST_BYTES / 2;
 
@@ -34,7 +35,8 @@ public final class NonMemberLimits {
   private static final long MIN_WAIT_NANOS = 1_000_000L;
 
   /**
-   * The longest interval that one refill credits, so that multiplying it by the rate cannot overflow.
+   * The longest interval that one refill credits, so that multiplying it by the rate cannot
+   * overflow.
    */
   private static final long MAX_NANOS = 3_600 * SECOND_NANOS;
 
@@ -83,7 +85,8 @@ public final class NonMemberLimits {
   }
 
   /**
-   * Charges the budget for an answer to an account. {@code bytes} includes other work, counted as the bytes that take as long to send.
+   * Charges the budget for an answer to an account. {@code bytes} includes other work, counted as
+   * the bytes that take as long to send.
    */
   synchronized void onAnswered(PeerId account, long bytes) {
     refill();
@@ -108,9 +111,7 @@ public final class NonMemberLimits {
     balance -= bytes;
   }
 
-  /**
-   * Adds a fraction of a decided block's payload size to the budget.
-   */
+  /** Adds a fraction of a decided block's payload size to the budget. */
   public synchronized void onDecided(long payloadBytes) {
     credit(payloadBytes / BLOCK_BYTES);
   }

@@ -152,7 +152,8 @@ public final class Outbound {
   }
 
   /**
-   * Returns whether the host has closed the transport. Finds out by sending a frame to this node itself, which is never delivered.
+   * Returns whether the host has closed the transport. Finds out by sending a frame to this node
+   * itself, which is never delivered.
    */
   public boolean isTransportClosed() {
     var probe = new RangeRequest(BlockHeight.GENESIS.next());

@@ -10,32 +10,36 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the bytes of block ranges in transit to non-members, so that they do not fill the queues of a slow uplink. Transports do not report what they have sent, so a non-member acknowledges each large range. The limit grows only while ranges arrive faster than a slow link could carry them. Thread-safe.
+ * Limits the bytes of block ranges in transit to non-members, so that they do not fill the queues
+ * of a slow uplink. Transports do not report what they have sent, so a non-member acknowledges each
+ * large range. The limit grows only while ranges arrive faster than a slow link could carry them.
+ * Thread-safe.
  */
 public final class RangeWindow {
   /** The acknowledgment: a request for a block that does not exist, which older nodes ignore. */
   public static final BlockRequest ACKNOWLEDGMENT = new BlockRequest(Hash.ZERO, false);
 
   /**
-   * Announces that its sender acknowledges ranges, and is sent ahead of each range request. Like the acknowledgment, it is a request for a block that does not exist.
+   * Announces that its sender acknowledges ranges, and is sent ahead of each range request. Like
+   * the acknowledgment, it is a request for a block that does not exist.
    */
   public static final BlockRequest ANNOUNCEMENT = new BlockRequest(Hash.ZERO, true);
 
-  /**
-   * The minimum length of a range that counts against the limit and is acknowledged.
-   */
+  /** The minimum length of a range that counts against the limit and is acknowledged. */
   public static final int MIN_RANGE_BYTES = 16 << 10;
 
   private static final long MIN_BYTES = 128 << 10;
   private static final long MAX_BYTES = 1 << 20;
 
   /**
-   * The time per byte at 12 Mbit/s. The limit grows only if ranges are acknowledged faster than that.
+   * The time per byte at 12 Mbit/s. The limit grows only if ranges are acknowledged faster than
+   * that.
    */
   private static final long NANOS_PER_BYTE = 667;
 
   /**
-   * The time after which an unacknowledged range stops counting against the limit, so that a silent peer cannot block the others.
+   * The time after which an unacknowledged range stops counting against the limit, so that a silent
+   * peer cannot block the others.
    */
   private static final long EXPIRY_NANOS = 500_000_000L;
 

@@ -30,7 +30,8 @@ public final class RequestServer {
   private static final long MEMBER_BURST_BYTES = 16L << 20;
 
   /**
-   * The maximum bytes of blocks in one range for a member, unless a single block is larger. It is small because a new payload has to wait behind an answer.
+   * The maximum bytes of blocks in one range for a member, unless a single block is larger. It is
+   * small because a new payload has to wait behind an answer.
    */
   static final int MEMBER_RANGE_BYTES = 1 << 20;
 
@@ -40,7 +41,8 @@ public final class RequestServer {
   static final long STREAM_BYTES_PER_SECOND = MEMBER_BYTES_PER_SECOND / 8;
 
   /**
-   * The snapshot length above which non-members are served from the members' spare rate. A smaller snapshot arrives soon enough at the usual rate for non-members.
+   * The snapshot length above which non-members are served from the members' spare rate. A smaller
+   * snapshot arrives soon enough at the usual rate for non-members.
    */
   private static final long LARGE_STREAM_BYTES = 16L << 20;
 
@@ -67,7 +69,8 @@ public final class RequestServer {
   private final Loop loop;
 
   /**
-   * Whether the last answer from the members' spare rate was a snapshot chunk, so that chunks and ranges alternate.
+   * Whether the last answer from the members' spare rate was a snapshot chunk, so that chunks and
+   * ranges alternate.
    */
   private boolean wasStream;
 

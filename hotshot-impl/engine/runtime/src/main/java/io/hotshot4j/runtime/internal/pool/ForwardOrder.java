@@ -11,7 +11,8 @@ final class ForwardOrder {
   private @Nullable Pending last;
 
   /**
-   * The last transaction that {@link #addEarly} placed at the front, ahead of older ones; null if there is none.
+   * The last transaction that {@link #addEarly} placed at the front, ahead of older ones; null if
+   * there is none.
    */
   private @Nullable Pending lastEarly;
 

@@ -29,12 +29,15 @@ final class ForwardQueue {
   static final int BUDGET_BYTES = WireLimits.FORWARD_BYTES - 4;
 
   /**
-   * The number of missed blocks after which a transaction is no longer resent immediately. Unlimited resends would cause empty blocks at full speed.
+   * The number of missed blocks after which a transaction is no longer resent immediately.
+   * Unlimited resends would cause empty blocks at full speed.
    */
   private static final int MAX_MISSES = 2;
 
   /**
-   * The number of views for which a node that does not receive payloads with their blocks resends a transaction only to the DA committee. Such a node learns late which transactions a block contains.
+   * The number of views for which a node that does not receive payloads with their blocks resends a
+   * transaction only to the DA committee. Such a node learns late which transactions a block
+   * contains.
    */
   private static final int VIEWS_UNTIL_RETRIEVED = 8;
 
@@ -42,7 +45,8 @@ final class ForwardQueue {
   private static final int SPARE_FORWARDS = 16;
 
   /**
-   * The limit on the bytes of forwarded, undecided transactions. Above it, a node sends no copies, and a member outside the DA committee forwards no new transactions.
+   * The limit on the bytes of forwarded, undecided transactions. Above it, a node sends no copies,
+   * and a member outside the DA committee forwards no new transactions.
    */
   private static final int MAX_SHARED_BYTES = 4 * BUDGET_BYTES;
 
@@ -97,12 +101,14 @@ final class ForwardQueue {
   private int budget;
 
   /**
-   * The last view that failed or took too long. Transactions sent for this view or an earlier one are due to be sent again.
+   * The last view that failed or took too long. Transactions sent for this view or an earlier one
+   * are due to be sent again.
    */
   private long lastFailed;
 
   /**
-   * The highest view for which a transaction was forwarded or copied. Blocks of later views need no scan of the pool, which speeds up catching up.
+   * The highest view for which a transaction was forwarded or copied. Blocks of later views need no
+   * scan of the pool, which speeds up catching up.
    */
   private long lastForwarded;
 
@@ -115,7 +121,8 @@ final class ForwardQueue {
   private volatile boolean hasBatch;
 
   /**
-   * Whether a transaction has been held back since the last {@link #onRepeat}, because the next proposer lags and its forwarding limit is reached.
+   * Whether a transaction has been held back since the last {@link #onRepeat}, because the next
+   * proposer lags and its forwarding limit is reached.
    */
   private volatile boolean withholds;
 
@@ -192,7 +199,8 @@ final class ForwardQueue {
   }
 
   /**
-   * Returns the number of views to wait before resending a transaction, which is how long this node would need to see it in a block.
+   * Returns the number of views to wait before resending a transaction, which is how long this node
+   * would need to see it in a block.
    */
   private int viewsToWait(Pending pending) {
     return switch (pending.state()) {
@@ -224,7 +232,8 @@ final class ForwardQueue {
   }
 
   /**
-   * Charges a copy of this length to a member. Returns false, without charging, if the member lags and has reached its forwarding limit.
+   * Charges a copy of this length to a member. Returns false, without charging, if the member lags
+   * and has reached its forwarding limit.
    */
   boolean admitCopy(int member, int bytes) {
     if (!hasRoom(member, 0)) {
@@ -266,7 +275,8 @@ final class ForwardQueue {
   }
 
   /**
-   * Resends the transactions that were sent for view {@code made} but are not in its block, which is now known. They are resent at once, because the network may be idle now.
+   * Resends the transactions that were sent for view {@code made} but are not in its block, which
+   * is now known. They are resent at once, because the network may be idle now.
    */
   void onMissed(View made) {
     if (made.value() > lastForwarded || view.value() - made.value() > viewsUntilSeen()) {
@@ -291,7 +301,9 @@ final class ForwardQueue {
   }
 
   /**
-   * Returns whether a transaction that missed the block of view {@code made} may be resent at once, which {@code MAX_MISSES} limits. One extra miss is allowed if this node's own application built an empty block: copies stop at this node's turn, so the next leader has none.
+   * Returns whether a transaction that missed the block of view {@code made} may be resent at once,
+   * which {@code MAX_MISSES} limits. One extra miss is allowed if this node's own application built
+   * an empty block: copies stop at this node's turn, so the next leader has none.
    */
   private boolean mayMiss(Pending pending, View made) {
     return pending.state() == State.PROPOSED
@@ -360,7 +372,9 @@ final class ForwardQueue {
   }
 
   /**
-   * Returns whether a transaction may be forwarded. A member that leads without seeing payloads cannot propose what it has forwarded, so it forwards no more than a leader keeps, and proposes the rest of a backlog itself.
+   * Returns whether a transaction may be forwarded. A member that leads without seeing payloads
+   * cannot propose what it has forwarded, so it forwards no more than a leader keeps, and proposes
+   * the rest of a backlog itself.
    */
   private boolean mayForward(Pending pending) {
     return !leadsBlind
@@ -370,7 +384,11 @@ final class ForwardQueue {
   }
 
   /**
-   * Returns whether a large, repeatedly forwarded transaction is withheld from the next proposer because that is outside the DA committee. Such leaders propose no forwarded transactions while they lack payloads, and more forwards would only delay the payloads. A DA member does not need them, because it has turns of its own. A lone transaction still goes to every leader, because the network may be idle.
+   * Returns whether a large, repeatedly forwarded transaction is withheld from the next proposer
+   * because that is outside the DA committee. Such leaders propose no forwarded transactions while
+   * they lack payloads, and more forwards would only delay the payloads. A DA member does not need
+   * them, because it has turns of its own. A lone transaction still goes to every leader, because
+   * the network may be idle.
    */
   private boolean staysInDaCommittee(Pending pending) {
     return !toKeeper
@@ -386,7 +404,10 @@ final class ForwardQueue {
   }
 
   /**
-   * Returns whether this leader stops waiting for other leaders, which may be refusing an overdue transaction, and proposes it itself at the risk of a duplicate. Each call counts one of this leader's turns; the first overdue turn returns false, to leave time to find the transaction in older payloads.
+   * Returns whether this leader stops waiting for other leaders, which may be refusing an overdue
+   * transaction, and proposes it itself at the risk of a duplicate. Each call counts one of this
+   * leader's turns; the first overdue turn returns false, to leave time to find the transaction in
+   * older payloads.
    */
   boolean givesUpOn(Pending pending) {
     if (pending.forwards >= overdueForwards() && pending.overdueTurns < 2) {
@@ -443,7 +464,8 @@ final class ForwardQueue {
   }
 
   /**
-   * Returns whether the last large transaction that was resent to the same member may still be in transit. Such resends go one at a time, because together they would fill the link again.
+   * Returns whether the last large transaction that was resent to the same member may still be in
+   * transit. Such resends go one at a time, because together they would fill the link again.
    */
   private boolean isRepeating() {
     return repeated != null
@@ -452,7 +474,10 @@ final class ForwardQueue {
   }
 
   /**
-   * Returns whether this leader omits one of its clients' transactions from its own block and relies on forwarding it, which costs its link one copy instead of one per member. It does so for the first few forwards if the transaction exceeds the payload window, and during the first forward if the transaction is large and there is a backlog.
+   * Returns whether this leader omits one of its clients' transactions from its own block and
+   * relies on forwarding it, which costs its link one copy instead of one per member. It does so
+   * for the first few forwards if the transaction exceeds the payload window, and during the first
+   * forward if the transaction is large and there is a backlog.
    */
   boolean leavesToForwarding(Pending pending, View own, int window) {
     if (pending.length() > window) {

@@ -47,7 +47,8 @@ final class ForwardQuotas {
   }
 
   /**
-   * Returns the sender id under which a peer is counted within its quota: 0 for a member, which has a quota to itself.
+   * Returns the sender id under which a peer is counted within its quota: 0 for a member, which has
+   * a quota to itself.
    */
   long sender(PeerId peer) {
     return members.containsKey(peer) ? 0 : SenderQuotas.of(peer);

@@ -13,14 +13,16 @@ import java.util.stream.Stream;
  */
 final class LaggingLeaders {
   /**
-   * The forwards of all members to one lagging member may together use {@code 1 / SHARES} of a slow link.
+   * The forwards of all members to one lagging member may together use {@code 1 / SHARES} of a slow
+   * link.
    */
   private static final int SHARES = 4;
 
   private final Membership membership;
 
   /**
-   * By member index: the last view led by the member that failed, and the last in which it proposed transactions.
+   * By member index: the last view led by the member that failed, and the last in which it proposed
+   * transactions.
    */
   private final long[] failed;
 
@@ -61,7 +63,9 @@ final class LaggingLeaders {
   }
 
   /**
-   * Returns whether more may be forwarded to a lagging member, given the bytes in transit and {@code queuedBytes}. The next transaction's length is ignored, so that a long one is not withheld forever.
+   * Returns whether more may be forwarded to a lagging member, given the bytes in transit and
+   * {@code queuedBytes}. The next transaction's length is ignored, so that a long one is not
+   * withheld forever.
    */
   boolean hasRoom(int member, int queuedBytes, long nowNanos) {
     return sent[member].at(nowNanos) + queuedBytes <= Transit.PROMPT_BYTES;

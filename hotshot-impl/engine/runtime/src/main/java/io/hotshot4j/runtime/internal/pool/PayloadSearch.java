@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Searches the payloads of decided blocks, newest first, for overdue transactions: those forwarded many times without being seen in a block. Leaders ignore a transaction that they remember as decided, so no later block would reveal it. A pass ends at the first block, or once it has seen as many transactions as a pool remembers. Not thread-safe.
+ * Searches the payloads of decided blocks, newest first, for overdue transactions: those forwarded
+ * many times without being seen in a block. Leaders ignore a transaction that they remember as
+ * decided, so no later block would reveal it. A pass ends at the first block, or once it has seen
+ * as many transactions as a pool remembers. Not thread-safe.
  */
 final class PayloadSearch {
   /** The most payloads that are awaited at a time, so that new ones do not queue behind many. */
@@ -33,15 +36,14 @@ final class PayloadSearch {
   }
 
   /**
-   * Schedules another pass because a transaction has become overdue. The current pass may have missed it.
+   * Schedules another pass because a transaction has become overdue. The current pass may have
+   * missed it.
    */
   void onOverdue() {
     passDue = true;
   }
 
-  /**
-   * Ends the search. Called when no overdue transaction is left.
-   */
+  /** Ends the search. Called when no overdue transaction is left. */
   void stop() {
     passDue = false;
     next = 0;

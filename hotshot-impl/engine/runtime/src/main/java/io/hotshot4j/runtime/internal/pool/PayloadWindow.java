@@ -23,7 +23,8 @@ public final class PayloadWindow {
   private int minTransactions = 1;
 
   /**
-   * The bytes of selected transactions that the application left out of the last block this node built.
+   * The bytes of selected transactions that the application left out of the last block this node
+   * built.
    */
   private long skippedBytes;
 
@@ -42,7 +43,8 @@ public final class PayloadWindow {
   }
 
   /**
-   * Records how many bytes of the selected transactions the application left out of the block it built.
+   * Records how many bytes of the selected transactions the application left out of the block it
+   * built.
    */
   synchronized void onBuilt(long skipped) {
     skippedBytes = Math.max(0, skipped);
@@ -54,7 +56,9 @@ public final class PayloadWindow {
   }
 
   /**
-   * Adjusts the window by the outcome of this leader's payloads in the views before the one now entered. {@code byQc} is true if the previous view ended with a quorum certificate, false after a timeout.
+   * Adjusts the window by the outcome of this leader's payloads in the views before the one now
+   * entered. {@code byQc} is true if the previous view ended with a quorum certificate, false after
+   * a timeout.
    */
   public synchronized void onViewEntered(View view, boolean byQc) {
     while (!sent.isEmpty() && view.isAfter(sent.firstKey())) {
@@ -69,7 +73,8 @@ public final class PayloadWindow {
   }
 
   /**
-   * Forgets the payloads in flight when an epoch begins, because it reuses the view numbers above its root.
+   * Forgets the payloads in flight when an epoch begins, because it reuses the view numbers above
+   * its root.
    */
   synchronized void onEpoch() {
     sent.clear();
@@ -80,7 +85,8 @@ public final class PayloadWindow {
   }
 
   /**
-   * Returns how many bytes of transactions to select for the next block: the window, plus an allowance for those that the application skips, which are not sent.
+   * Returns how many bytes of transactions to select for the next block: the window, plus an
+   * allowance for those that the application skips, which are not sent.
    */
   public synchronized long wantedBytes() {
     return bytes + 2 * skippedBytes;

@@ -8,24 +8,20 @@ import org.jspecify.annotations.Nullable;
 
 /** A transaction in the pool, and its progress towards a block. Guarded by the pool. */
 final class Pending {
-  /**
-   * Says which leader, if any, is expected to put the transaction into a block.
-   */
+  /** Says which leader, if any, is expected to put the transaction into a block. */
   enum State {
-    /**
-     * No leader is expected to include the transaction. Entered by {@link #release}.
-     */
+    /** No leader is expected to include the transaction. Entered by {@link #release}. */
     WAITING,
     /**
-     * This node, as leader, has offered the transaction to its application. Entered by {@link #propose}.
+     * This node, as leader, has offered the transaction to its application. Entered by {@link
+     * #propose}.
      */
     PROPOSED,
-    /**
-     * Forwarded to a leader that stores payloads. Entered by {@link #send}.
-     */
+    /** Forwarded to a leader that stores payloads. Entered by {@link #send}. */
     SENT,
     /**
-     * Forwarded to a leader that lacks payloads, and so may have to leave the transaction out. Entered by {@link #send}.
+     * Forwarded to a leader that lacks payloads, and so may have to leave the transaction out.
+     * Entered by {@link #send}.
      */
     SENT_TO_BLIND
   }
@@ -49,13 +45,12 @@ final class Pending {
   /** The time until which its last forward may be in transit. */
   private long inTransitUntilNanos;
 
-  /**
-   * The members that the transaction was forwarded to, as one bit per member index modulo 64.
-   */
+  /** The members that the transaction was forwarded to, as one bit per member index modulo 64. */
   private long recipients;
 
   /**
-   * How often the transaction was forwarded again to a member that already had it, while the link had a backlog.
+   * How often the transaction was forwarded again to a member that already had it, while the link
+   * had a backlog.
    */
   private int repetitions;
 
@@ -86,7 +81,8 @@ final class Pending {
   int inBlocks;
 
   /**
-   * Whether the transaction does not count as proposable, because it was offered for a block that stayed empty or is being skipped, and has been in no block since.
+   * Whether the transaction does not count as proposable, because it was offered for a block that
+   * stayed empty or is being skipped, and has been in no block since.
    */
   boolean inVain;
 
@@ -99,7 +95,8 @@ final class Pending {
   private int skips;
 
   /**
-   * The number of further priority sorts that rank this transaction last, because it was skipped. Used on the application lane.
+   * The number of further priority sorts that rank this transaction last, because it was skipped.
+   * Used on the application lane.
    */
   private int restingTurns;
 
@@ -113,7 +110,8 @@ final class Pending {
   }
 
   /**
-   * Records that the application skipped the transaction, and ranks it last for a number of sorts. The number doubles with each skip, so that only repeatedly skipped transactions wait long.
+   * Records that the application skipped the transaction, and ranks it last for a number of sorts.
+   * The number doubles with each skip, so that only repeatedly skipped transactions wait long.
    */
   void onSkipped() {
     restingTurns = 1 << Math.min(skips++, 16);
@@ -146,23 +144,23 @@ final class Pending {
   }
 
   /**
-   * Records that this node offers the transaction to its application for the block of view {@code own}.
+   * Records that this node offers the transaction to its application for the block of view {@code
+   * own}.
    */
   void propose(View own) {
     state = State.PROPOSED;
     view = own.value();
   }
 
-  /**
-   * Records that this node forwards the transaction to the leader of view {@code next}.
-   */
+  /** Records that this node forwards the transaction to the leader of view {@code next}. */
   void send(View next, boolean leaderStoresPayloads) {
     state = leaderStoresPayloads ? State.SENT : State.SENT_TO_BLIND;
     view = next.value();
   }
 
   /**
-   * Records a forward to a recipient, and estimates how long it stays in transit behind {@code backlogBytes} of earlier data.
+   * Records a forward to a recipient, and estimates how long it stays in transit behind {@code
+   * backlogBytes} of earlier data.
    */
   void onTransit(long recipient, long nowNanos, long backlogBytes) {
     repetitions += wasSentTo(recipient) && Transit.nanos(backlogBytes) > 0 ? 1 : 0;
@@ -179,14 +177,16 @@ final class Pending {
   }
 
   /**
-   * Returns the transaction to the waiting state, because the block it was meant for does not contain it.
+   * Returns the transaction to the waiting state, because the block it was meant for does not
+   * contain it.
    */
   void release() {
     state = State.WAITING;
   }
 
   /**
-   * Forgets copies of the transaction, and any assignment to a view above the root of a new epoch. The epoch reuses those views for other blocks and other leaders.
+   * Forgets copies of the transaction, and any assignment to a view above the root of a new epoch.
+   * The epoch reuses those views for other blocks and other leaders.
    */
   void releaseAbove(long root) {
     copiedUpTo = 0;

@@ -10,7 +10,8 @@ import java.util.Map;
 /** Ranks pending transactions by the application's priorities. */
 final class Priorities {
   /**
-   * The maximum number of one sender's transactions that get the highest priority, which a sender may be able to claim at no cost. Further ones get priority 0.
+   * The maximum number of one sender's transactions that get the highest priority, which a sender
+   * may be able to claim at no cost. Further ones get priority 0.
    */
   private static final int MAX_URGENT = 256;
 
@@ -25,7 +26,8 @@ final class Priorities {
   private Priorities() {}
 
   /**
-   * Returns the transactions sorted by descending priority. Those that this leader has recently skipped come last and keep their order, whatever their priority. Runs on the application lane.
+   * Returns the transactions sorted by descending priority. Those that this leader has recently
+   * skipped come last and keep their order, whatever their priority. Runs on the application lane.
    */
   static List<Pending> sorted(List<Pending> all, Screening screening) {
     List<Ranked> ranked = new ArrayList<>(all.size());

@@ -20,7 +20,8 @@ final class Quota {
   private long bytes;
 
   /**
-   * The hashes in arrival order, for evicting the oldest. May include transactions that have already left the pool.
+   * The hashes in arrival order, for evicting the oldest. May include transactions that have
+   * already left the pool.
    */
   private final ArrayDeque<Hash> arrivals = new ArrayDeque<>();
 

@@ -26,11 +26,14 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the callers that wait for their transactions to be applied, and completes their receipts. Decisions and rejections are reported to the pool before they are reported here. Thread-safe; no future is completed under the lock.
+ * Tracks the callers that wait for their transactions to be applied, and completes their receipts.
+ * Decisions and rejections are reported to the pool before they are reported here. Thread-safe; no
+ * future is completed under the lock.
  */
 public final class Receipts {
   /**
-   * The maximum number of callers waiting for one transaction, which limits the memory that a client's retries can take.
+   * The maximum number of callers waiting for one transaction, which limits the memory that a
+   * client's retries can take.
    */
   private static final int MAX_PER_TRANSACTION = 64;
 
@@ -87,7 +90,8 @@ public final class Receipts {
   }
 
   /**
-   * Records the height at which a payload's transactions were decided. Their receipts complete once that height is applied.
+   * Records the height at which a payload's transactions were decided. Their receipts complete once
+   * that height is applied.
    */
   public synchronized void onDecided(BlockHeight height, Payload payload) {
     if (!undecided.isEmpty()) {
@@ -97,9 +101,7 @@ public final class Receipts {
     }
   }
 
-  /**
-   * Completes the receipts of transactions decided up to this height, which is now applied.
-   */
+  /** Completes the receipts of transactions decided up to this height, which is now applied. */
   public void onApplied(BlockHeight height) {
     for (Decided next = poll(height); next != null; next = poll(height)) {
       next.waiter().complete(next.height());
@@ -112,17 +114,13 @@ public final class Receipts {
         : unapplied.remove();
   }
 
-  /**
-   * Fails the receipts of a transaction that has left the pool because it can never be valid.
-   */
+  /** Fails the receipts of a transaction that has left the pool because it can never be valid. */
   public void onObjection(Transaction transaction, String reason) {
     take(transaction.hash())
         .forEach(waiter -> waiter.completeExceptionally(new TransactionRefusedException(reason)));
   }
 
-  /**
-   * Fails the receipts of a transaction that this node can no longer get decided.
-   */
+  /** Fails the receipts of a transaction that this node can no longer get decided. */
   public void fail(Hash transaction, RuntimeException cause) {
     take(transaction).forEach(waiter -> waiter.completeExceptionally(cause));
   }

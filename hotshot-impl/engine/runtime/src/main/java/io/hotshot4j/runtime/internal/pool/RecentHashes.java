@@ -22,7 +22,8 @@ final class RecentHashes {
   private final int capacity;
 
   /**
-   * The random multiplier that maps a hash to a table position. It is secret, so that an attacker cannot choose transactions that cluster in a table.
+   * The random multiplier that maps a hash to a table position. It is secret, so that an attacker
+   * cannot choose transactions that cluster in a table.
    */
   private final long multiplier = ThreadLocalRandom.current().nextLong() | 1;
 
@@ -30,7 +31,9 @@ final class RecentHashes {
   private long[] ring;
 
   /**
-   * The hash table for the current lap of the ring, always less than half full. An entry's low bits hold the slot number plus one. Its high bits hold bits of the hash, which avoid most reads of the ring.
+   * The hash table for the current lap of the ring, always less than half full. An entry's low bits
+   * hold the slot number plus one. Its high bits hold bits of the hash, which avoid most reads of
+   * the ring.
    */
   private int[] thisLap;
 

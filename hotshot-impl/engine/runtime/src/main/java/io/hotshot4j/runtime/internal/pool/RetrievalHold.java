@@ -16,12 +16,14 @@ final class RetrievalHold {
   static final int MAX_SLOW_ROUNDS = 8;
 
   /**
-   * The number of consecutive failed retrievals at which the leader stops holding transactions back. A few are tolerated, because a link that has just recovered may be congested.
+   * The number of consecutive failed retrievals at which the leader stops holding transactions
+   * back. A few are tolerated, because a link that has just recovered may be congested.
    */
   static final int MAX_FAILURES = 12;
 
   /**
-   * The number of turns in which only payloads outside the round arrive, after which the round counts as one more slow round.
+   * The number of turns in which only payloads outside the round arrive, after which the round
+   * counts as one more slow round.
    */
   private static final int MAX_OVERTAKEN_TURNS = 32;
 
@@ -36,7 +38,8 @@ final class RetrievalHold {
   private static final long NO_ROUND = -1;
 
   /**
-   * The heights of the awaited payloads, each mapped to whether it has been requested. If it has not, its block is not applied yet.
+   * The heights of the awaited payloads, each mapped to whether it has been requested. If it has
+   * not, its block is not applied yet.
    */
   private final TreeMap<Long, Boolean> awaited = new TreeMap<>();
 
@@ -57,7 +60,8 @@ final class RetrievalHold {
   private boolean isOvertaken;
 
   /**
-   * The number of turns in which only payloads outside the round arrived, since a retrieval within the round last ended.
+   * The number of turns in which only payloads outside the round arrived, since a retrieval within
+   * the round last ended.
    */
   private int overtakenTurns;
 
@@ -68,9 +72,7 @@ final class RetrievalHold {
     }
   }
 
-  /**
-   * Adds the payload at a height to the awaited ones, or updates whether it has been requested.
-   */
+  /** Adds the payload at a height to the awaited ones, or updates whether it has been requested. */
   void await(long height, boolean requested) {
     awaited.put(height, requested);
     if (awaited.size() > MAX_AWAITED) {
@@ -83,7 +85,8 @@ final class RetrievalHold {
   }
 
   /**
-   * Stops awaiting the payloads up to the applied height that have not been requested, because they will not arrive.
+   * Stops awaiting the payloads up to the applied height that have not been requested, because they
+   * will not arrive.
    */
   void onApplied(long height) {
     if (height > applied) {
@@ -108,7 +111,8 @@ final class RetrievalHold {
   }
 
   /**
-   * Stops awaiting all but the latest payloads if this node has not led a view yet. A new node need not wait for history that was decided before it had any transaction.
+   * Stops awaiting all but the latest payloads if this node has not led a view yet. A new node need
+   * not wait for history that was decided before it had any transaction.
    */
   void onPoolEmpty() {
     if (!hasLed) {
@@ -121,9 +125,11 @@ final class RetrievalHold {
   }
 
   /**
-   * Counts one of this node's turns as leader, and returns whether the node holds transactions back in it.
+   * Counts one of this node's turns as leader, and returns whether the node holds transactions back
+   * in it.
    *
-   * @param atRisk whether the node has transactions that it might otherwise propose without having seen all payloads
+   * @param atRisk whether the node has transactions that it might otherwise propose without having
+   *     seen all payloads
    */
   boolean onTurn(boolean atRisk) {
     hasLed = true;
@@ -155,7 +161,8 @@ final class RetrievalHold {
   }
 
   /**
-   * Resets the count of slow rounds after a turn that withheld no transactions, provided no round is in progress.
+   * Resets the count of slow rounds after a turn that withheld no transactions, provided no round
+   * is in progress.
    */
   void onNothingWithheld() {
     if (roundEnd == NO_ROUND) {

@@ -66,7 +66,8 @@ public final class ScreeningQueue {
   }
 
   /**
-   * Screens a peer's oldest queued forward, and schedules its next one. Each peer has one task on the lane at a time, so the peers take turns.
+   * Screens a peer's oldest queued forward, and schedules its next one. Each peer has one task on
+   * the lane at a time, so the peers take turns.
    */
   private void screenNext(PeerId from) {
     Forward next;

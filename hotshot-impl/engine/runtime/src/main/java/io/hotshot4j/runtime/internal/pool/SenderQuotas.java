@@ -21,7 +21,8 @@ final class SenderQuotas {
   private final Map<Long, Held> held = new HashMap<>();
 
   /**
-   * Returns a non-zero sender id, hashed from a peer's key. Matching another peer's id takes about 2^63 attempts.
+   * Returns a non-zero sender id, hashed from a peer's key. Matching another peer's id takes about
+   * 2^63 attempts.
    */
   static long of(PeerId peer) {
     long folded = 0;

@@ -15,7 +15,8 @@ import java.util.function.LongSupplier;
  */
 public final class SkippedTransactions {
   /**
-   * The maximum number of entries. Beyond it the oldest is evicted, which costs only the block drafts needed to identify that transaction again.
+   * The maximum number of entries. Beyond it the oldest is evicted, which costs only the block
+   * drafts needed to identify that transaction again.
    */
   static final int CAPACITY = 100_000;
 
@@ -23,19 +24,22 @@ public final class SkippedTransactions {
   private static final long MAX_PAUSE_NANOS = 3_600 * FIRST_PAUSE_NANOS;
 
   /**
-   * The minimum pause before a transaction's next trial, as a multiple of the duration of the block draft that failed.
+   * The minimum pause before a transaction's next trial, as a multiple of the duration of the block
+   * draft that failed.
    */
   private static final int PAUSE_PER_DRAFT = 8;
 
   /**
-   * A skipped transaction, the time of its next trial and its current pause, which is 0 until it has failed a trial.
+   * A skipped transaction, the time of its next trial and its current pause, which is 0 until it
+   * has failed a trial.
    */
   private record Entry(Hash hash, long dueNanos, long pauseNanos, long number) {}
 
   private final LongSupplier nanoTime;
 
   /**
-   * All entries by hash. Includes released transactions, so that their pauses keep growing if they fail again.
+   * All entries by hash. Includes released transactions, so that their pauses keep growing if they
+   * fail again.
    */
   private final Map<Hash, Entry> entries = new LinkedHashMap<>();
 
@@ -60,14 +64,16 @@ public final class SkippedTransactions {
   }
 
   /**
-   * Leaves a suspected transaction out of blocks until it has been tried alone, and puts that trial ahead of all others.
+   * Leaves a suspected transaction out of blocks until it has been tried alone, and puts that trial
+   * ahead of all others.
    */
   public synchronized void suspect(Hash transaction) {
     put(transaction, Long.MIN_VALUE, pauseNanos(transaction));
   }
 
   /**
-   * Doubles the pause of a transaction that has failed when tried alone, and returns whether this was its first such failure.
+   * Doubles the pause of a transaction that has failed when tried alone, and returns whether this
+   * was its first such failure.
    */
   public synchronized boolean onFailed(Hash transaction, long draftNanos) {
     long before = pauseNanos(transaction);

@@ -45,12 +45,15 @@ public final class TransactionPool {
   private static final int RECENT_PER_TRANSACTION = 2;
 
   /**
-   * The number of times this leader skips a forwarded transaction before dropping it, in case its sender has withdrawn it.
+   * The number of times this leader skips a forwarded transaction before dropping it, in case its
+   * sender has withdrawn it.
    */
   private static final int MAX_SKIPS = 8;
 
   /**
-   * The interval, in consecutive empty blocks, of the check for stale forwarded transactions. One that is still waiting at its second check no longer counts as proposable, and so stops causing blocks.
+   * The interval, in consecutive empty blocks, of the check for stale forwarded transactions. One
+   * that is still waiting at its second check no longer counts as proposable, and so stops causing
+   * blocks.
    */
   private static final int PATIENCE_BLOCKS = 16;
 
@@ -133,7 +136,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Sets whether the engine has kept a transaction of the application's own pool out of the latest block draft. If so, this member keeps requesting blocks until it leads again.
+   * Sets whether the engine has kept a transaction of the application's own pool out of the latest
+   * block draft. If so, this member keeps requesting blocks until it leads again.
    */
   public void setOwnPoolWaiting(boolean isWaiting) {
     isOwnPoolWaiting = isWaiting;
@@ -149,7 +153,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Switches forwarding to the leaders of a new epoch. {@code sees} says whether this node receives payloads with their blocks in that epoch.
+   * Switches forwarding to the leaders of a new epoch. {@code sees} says whether this node receives
+   * payloads with their blocks in that epoch.
    */
   public synchronized void onEpoch(Membership membership, boolean sees) {
     seesPayloads = sees;
@@ -276,7 +281,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Returns whether a transaction passes a check; false if the check throws, so that a forwarded transaction cannot stop this node.
+   * Returns whether a transaction passes a check; false if the check throws, so that a forwarded
+   * transaction cannot stop this node.
    */
   private static boolean passes(Predicate<Transaction> check, Transaction transaction) {
     try {
@@ -289,7 +295,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Returns the transactions that are within the length limit and neither pending nor recently decided. The application then checks these outside the lock.
+   * Returns the transactions that are within the length limit and neither pending nor recently
+   * decided. The application then checks these outside the lock.
    */
   private List<Transaction> unknown(List<Transaction> transactions) {
     List<Transaction> unknown = new ArrayList<>(transactions);
@@ -376,7 +383,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Returns whether the whole pool fits in the next block and in the payload window. Transactions in undecided blocks do not count against the window; under load they alone would exceed it.
+   * Returns whether the whole pool fits in the next block and in the payload window. Transactions
+   * in undecided blocks do not count against the window; under load they alone would exceed it.
    */
   private synchronized boolean fitsNextBlock(int maxCount, int maxPayloadBytes) {
     long encoded = bytes + 4L * (pending.size() + 1);
@@ -402,7 +410,10 @@ public final class TransactionPool {
   }
 
   /**
-   * Selects the oldest transactions that fit in a block and are not in its undecided ancestors. A leader that lacks a payload of that chain selects only transactions that no other leader can have received, and overdue ones of its own clients that other leaders have not included. The selection ends with the transaction that fills the {@linkplain PayloadWindow window}.
+   * Selects the oldest transactions that fit in a block and are not in its undecided ancestors. A
+   * leader that lacks a payload of that chain selects only transactions that no other leader can
+   * have received, and overdue ones of its own clients that other leaders have not included. The
+   * selection ends with the transaction that fills the {@linkplain PayloadWindow window}.
    */
   public synchronized List<Transaction> select(
       View view, Hash parent, int maxCount, int maxPayloadBytes) {
@@ -550,7 +561,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Records an undecided block that may be extended, so that its transactions are not proposed again. {@code payload} is null if this node does not have it.
+   * Records an undecided block that may be extended, so that its transactions are not proposed
+   * again. {@code payload} is null if this node does not have it.
    */
   public synchronized void onAccepted(Block block, @Nullable Payload payload) {
     count(undecided.add(block, payload == null ? null : payload.transactions()));
@@ -575,7 +587,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Removes the transactions of a decided payload from the pool, and stops tracking the blocks up to its view, which are now decided or abandoned.
+   * Removes the transactions of a decided payload from the pool, and stops tracking the blocks up
+   * to its view, which are now decided or abandoned.
    */
   public synchronized void onDecided(View view, Payload decided) {
     List<UndecidedChain.Node> over = undecided.removeUpTo(view);
@@ -621,7 +634,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Returns the transactions of an old payload that are still pending. The others are left out so that they do not evict newer hashes from the set of recently decided ones.
+   * Returns the transactions of an old payload that are still pending. The others are left out so
+   * that they do not evict newer hashes from the set of recently decided ones.
    */
   public synchronized Payload pendingIn(Payload old) {
     return Payload.of(old.transactions().stream().filter(each -> contains(each.hash())).toList());
@@ -658,14 +672,16 @@ public final class TransactionPool {
   }
 
   /**
-   * Returns the number of transactions that are in no undecided block and have not been offered for a block that stayed empty.
+   * Returns the number of transactions that are in no undecided block and have not been offered for
+   * a block that stayed empty.
    */
   public int proposable() {
     return proposable;
   }
 
   /**
-   * Returns the number of transactions that await a decision, excluding those that were offered for a block that stayed empty.
+   * Returns the number of transactions that await a decision, excluding those that were offered for
+   * a block that stayed empty.
    */
   public synchronized int waiting() {
     return pending.size() - offeredInVain;
@@ -707,7 +723,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Directs forwards to the leader of this view from now on, or stops forwarding if {@code forward} is false.
+   * Directs forwards to the leader of this view from now on, or stops forwarding if {@code forward}
+   * is false.
    */
   public synchronized void onNextProposer(View view, boolean forward) {
     forwards.onNextProposer(view, forward);
@@ -734,7 +751,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Charges a copy of this length to a member. Returns false, without charging, if the member lags and has reached its forwarding limit.
+   * Charges a copy of this length to a member. Returns false, without charging, if the member lags
+   * and has reached its forwarding limit.
    */
   public synchronized boolean admitCopy(int member, int bytes) {
     return forwards.admitCopy(member, bytes);

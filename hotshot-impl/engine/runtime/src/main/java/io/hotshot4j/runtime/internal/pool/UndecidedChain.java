@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** Tracks the transactions of each undecided block. Not thread-safe. */
 final class UndecidedChain {
   /**
-   * The maximum number of tracked blocks, which is enough for any chain that makes progress. Beyond it, a transaction may be proposed twice.
+   * The maximum number of tracked blocks, which is enough for any chain that makes progress. Beyond
+   * it, a transaction may be proposed twice.
    */
   private static final int MAX_BLOCKS = 64;
 
@@ -44,7 +45,8 @@ final class UndecidedChain {
     }
 
     /**
-     * Finds, records and returns the block's transactions that are in the pool, or none if the block is not {@code counted}. Called once.
+     * Finds, records and returns the block's transactions that are in the pool, or none if the
+     * block is not {@code counted}. Called once.
      */
     List<Pending> link(Map<Hash, Pending> pool) {
       for (int i = 0; counted && i < transactions.size() && !pool.isEmpty(); i++) {
@@ -57,7 +59,8 @@ final class UndecidedChain {
     }
 
     /**
-     * Stops this block from keeping its transactions unproposable, and returns how many pooled transactions are now in no block.
+     * Stops this block from keeping its transactions unproposable, and returns how many pooled
+     * transactions are now in no block.
      */
     int release() {
       int released = 0;
@@ -69,7 +72,8 @@ final class UndecidedChain {
     }
 
     /**
-     * Records that a newly pooled transaction is in this block. Occasionally purges removed entries, so that a transaction that is repeatedly evicted and forwarded does not accumulate.
+     * Records that a newly pooled transaction is in this block. Occasionally purges removed
+     * entries, so that a transaction that is repeatedly evicted and forwarded does not accumulate.
      */
     private void link(Pending added) {
       linkedBytes += Payload.encodedLength(added.transaction);
@@ -80,9 +84,7 @@ final class UndecidedChain {
       pooled.add(added);
     }
 
-    /**
-     * Returns whether the block contains a transaction. Builds the lookup table on first use.
-     */
+    /** Returns whether the block contains a transaction. Builds the lookup table on first use. */
     boolean contains(Hash transaction) {
       if (hashes == null) {
         hashes = RecentHashes.of(transactions);
@@ -92,7 +94,8 @@ final class UndecidedChain {
   }
 
   /**
-   * Adds a block, whose transactions may be unknown, and returns its node. Returns null if the block is already tracked or the limit is reached.
+   * Adds a block, whose transactions may be unknown, and returns its node. Returns null if the
+   * block is already tracked or the limit is reached.
    */
   @Nullable Node add(Block block, @Nullable List<Transaction> transactions) {
     if (nodes.size() >= MAX_BLOCKS) {
@@ -103,7 +106,8 @@ final class UndecidedChain {
   }
 
   /**
-   * Records the transactions of a block that was added without them, and returns its new node, or null if there is no such block.
+   * Records the transactions of a block that was added without them, and returns its new node, or
+   * null if there is no such block.
    */
   @Nullable Node complete(Block block, List<Transaction> transactions) {
     Node unseen = nodes.get(block.commitment());
@@ -117,7 +121,8 @@ final class UndecidedChain {
   }
 
   /**
-   * Returns the undecided blocks from a leaf back through its ancestors, omitting those known to be empty.
+   * Returns the undecided blocks from a leaf back through its ancestors, omitting those known to be
+   * empty.
    */
   List<Node> ancestors(Hash leaf) {
     List<Node> path = new ArrayList<>();
@@ -162,7 +167,8 @@ final class UndecidedChain {
   }
 
   /**
-   * Returns the pool's entries for a payload's transactions. Reuses the list of the block that has this payload, if there is one.
+   * Returns the pool's entries for a payload's transactions. Reuses the list of the block that has
+   * this payload, if there is one.
    */
   @SuppressWarnings("ReferenceEquality")
   static List<Pending> pooled(

@@ -82,7 +82,9 @@ public final class UnseenPayloads {
   }
 
   /**
-   * Returns whether a retrieved payload was fetched only to search for overdue transactions. The application may already have seen such a payload, and it may be older than the transactions that the pool remembers.
+   * Returns whether a retrieved payload was fetched only to search for overdue transactions. The
+   * application may already have seen such a payload, and it may be older than the transactions
+   * that the pool remembers.
    */
   public synchronized boolean isOnlySearched(BlockHeight height) {
     return !retrieving && !heights.containsKey(height.value());
@@ -127,7 +129,10 @@ public final class UnseenPayloads {
   }
 
   /**
-   * Counts one of this node's turns as leader, and returns which of the transactions that other leaders also have it may propose. Proposing them avoids duplicates only if every payload of the chain is known. Faulty leaders can withhold payloads, so a leader eventually accepts the risk of duplicates, but not while decided payloads are arriving.
+   * Counts one of this node's turns as leader, and returns which of the transactions that other
+   * leaders also have it may propose. Proposing them avoids duplicates only if every payload of the
+   * chain is known. Faulty leaders can withhold payloads, so a leader eventually accepts the risk
+   * of duplicates, but not while decided payloads are arriving.
    */
   synchronized Shared onTurn(boolean seesUndecided, boolean isKeeper, boolean hasOverdue) {
     boolean seesAll = seesUndecided && heights.isEmpty() && !hold.isAwaiting();

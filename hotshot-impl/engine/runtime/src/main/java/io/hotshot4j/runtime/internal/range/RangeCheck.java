@@ -47,7 +47,9 @@ public record RangeCheck(
   }
 
   /**
-   * Returns whether the entries of a range without a proof form a chain, with matching payloads (none if dispersed). The last block of an epoch is rejected here, because it always has a proof of its own.
+   * Returns whether the entries of a range without a proof form a chain, with matching payloads
+   * (none if dispersed). The last block of an epoch is rejected here, because it always has a proof
+   * of its own.
    */
   private static boolean isChain(
       List<RangeResponse.Entry> entries, EpochParts epoch, PayloadCheck payloads) {
@@ -66,7 +68,9 @@ public record RangeCheck(
   }
 
   /**
-   * Returns whether a block is the known last block of its epoch or below it, or the epoch has no known end. A former committee can still certify blocks that conflict with that end or lie above it.
+   * Returns whether a block is the known last block of its epoch or below it, or the epoch has no
+   * known end. A former committee can still certify blocks that conflict with that end or lie above
+   * it.
    */
   private boolean isWithin(Block last, EpochParts epoch) {
     Optional<Leaf> end = epochs.history().end(epoch.epoch()).map(it -> it.block().leaf());

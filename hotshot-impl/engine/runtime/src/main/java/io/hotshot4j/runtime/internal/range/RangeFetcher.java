@@ -47,7 +47,8 @@ public final class RangeFetcher {
   private static final long LATENCY_NANOS = 10 * SECOND;
 
   /**
-   * The minimum load that an open request adds to its supplier, which spreads requests over suppliers.
+   * The minimum load that an open request adds to its supplier, which spreads requests over
+   * suppliers.
    */
   private static final long REQUEST_NANOS = 50_000_000L;
 
@@ -64,7 +65,8 @@ public final class RangeFetcher {
   private final Map<PeerId, Supplier> suppliers = new HashMap<>();
 
   /**
-   * The replica's open requests, each with the time it was last sent. Their answers are accepted however late they arrive.
+   * The replica's open requests, each with the time it was last sent. Their answers are accepted
+   * however late they arrive.
    */
   private final Map<Asked, Long> ofReplica = new LinkedHashMap<>();
 
@@ -92,9 +94,7 @@ public final class RangeFetcher {
     /** The length of the answer's frame. */
     int bytes;
 
-    /**
-     * The last decided height that the supplier reported when it denied the request.
-     */
+    /** The last decided height that the supplier reported when it denied the request. */
     long decided;
 
     private final boolean wasPresent;
@@ -120,7 +120,8 @@ public final class RangeFetcher {
     long spentNanos;
 
     /**
-     * The number of empty answers not yet matched to a request, and the decided height reported in the last one.
+     * The number of empty answers not yet matched to a request, and the decided height reported in
+     * the last one.
      */
     int emptyAnswers;
 
@@ -130,7 +131,8 @@ public final class RangeFetcher {
     boolean isAskedSingly;
 
     /**
-     * The time until which the supplier gets no new requests, because it may still answer the repetitions of a request that has ended.
+     * The time until which the supplier gets no new requests, because it may still answer the
+     * repetitions of a request that has ended.
      */
     long quietNanos = Long.MIN_VALUE;
 
@@ -260,7 +262,8 @@ public final class RangeFetcher {
   }
 
   /**
-   * Cancels a request for its search. The request stays open, so that its answer is not mistaken for that of another request.
+   * Cancels a request for its search. The request stays open, so that its answer is not mistaken
+   * for that of another request.
    */
   synchronized void cancel(Request request) {
     request.wake = null;
@@ -336,7 +339,9 @@ public final class RangeFetcher {
   }
 
   /**
-   * Handles an empty answer, and returns whether it is for the replica: it is if the replica has a request to this peer, and either no search has one or the replica asked above the peer's decided height. Otherwise the answer is counted for the searches' open requests.
+   * Handles an empty answer, and returns whether it is for the replica: it is if the replica has a
+   * request to this peer, and either no search has one or the replica asked above the peer's
+   * decided height. Otherwise the answer is counted for the searches' open requests.
    */
   private boolean onEmpty(PeerId peer, Supplier supplier, long decided) {
     Optional<Asked> answered =

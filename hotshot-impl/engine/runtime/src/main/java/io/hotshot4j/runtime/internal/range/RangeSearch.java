@@ -33,7 +33,8 @@ public final class RangeSearch {
   private static final int MAX_PER_ROUND = 32;
 
   /**
-   * The time that a supplier may use before it is no longer asked, in request timeouts. The time that its blocks take at 32 KiB/s is allowed in addition.
+   * The time that a supplier may use before it is no longer asked, in request timeouts. The time
+   * that its blocks take at 32 KiB/s is allowed in addition.
    */
   private static final int MAX_TIMEOUTS = 4;
 
@@ -73,7 +74,8 @@ public final class RangeSearch {
   }
 
   /**
-   * Records which heights one supplier has denied, and whether it is still worth asking. Logs have no gaps, so a denial covers more than one height.
+   * Records which heights one supplier has denied, and whether it is still worth asking. Logs have
+   * no gaps, so a denial covers more than one height.
    */
   private static final class Account {
     long prunedUpTo;

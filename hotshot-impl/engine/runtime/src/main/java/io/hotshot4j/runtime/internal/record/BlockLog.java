@@ -27,9 +27,7 @@ public final class BlockLog {
 
   /** A stored decided block with its commit proof. */
   public record Decided(BlockRecord record, CommitProof proof) {
-    /**
-     * Returns the write batch that starts a stored chain at this block.
-     */
+    /** Returns the write batch that starts a stored chain at this block. */
     public WriteBatch beginning() {
       Block block = record.block();
       Hash leaf = block.commitment();
@@ -64,9 +62,7 @@ public final class BlockLog {
     return last;
   }
 
-  /**
-   * Records that this block and all below it are now durable.
-   */
+  /** Records that this block and all below it are now durable. */
   public void onDurable(Block decided) {
     last = decided;
   }
@@ -122,7 +118,8 @@ public final class BlockLog {
   }
 
   /**
-   * Returns the lowest stored height between {@code from} and {@code last}, or {@code last + 1} if there is none. Uses binary search, because the log has no gaps.
+   * Returns the lowest stored height between {@code from} and {@code last}, or {@code last + 1} if
+   * there is none. Uses binary search, because the log has no gaps.
    */
   public long firstKept(long from, long last) {
     if (from > last || keeps(new BlockHeight(from))) {

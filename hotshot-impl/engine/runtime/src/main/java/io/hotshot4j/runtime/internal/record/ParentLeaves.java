@@ -14,15 +14,14 @@ import java.util.stream.Stream;
 /** Finds the parent of a block, among the latest leaves or else in the log. Any thread. */
 public final class ParentLeaves {
   /**
-   * The number of leaves cached in memory. The cache is needed because the parent of a proposal may not have reached the storage yet.
+   * The number of leaves cached in memory. The cache is needed because the parent of a proposal may
+   * not have reached the storage yet.
    */
   private static final int CACHED = 512;
 
   private final BlockLog log;
 
-  /**
-   * The cached leaves by commitment, least recently used first. Guarded by this.
-   */
+  /** The cached leaves by commitment, least recently used first. Guarded by this. */
   private final Map<Hash, Leaf> recent = new LinkedHashMap<>(16, 0.75f, true);
 
   public ParentLeaves(ConsensusStorage storage, Genesis genesis) {
@@ -51,7 +50,9 @@ public final class ParentLeaves {
   }
 
   /**
-   * Looks for the parent of {@code child} in the commit proof of the block {@code below} heights lower. A proof contains the leaf of its block and usually the next leaf, whose own record may be damaged.
+   * Looks for the parent of {@code child} in the commit proof of the block {@code below} heights
+   * lower. A proof contains the leaf of its block and usually the next leaf, whose own record may
+   * be damaged.
    */
   private Optional<Leaf> inProof(Leaf child, int below) {
     return log.readable(new BlockHeight(Math.max(1, child.height().value() - below))).stream()

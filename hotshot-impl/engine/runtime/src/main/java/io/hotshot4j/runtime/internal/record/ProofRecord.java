@@ -13,9 +13,7 @@ public final class ProofRecord {
 
   private ProofRecord() {}
 
-  /**
-   * Encodes a proof for storage.
-   */
+  /** Encodes a proof for storage. */
   public static Bytes encode(CommitProof proof) {
     return proof.write(new CanonicalWriter(1024).u8(VERSION)).toBytes();
   }

@@ -12,7 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Persists the range of heights that a fetch of blocks or payloads still has to check, so that the fetch survives a restart. The range covers all heights until the fetch has finished, and then those that the log still lacks. It is encoded in a file's name, because a power loss may garble a file's content. A power loss may also bring a deleted file back, which only widens the range. Used by one thread at a time.
+ * Persists the range of heights that a fetch of blocks or payloads still has to check, so that the
+ * fetch survives a restart. The range covers all heights until the fetch has finished, and then
+ * those that the log still lacks. It is encoded in a file's name, because a power loss may garble a
+ * file's content. A power loss may also bring a deleted file back, which only widens the range.
+ * Used by one thread at a time.
  */
 public final class RefillMarker {
   private final String prefix;
@@ -23,7 +27,8 @@ public final class RefillMarker {
   /** A range of heights, including both ends. */
   public record Heights(long first, long last) {
     /**
-     * The range of all heights. It stands in for an upper end that is known only once the member has rejoined.
+     * The range of all heights. It stands in for an upper end that is known only once the member
+     * has rejoined.
      */
     public static final Heights ALL = new Heights(1, 999_999_999_999_999_999L);
 
@@ -32,9 +37,7 @@ public final class RefillMarker {
     }
   }
 
-  /**
-   * Creates a marker kept in the files whose names begin with {@code prefix}.
-   */
+  /** Creates a marker kept in the files whose names begin with {@code prefix}. */
   public RefillMarker(String prefix, Optional<SnapshotStore> store, Consumer<String> trouble) {
     this.prefix = prefix;
     this.pattern = Pattern.compile(prefix + "-([0-9]{1,18})-([0-9]{1,18})");

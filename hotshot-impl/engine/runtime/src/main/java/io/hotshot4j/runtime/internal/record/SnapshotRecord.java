@@ -37,7 +37,8 @@ public record SnapshotRecord(
   }
 
   /**
-   * Returns a copy of this streamed snapshot with an attachment. This snapshot must not have one yet.
+   * Returns a copy of this streamed snapshot with an attachment. This snapshot must not have one
+   * yet.
    */
   public SnapshotRecord with(Bytes attachment) {
     return attachment.isEmpty()

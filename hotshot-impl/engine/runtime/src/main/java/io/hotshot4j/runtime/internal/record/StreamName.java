@@ -25,7 +25,8 @@ public record StreamName(boolean fetched, long height, Hash state) {
   }
 
   /**
-   * Returns the names of the chunk files in a store, ignoring files whose names do not have this format.
+   * Returns the names of the chunk files in a store, ignoring files whose names do not have this
+   * format.
    */
   public static List<StreamName> list(SnapshotStore store) throws IOException {
     return store.names().stream()

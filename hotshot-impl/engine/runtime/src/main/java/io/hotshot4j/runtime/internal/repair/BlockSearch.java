@@ -24,7 +24,8 @@ public final class BlockSearch {
   private static final long REPEAT_NANOS = 2_000_000_000L;
 
   /**
-   * The time, from the start of the search, after which a snapshot is sought if the members that have pruned the block include an honest one.
+   * The time, from the start of the search, after which a snapshot is sought if the members that
+   * have pruned the block include an honest one.
    */
   private static final long LACKING_NANOS = 3_000_000_000L;
 
@@ -84,7 +85,8 @@ public final class BlockSearch {
   }
 
   /**
-   * Returns whether to look for a snapshot now, because the block seems to be pruned. Returns true periodically, but only once after the search's time limit.
+   * Returns whether to look for a snapshot now, because the block seems to be pruned. Returns true
+   * periodically, but only once after the search's time limit.
    */
   public boolean isSnapshotDue(long now) {
     if (now < snapshotNanos || !seemsPruned(now)) {

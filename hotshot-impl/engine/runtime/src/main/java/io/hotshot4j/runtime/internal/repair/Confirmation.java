@@ -30,7 +30,8 @@ public final class Confirmation {
   private final Map<PeerId, List<Leaf>> supplied = new HashMap<>();
 
   /**
-   * Creates the check for one search. {@code stored} returns the decided leaf at a height, if the storage can read it.
+   * Creates the check for one search. {@code stored} returns the decided leaf at a height, if the
+   * storage can read it.
    */
   public Confirmation(
       EpochHistory epochs,
@@ -65,7 +66,8 @@ public final class Confirmation {
   }
 
   /**
-   * Returns how many of these leaves, counted from the first, are confirmed to be on this node's chain. They must be consecutive leaves of one epoch that have a commit proof.
+   * Returns how many of these leaves, counted from the first, are confirmed to be on this node's
+   * chain. They must be consecutive leaves of one epoch that have a commit proof.
    */
   public int count(PeerId from, List<Leaf> leaves) {
     Optional<EpochEnd> end = epochs.end(leaves.get(0).epoch());

@@ -19,7 +19,8 @@ public final class DamagedBlocks {
   static final int AT_ONCE = 4;
 
   /**
-   * The maximum number of tracked heights: those awaiting repair, being repaired, or in the pause after an attempt.
+   * The maximum number of tracked heights: those awaiting repair, being repaired, or in the pause
+   * after an attempt.
    */
   static final int MAX_KNOWN = 256;
 

@@ -5,11 +5,13 @@ import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.transport.PeerId;
 
 /**
- * A member that has offered an acceptable snapshot during one search. Used on the loop of {@link SnapshotFetch}.
+ * A member that has offered an acceptable snapshot during one search. Used on the loop of {@link
+ * SnapshotFetch}.
  */
 final class Candidate {
   /**
-   * Limits a member's changes of offer. It may make no more once they have wasted this many times the snapshot's length, or restarted the download this many times.
+   * Limits a member's changes of offer. It may make no more once they have wasted this many times
+   * the snapshot's length, or restarted the download this many times.
    */
   private static final int MAX_WASTED = 2;
 

@@ -15,13 +15,15 @@ import io.hotshot4j.support.internal.text.Problems;
 import java.io.IOException;
 
 /**
- * Reads or writes a file of length-prefixed snapshot chunks sequentially, in one pass. Every chunk that is read or appended goes through the application's verifier. Used by one thread at a time.
+ * Reads or writes a file of length-prefixed snapshot chunks sequentially, in one pass. Every chunk
+ * that is read or appended goes through the application's verifier. Used by one thread at a time.
  */
 final class ChunkFile {
   static final int PREFIX_BYTES = Integer.BYTES;
 
   /**
-   * The number of appended bytes after which the file is synced. One large sync at the end would delay the syncs of votes.
+   * The number of appended bytes after which the file is synced. One large sync at the end would
+   * delay the syncs of votes.
    */
   private static final int SYNC_BYTES = 8 << 20;
 

@@ -55,7 +55,8 @@ abstract class Download {
   }
 
   /**
-   * Takes over the other download's time of last progress, so that this one counts as silent for just as long.
+   * Takes over the other download's time of last progress, so that this one counts as silent for
+   * just as long.
    */
   final void inheritSilence(Download other) {
     progressNanos = other.progressNanos;
@@ -110,9 +111,7 @@ abstract class Download {
   /** The bytes of the snapshot that this node has. */
   abstract long received();
 
-  /**
-   * Returns the bytes credited to this download when its speed is compared with another's.
-   */
+  /** Returns the bytes credited to this download when its speed is compared with another's. */
   abstract long delivered();
 
   /** The bytes that are missing, for a comparison with another download. */
@@ -121,9 +120,7 @@ abstract class Download {
   /** Takes a reply that belongs to the candidate's offer. */
   abstract void add(SnapshotResponse response, long now, boolean isAlone);
 
-  /**
-   * Returns whether all pieces have arrived, so that further replies are of no use.
-   */
+  /** Returns whether all pieces have arrived, so that further replies are of no use. */
   boolean hasAll() {
     return false;
   }

@@ -24,20 +24,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class DownloadSourceSelector {
   /**
-   * How long the main download runs before the first trial of another member. Most snapshots arrive within this time.
+   * How long the main download runs before the first trial of another member. Most snapshots arrive
+   * within this time.
    */
   private static final long HEAD_START_NANOS = 3_000_000_000L;
 
   private static final long TRIAL_NANOS = 3_000_000_000L;
 
-  /**
-   * The number of round trips added to a trial's duration, so that its request window can grow.
-   */
+  /** The number of round trips added to a trial's duration, so that its request window can grow. */
   private static final int TRIAL_ROUND_TRIPS = 4;
 
-  /**
-   * The cap on the round-trip time that extends a trial, because the member controls that time.
-   */
+  /** The cap on the round-trip time that extends a trial, because the member controls that time. */
   private static final long MAX_ROUND_TRIP_NANOS = 2_000_000_000L;
 
   /** A trial continues until both members together have sent this many chunks. */
@@ -46,16 +43,15 @@ final class DownloadSourceSelector {
   /** A trial ends after this time at the latest, because both members may be faulty. */
   private static final long MAX_TRIAL_NANOS = 60_000_000_000L;
 
-  /**
-   * Trials that the challenger loses may use at most {@code 1 / TRIAL_SHARE} of the bandwidth.
-   */
+  /** Trials that the challenger loses may use at most {@code 1 / TRIAL_SHARE} of the bandwidth. */
   private static final int TRIAL_SHARE = 5;
 
   /** The link is assumed to be at least this fast, so slow members cannot delay the next trial. */
   private static final double MIN_BYTES_PER_SECOND = 32 << 10;
 
   /**
-   * The period of silence after which a resumable download is immediately challenged by a trial of another member.
+   * The period of silence after which a resumable download is immediately challenged by a trial of
+   * another member.
    */
   private static final long STALL_NANOS = 2_000_000_000L;
 
@@ -75,7 +71,8 @@ final class DownloadSourceSelector {
   private final Map<Candidate, Integer> lostTrials = new HashMap<>();
 
   /**
-   * The candidates that have won a trial and so discarded another member's download. Each may do that only once.
+   * The candidates that have won a trial and so discarded another member's download. Each may do
+   * that only once.
    */
   private final Set<Candidate> displacers = new HashSet<>();
 
@@ -106,7 +103,8 @@ final class DownloadSourceSelector {
   }
 
   /**
-   * Adds a candidate at a random position, so that among offers of the same height replying first is no advantage.
+   * Adds a candidate at a random position, so that among offers of the same height replying first
+   * is no advantage.
    */
   void add(Candidate candidate) {
     candidates.add(random.nextInt(candidates.size() + 1), candidate);
@@ -139,7 +137,8 @@ final class DownloadSourceSelector {
   }
 
   /**
-   * Returns the latest time at which either download began or received a chunk. They are taken together because they may share a slow link.
+   * Returns the latest time at which either download began or received a chunk. They are taken
+   * together because they may share a slow link.
    */
   long progressNanos() {
     return downloads().stream().mapToLong(Download::progressNanos).max().orElse(0);
@@ -191,7 +190,8 @@ final class DownloadSourceSelector {
   }
 
   /**
-   * Estimates how long replies queue on the link: the average time that this download has taken for {@code TRIAL_CHUNKS} chunks.
+   * Estimates how long replies queue on the link: the average time that this download has taken for
+   * {@code TRIAL_CHUNKS} chunks.
    */
   private long queueNanos(Download download, long now) {
     return download.ageNanos(now) / (1 + download.delivered() / chunkBytes) * TRIAL_CHUNKS;
@@ -223,7 +223,11 @@ final class DownloadSourceSelector {
   }
 
   /**
-   * Returns the next member to get a trial against the main download's member. Only the highest offers compete, down to the height at which they include an honest member; otherwise a faulty member could win with an old snapshot. The lowest of them is tried first, because faulty members attract a node by offering the highest. Members that can continue a stored download also compete, and come first.
+   * Returns the next member to get a trial against the main download's member. Only the highest
+   * offers compete, down to the height at which they include an honest member; otherwise a faulty
+   * member could win with an old snapshot. The lowest of them is tried first, because faulty
+   * members attract a node by offering the highest. Members that can continue a stored download
+   * also compete, and come first.
    */
   private Optional<Candidate> challenger(Candidate leader) {
     List<Candidate> contenders = new ArrayList<>();
@@ -321,7 +325,8 @@ final class DownloadSourceSelector {
   }
 
   /**
-   * Returns the maximum duration of a trial. For resumable downloads it starts short, to get past silent members, and doubles with each lost trial, to allow for slow links.
+   * Returns the maximum duration of a trial. For resumable downloads it starts short, to get past
+   * silent members, and doubles with each lost trial, to allow for slow links.
    */
   private long maxTrialNanos(Download download) {
     return kind.areResumable()

@@ -12,7 +12,8 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * Creates and manages the downloads of one snapshot search, in the way that the snapshot format (whole or streamed) requires. Used on the loop of {@link SnapshotFetch}.
+ * Creates and manages the downloads of one snapshot search, in the way that the snapshot format
+ * (whole or streamed) requires. Used on the loop of {@link SnapshotFetch}.
  */
 public abstract class Downloads {
   Downloads() {}
@@ -47,7 +48,8 @@ public abstract class Downloads {
   abstract Optional<String> objectionTo(SnapshotResponse.Offer offer);
 
   /**
-   * Starts a download from a candidate. {@code queueNanos} is how long replies are expected to queue on the link.
+   * Starts a download from a candidate. {@code queueNanos} is how long replies are expected to
+   * queue on the link.
    */
   abstract Download begin(Candidate candidate, long queueNanos, long now);
 
@@ -66,9 +68,7 @@ public abstract class Downloads {
     return false;
   }
 
-  /**
-   * Returns the request that asks a member for its offer while nothing is being downloaded.
-   */
+  /** Returns the request that asks a member for its offer while nothing is being downloaded. */
   SnapshotRequest inquiry() {
     return SnapshotRequest.OFFER;
   }

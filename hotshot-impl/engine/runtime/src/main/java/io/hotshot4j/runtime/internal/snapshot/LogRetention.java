@@ -6,20 +6,20 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Decides which blocks automatic retention keeps, by their size and timestamps. Runs on the application lane.
+ * Decides which blocks automatic retention keeps, by their size and timestamps. Runs on the
+ * application lane.
  */
 final class LogRetention {
   /** The size of a block without its payload: its header, certificate and commit proof. */
   static final long BLOCK_BYTES = 1 << 10;
 
   /**
-   * The number of blocks that an application may have to replay at startup. Without snapshots, at least this many are kept whatever their size, because peers need them.
+   * The number of blocks that an application may have to replay at startup. Without snapshots, at
+   * least this many are kept whatever their size, because peers need them.
    */
   static final long REPLAYED_BLOCKS = 10_000;
 
-  /**
-   * The number of bytes of recent blocks that are kept whatever their age.
-   */
+  /** The number of bytes of recent blocks that are kept whatever their age. */
   private static final long MIN_BYTES = 64 << 20;
 
   private static final long MAX_BYTES = 1 << 30;
@@ -76,7 +76,8 @@ final class LogRetention {
   }
 
   /**
-   * Returns whether a block of this age would be kept, given the number of blocks above it and their mean payload size. Thread-safe.
+   * Returns whether a block of this age would be kept, given the number of blocks above it and
+   * their mean payload size. Thread-safe.
    */
   boolean covers(long blocksAbove, long meanPayloadBytes, long ageMillis) {
     return blocksAbove < minBlocks

@@ -13,7 +13,8 @@ import java.util.function.IntConsumer;
  */
 final class RequestWindow {
   /**
-   * The maximum number of outstanding requests. It is below the number of requests that a member queues for another member.
+   * The maximum number of outstanding requests. It is below the number of requests that a member
+   * queues for another member.
    */
   static final int MAX_REQUESTS = 48;
 
@@ -48,7 +49,8 @@ final class RequestWindow {
   private int repeats = 1;
 
   /**
-   * An outstanding request. If it was {@code repeated}, its reply is not used to measure the round-trip time.
+   * An outstanding request. If it was {@code repeated}, its reply is not used to measure the
+   * round-trip time.
    */
   private record Request(long sentNanos, boolean repeated) {}
 
@@ -66,7 +68,8 @@ final class RequestWindow {
   }
 
   /**
-   * Moves the window to start at chunk {@code first}: no new request is made below that chunk, or more than a full window above it.
+   * Moves the window to start at chunk {@code first}: no new request is made below that chunk, or
+   * more than a full window above it.
    */
   void slideTo(int first) {
     next = Math.max(next, first);
@@ -114,7 +117,7 @@ final class RequestWindow {
     quietSinceNanos = now;
     if (request.repeated()) {
       repeats = Math.min(2 * repeats, maxSize);
-    // The last chunk is not timed: it is shorter, so it may overtake the others.
+      // The last chunk is not timed: it is shorter, so it may overtake the others.
     } else if (chunk < chunks - 1) {
       long roundTrip = now - request.sentNanos();
       shortestNanos = Math.min(shortestNanos, roundTrip);
@@ -132,7 +135,8 @@ final class RequestWindow {
   }
 
   /**
-   * Marks the outstanding requests sent before this time as lost. Members reply in order, so a request sent well before an answered one will get no reply.
+   * Marks the outstanding requests sent before this time as lost. Members reply in order, so a
+   * request sent well before an answered one will get no reply.
    */
   private void loseBefore(long nanos) {
     for (Iterator<Map.Entry<Integer, Request>> all = outstanding.entrySet().iterator();

@@ -14,9 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Restores the application's state from a snapshot, calling the application on {@code lane}.
- */
+/** Restores the application's state from a snapshot, calling the application on {@code lane}. */
 public record Restorer(
     Snapshots snapshots, PayloadCheck payloads, Lane lane, Consumer<String> warn) {
 
@@ -25,9 +23,7 @@ public record Restorer(
     RESTORED,
     /** The snapshot does not belong to its block, so no attempt can succeed. */
     FALSE,
-    /**
-     * The application failed to restore the snapshot, which may nevertheless be valid.
-     */
+    /** The application failed to restore the snapshot, which may nevertheless be valid. */
     FAILED;
 
     public boolean isRestored() {
@@ -70,7 +66,8 @@ public record Restorer(
   }
 
   /**
-   * Classifies a failed restore. A decoding error proves a whole snapshot invalid, but not a streamed one, which was verified before it was stored.
+   * Classifies a failed restore. A decoding error proves a whole snapshot invalid, but not a
+   * streamed one, which was verified before it was stored.
    */
   private static Outcome outcomeOf(SnapshotRecord record, @Nullable Throwable failure) {
     return failure instanceof DecodeException && record.chunks().isEmpty()

@@ -48,9 +48,7 @@ public final class SnapshotFetch {
 
   private static final long TICK_NANOS = 250_000_000L;
 
-  /**
-   * The number of received bytes between progress reports.
-   */
+  /** The number of received bytes between progress reports. */
   private static final int REPORT_BYTES = 16 << 20;
 
   private final Sources sources;
@@ -87,7 +85,8 @@ public final class SnapshotFetch {
   private final Map<PeerId, Long> retryNanos = new HashMap<>();
 
   /**
-   * The time on the search's own clock, in nanoseconds. The clock stands still while no caller waits for a snapshot.
+   * The time on the search's own clock, in nanoseconds. The clock stands still while no caller
+   * waits for a snapshot.
    */
   private long now;
 
@@ -149,7 +148,8 @@ public final class SnapshotFetch {
   }
 
   /**
-   * Sets a condition under which the search is abandoned and yields no more snapshots. Call this before {@link #start}.
+   * Sets a condition under which the search is abandoned and yields no more snapshots. Call this
+   * before {@link #start}.
    */
   public void abandonIf(BooleanSupplier condition) {
     abandoned = condition;
@@ -160,9 +160,7 @@ public final class SnapshotFetch {
     return abandoned.getAsBoolean();
   }
 
-  /**
-   * Queues a received frame for the search, if it is a member's snapshot response. Thread-safe.
-   */
+  /** Queues a received frame for the search, if it is a member's snapshot response. Thread-safe. */
   public void onFrame(PeerId from, Bytes frame) {
     if (replies.add(from, frame)) {
       loop.wake();
@@ -249,7 +247,8 @@ public final class SnapshotFetch {
   }
 
   /**
-   * Asks the members without a running download for their offer of the state that is being downloaded. The request also makes them keep that snapshot.
+   * Asks the members without a running download for their offer of the state that is being
+   * downloaded. The request also makes them keep that snapshot.
    */
   private void poll() {
     Optional<Candidate> leader = selector.downloads().stream().map(Download::candidate).findFirst();
@@ -327,7 +326,9 @@ public final class SnapshotFetch {
   }
 
   /**
-   * Returns whether the node should give up on slow downloads: it can continue without a snapshot, an honest member has none, and all offers may come from faulty members. There is then no honest download to compare speeds with.
+   * Returns whether the node should give up on slow downloads: it can continue without a snapshot,
+   * an honest member has none, and all offers may come from faulty members. There is then no honest
+   * download to compare speeds with.
    */
   private boolean isDispensable() {
     return optional && sources.includeHonest(without) && !sources.includeHonest(selector.members());

@@ -7,16 +7,15 @@ package io.hotshot4j.runtime.internal.snapshot;
  */
 final class SnapshotPeriod {
   /**
-   * The snapshot bytes that add one millisecond to the period. A state of 1 GiB gets a period of about 9 minutes.
+   * The snapshot bytes that add one millisecond to the period. A state of 1 GiB gets a period of
+   * about 9 minutes.
    */
   private static final long BYTES_PER_MILLI = 2 << 10;
 
   /** Before rounding down, a period is this many times as long as the last snapshot took. */
   private static final int REST = 8;
 
-  /**
-   * The state size below which a snapshot is taken at every due height.
-   */
+  /** The state size below which a snapshot is taken at every due height. */
   private static final long SMALL_BYTES = 4 << 20;
 
   private long periodMillis;

@@ -10,18 +10,15 @@ import java.util.Arrays;
  * choose the same heights, whenever they started. On the application lane.
  */
 final class SnapshotSchedule {
-  /**
-   * The minimum bytes of blocks between two snapshots.
-   */
+  /** The minimum bytes of blocks between two snapshots. */
   private static final long MIN_BYTES = 8 << 20;
 
-  /**
-   * The number of empty blocks that add up to {@code MIN_BYTES}.
-   */
+  /** The number of empty blocks that add up to {@code MIN_BYTES}. */
   static final long BLOCKS = MIN_BYTES / LogRetention.BLOCK_BYTES;
 
   /**
-   * One hour. At the first block of each hour, a snapshot is due after only {@code MIN_BYTES} of blocks, whatever the state's size, which limits the length of a replay.
+   * One hour. At the first block of each hour, a snapshot is due after only {@code MIN_BYTES} of
+   * blocks, whatever the state's size, which limits the length of a replay.
    */
   private static final long HOUR_MILLIS = 3_600_000;
 
@@ -33,9 +30,7 @@ final class SnapshotSchedule {
   private long lastHeight;
   private long hour = Long.MAX_VALUE;
 
-  /**
-   * Restarts the count of block bytes at a snapshot's height, unless a later snapshot is known.
-   */
+  /** Restarts the count of block bytes at a snapshot's height, unless a later snapshot is known. */
   void onSnapshot(long height) {
     if (height > lastHeight) {
       lastHeight = height;

@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots {
   /**
-   * The minimum time for which a snapshot is still served after a peer has asked for it, even if a newer one exists.
+   * The minimum time for which a snapshot is still served after a peer has asked for it, even if a
+   * newer one exists.
    */
   static final long HOLD_NANOS = 60_000_000_000L;
 
@@ -50,7 +51,8 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   private static final long RELOAD_PAUSE_NANOS = 5_000_000_000L;
 
   /**
-   * A placeholder that is stored to mark the snapshot as unreadable. It is too short to decode as a record.
+   * A placeholder that is stored to mark the snapshot as unreadable. It is too short to decode as a
+   * record.
    */
   private static final Bytes UNREADABLE = Bytes.ofHex("ff");
 
@@ -77,9 +79,7 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   /** When a stored snapshot that could not be read may be read again. */
   private volatile long reloadNanos = Long.MAX_VALUE;
 
-  /**
-   * The height of a stored snapshot that may be invalid, or {@code NONE}. Guarded by this.
-   */
+  /** The height of a stored snapshot that may be invalid, or {@code NONE}. Guarded by this. */
   private long distrusted = NONE;
 
   /** Heights of snapshots handed out, and until when the blocks above them are needed. */
@@ -88,15 +88,14 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   /** The height at which the next snapshot is due. On the application lane. */
   private long due;
 
-  /**
-   * The height at which a failed snapshot is tried again. Used on the application lane.
-   */
+  /** The height at which a failed snapshot is tried again. Used on the application lane. */
   private long retry = Long.MAX_VALUE;
 
   private final AtomicBoolean isStorageChecked = new AtomicBoolean();
 
   /**
-   * The number of blocks between a failed snapshot and its retry, or 0 before the first failure for a due height. Used on the application lane.
+   * The number of blocks between a failed snapshot and its retry, or 0 before the first failure for
+   * a due height. Used on the application lane.
    */
   private long retryDistance;
 
@@ -155,7 +154,8 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   }
 
   /**
-   * Returns the storage's free bytes, or 0 if it does not report them. Such a storage may be on the heap, so it counts as full.
+   * Returns the storage's free bytes, or 0 if it does not report them. Such a storage may be on the
+   * heap, so it counts as full.
    */
   private long freeBytes() {
     try {
@@ -244,7 +244,8 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   }
 
   /**
-   * Reads the stored snapshot again once the pause after a read error has passed. The node cannot rely on a new snapshot instead, because a halted chain produces none.
+   * Reads the stored snapshot again once the pause after a read error has passed. The node cannot
+   * rely on a new snapshot instead, because a halted chain produces none.
    */
   final void reloadIfDue() {
     if (now() >= reloadNanos) {
@@ -294,7 +295,9 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   }
 
   /**
-   * Marks the last loaded snapshot as possibly invalid. It stays in the storage, but the node neither serves it nor prunes blocks up to it, and takes a snapshot of its own as soon as it can.
+   * Marks the last loaded snapshot as possibly invalid. It stays in the storage, but the node
+   * neither serves it nor prunes blocks up to it, and takes a snapshot of its own as soon as it
+   * can.
    */
   public final synchronized void distrust() {
     distrusted = keptHeight == NONE ? distrusted : keptHeight;
@@ -303,14 +306,17 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   }
 
   /**
-   * Returns whether the last {@link #load} found a stored snapshot that cannot be read. Thread-safe.
+   * Returns whether the last {@link #load} found a stored snapshot that cannot be read.
+   * Thread-safe.
    */
   public boolean isUnreadable() {
     return unreadable;
   }
 
   /**
-   * Stores a peer's snapshot in place of this node's. If the node stops before its chain has been restarted at the snapshot's block, the next start finds the snapshot above the last decided block and completes the switch.
+   * Stores a peer's snapshot in place of this node's. If the node stops before its chain has been
+   * restarted at the snapshot's block, the next start finds the snapshot above the last decided
+   * block and completes the switch.
    *
    * @return the previous snapshot, for {@link #putBack} if the application rejects this one
    * @throws IOException if it cannot be kept
@@ -326,7 +332,8 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   }
 
   /**
-   * Starts offering the snapshot stored by {@link #replaceBy}, now that the stored chain begins with its block at this height.
+   * Starts offering the snapshot stored by {@link #replaceBy}, now that the stored chain begins
+   * with its block at this height.
    */
   public synchronized void onBegun(BlockHeight height) {
     keptHeight = height.value();
@@ -334,7 +341,9 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   }
 
   /**
-   * Undoes {@link #replaceBy}, or discards the stored snapshot if there was none before. If the previous snapshot was unreadable, an unreadable placeholder is stored, which tells the next start why the application may be ahead of the chain.
+   * Undoes {@link #replaceBy}, or discards the stored snapshot if there was none before. If the
+   * previous snapshot was unreadable, an unreadable placeholder is stored, which tells the next
+   * start why the application may be ahead of the chain.
    *
    * @throws IOException if it cannot be kept
    */
@@ -378,7 +387,8 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   }
 
   /**
-   * Prevents the blocks above a snapshot's height from being pruned for {@code nanos}, because a peer is downloading that snapshot.
+   * Prevents the blocks above a snapshot's height from being pruned for {@code nanos}, because a
+   * peer is downloading that snapshot.
    */
   final void retainAbove(BlockHeight snapshot, long nanos) {
     handedOut.put(snapshot.value(), now() + nanos);
@@ -424,7 +434,8 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   }
 
   /**
-   * Records that a snapshot is attempted after this block, schedules the next one, and returns whether this attempt is a retry.
+   * Records that a snapshot is attempted after this block, schedules the next one, and returns
+   * whether this attempt is a retry.
    */
   final boolean claim(DecidedBlock block, boolean urgent) {
     long height = block.height().value();
@@ -439,7 +450,11 @@ public abstract sealed class Snapshots permits WholeSnapshots, StreamedSnapshots
   }
 
   /**
-   * Reports that the application cannot take a snapshot after this block, and schedules a retry. The cause may be the block itself, which one leader chooses. After a possible fallback block (no payload and no application data), which any leader can propose, the retry comes at the next block. Otherwise the distance to the retry doubles, because the cause may persist. Runs on the application lane.
+   * Reports that the application cannot take a snapshot after this block, and schedules a retry.
+   * The cause may be the block itself, which one leader chooses. After a possible fallback block
+   * (no payload and no application data), which any leader can propose, the retry comes at the next
+   * block. Otherwise the distance to the retry doubles, because the cause may persist. Runs on the
+   * application lane.
    */
   final void onRefused(DecidedBlock block, @Nullable Throwable why) {
     BlockHeader header = block.block().header();

@@ -25,7 +25,8 @@ public record Sources(Map<PeerId, Long> stakes, long oneHonest) {
   }
 
   /**
-   * Returns the highest height that at least one honest member is sure to have reached, given the heights that the members report, or 0.
+   * Returns the highest height that at least one honest member is sure to have reached, given the
+   * heights that the members report, or 0.
    */
   public long honestHeight(ToLongFunction<PeerId> reported) {
     long stake = 0;

@@ -18,7 +18,8 @@ final class StreamChecks {
   private static final long MIN_REST_NANOS = 10_000_000_000L;
 
   /**
-   * The pause after a check, as a multiple of the check's duration. It limits the work that peers can cause.
+   * The pause after a check, as a multiple of the check's duration. It limits the work that peers
+   * can cause.
    */
   private static final int REST = 16;
 
@@ -43,9 +44,7 @@ final class StreamChecks {
     this.onDamaged = onDamaged;
   }
 
-  /**
-   * Requests a check, and returns true if no request was already pending. Thread-safe.
-   */
+  /** Requests a check, and returns true if no request was already pending. Thread-safe. */
   boolean request() {
     boolean isNew = !requested;
     requested = true;
@@ -80,9 +79,7 @@ final class StreamChecks {
         .toList();
   }
 
-  /**
-   * Verifies the next chunk of a file, and returns whether more chunks remain to be checked.
-   */
+  /** Verifies the next chunk of a file, and returns whether more chunks remain to be checked. */
   private boolean readChunk(StreamName name) {
     try {
       ChunkFile reading = file == null ? files.open(name) : file;

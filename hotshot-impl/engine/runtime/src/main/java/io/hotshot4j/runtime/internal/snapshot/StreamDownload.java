@@ -29,7 +29,8 @@ final class StreamDownload extends Download {
   /** Frees disk space. */
   interface Room {
     /**
-     * Deletes unused files, as far as possible, until {@code missing} more bytes fit for a file whose final size is {@code length}.
+     * Deletes unused files, as far as possible, until {@code missing} more bytes fit for a file
+     * whose final size is {@code length}.
      */
     void make(long length, long missing) throws IOException;
   }
@@ -63,16 +64,15 @@ final class StreamDownload extends Download {
     return file.position();
   }
 
-  /**
-   * Returns the bytes of the verified chunks that this member was the first to deliver.
-   */
+  /** Returns the bytes of the verified chunks that this member was the first to deliver. */
   @Override
   long delivered() {
     return delivered;
   }
 
   /**
-   * Returns the missing bytes, based on the larger of the two downloads' offered lengths, so that neither member gains by understating its length.
+   * Returns the missing bytes, based on the larger of the two downloads' offered lengths, so that
+   * neither member gains by understating its length.
    */
   @Override
   long remaining(Download rival) {
@@ -140,7 +140,8 @@ final class StreamDownload extends Download {
   }
 
   /**
-   * Returns the attachment that follows the payload (no bytes if there is none), or an empty optional until it has arrived.
+   * Returns the attachment that follows the payload (no bytes if there is none), or an empty
+   * optional until it has arrived.
    */
   private Optional<Bytes> attachment(long from) throws DecodeException {
     if (length() - from < StreamOffers.LENGTH_UNIT) {

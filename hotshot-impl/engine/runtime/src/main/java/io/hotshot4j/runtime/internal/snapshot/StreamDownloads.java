@@ -19,7 +19,10 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /**
- * Manages the downloaded files of one search for a streamed snapshot. Downloads of the same state share a file. Among unused files, those offered by the most stake are kept first, and then the newer ones. A file's length does not count, because a faulty member can send most of an obsolete state.
+ * Manages the downloaded files of one search for a streamed snapshot. Downloads of the same state
+ * share a file. Among unused files, those offered by the most stake are kept first, and then the
+ * newer ones. A file's length does not count, because a faulty member can send most of an obsolete
+ * state.
  */
 final class StreamDownloads extends Downloads {
   private static final int MAX_FILES = 3;
@@ -64,7 +67,8 @@ final class StreamDownloads extends Downloads {
   }
 
   /**
-   * Feeds one chunk of an earlier partial download to a new verifier, and returns whether more remain. The chunks must be read again because a verifier's state cannot be stored.
+   * Feeds one chunk of an earlier partial download to a new verifier, and returns whether more
+   * remain. The chunks must be read again because a verifier's state cannot be stored.
    */
   @Override
   boolean prepare() throws IOException {
@@ -84,7 +88,8 @@ final class StreamDownloads extends Downloads {
   }
 
   /**
-   * Queues the downloads left by an earlier search or process for rereading, and deletes obsolete and duplicate ones. The members' offers will show which of the rest are useful.
+   * Queues the downloads left by an earlier search or process for rereading, and deletes obsolete
+   * and duplicate ones. The members' offers will show which of the rest are useful.
    */
   private void openStored() throws IOException {
     List<StreamName> names =
@@ -115,7 +120,8 @@ final class StreamDownloads extends Downloads {
   }
 
   /**
-   * Returns a request for the offer of a partly downloaded state, cycling through those states. A member with a newer snapshot may still hold one of them.
+   * Returns a request for the offer of a partly downloaded state, cycling through those states. A
+   * member with a newer snapshot may still hold one of them.
    */
   @Override
   SnapshotRequest inquiry() {

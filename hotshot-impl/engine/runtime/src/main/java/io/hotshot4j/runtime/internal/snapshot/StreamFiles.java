@@ -43,7 +43,8 @@ final class StreamFiles {
   }
 
   /**
-   * Notes which file the stored snapshot record refers to, so that the file is not deleted. Also called just before a record is written.
+   * Notes which file the stored snapshot record refers to, so that the file is not deleted. Also
+   * called just before a record is written.
    */
   void onRecord(Optional<SnapshotRecord> record) {
     recorded =
@@ -51,7 +52,8 @@ final class StreamFiles {
   }
 
   /**
-   * Sets whether a snapshot search is running. While one is, only the search deletes downloaded files.
+   * Sets whether a snapshot search is running. While one is, only the search deletes downloaded
+   * files.
    */
   synchronized void setSearching(boolean isSearching) {
     searching = isSearching;

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamOffers {
   /**
-   * The chunk index that requests no data: it asks only for the offer of a state, and that the member keep that snapshot.
+   * The chunk index that requests no data: it asks only for the offer of a state, and that the
+   * member keep that snapshot.
    */
   static final int NO_PIECE = Integer.MAX_VALUE;
 
@@ -38,7 +39,8 @@ final class StreamOffers {
   private static final long HOLD_NANOS = 120 * SECOND_NANOS;
 
   /**
-   * The slowest download rate that is supported: requests keep a superseded snapshot only as long as a download at this rate takes.
+   * The slowest download rate that is supported: requests keep a superseded snapshot only as long
+   * as a download at this rate takes.
    */
   private static final long MIN_BYTES_PER_SECOND = 128 << 10;
 
@@ -87,7 +89,9 @@ final class StreamOffers {
   }
 
   /**
-   * Returns the length of the attachment with its length prefix, or 0 if there is none. It is padded to at least one {@code LENGTH_UNIT}, so that the offered length shows that an attachment exists.
+   * Returns the length of the attachment with its length prefix, or 0 if there is none. It is
+   * padded to at least one {@code LENGTH_UNIT}, so that the offered length shows that an attachment
+   * exists.
    */
   private static int trailerLength(SnapshotRecord record) {
     int length = record.attachment().length();
@@ -129,7 +133,8 @@ final class StreamOffers {
   }
 
   /**
-   * Stops keeping older snapshots for peers, because the blocks above those snapshots are no longer stored.
+   * Stops keeping older snapshots for peers, because the blocks above those snapshots are no longer
+   * stored.
    */
   synchronized void release() {
     held.clear();
@@ -145,7 +150,8 @@ final class StreamOffers {
   }
 
   /**
-   * Returns the requested snapshot, or else the newest one that can be kept for a peer, and extends the time for which it is kept.
+   * Returns the requested snapshot, or else the newest one that can be kept for a peer, and extends
+   * the time for which it is kept.
    */
   synchronized Optional<SnapshotRecord> hold(Hash id) {
     long now = nanoTime.getAsLong();

@@ -42,7 +42,8 @@ public final class StreamedSnapshots extends Snapshots {
   private static final long REPORT_BYTES = 64 << 20;
 
   /**
-   * Every this many attempts, a snapshot is started without checking that one of the previous length would fit on the disk, because the state may have shrunk.
+   * Every this many attempts, a snapshot is started without checking that one of the previous
+   * length would fit on the disk, because the state may have shrunk.
    */
   private static final int ATTEMPTS_PER_TRIAL = 8;
 
@@ -265,7 +266,8 @@ public final class StreamedSnapshots extends Snapshots {
   }
 
   /**
-   * Copies the application's next chunk to the file, or stores the snapshot after the last one. Returns true once the snapshot is stored or has failed.
+   * Copies the application's next chunk to the file, or stores the snapshot after the last one.
+   * Returns true once the snapshot is stored or has failed.
    */
   private boolean copyChunk(Taking current) {
     DecidedBlock at = current.at();

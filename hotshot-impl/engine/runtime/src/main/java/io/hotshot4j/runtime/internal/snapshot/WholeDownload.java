@@ -8,7 +8,8 @@ import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import java.util.Optional;
 
 /**
- * A snapshot download into memory. Only the pieces that have arrived use memory, whatever length was offered.
+ * A snapshot download into memory. Only the pieces that have arrived use memory, whatever length
+ * was offered.
  */
 final class WholeDownload extends Download {
   private int received;

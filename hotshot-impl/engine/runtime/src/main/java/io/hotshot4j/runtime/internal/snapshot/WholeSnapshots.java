@@ -34,13 +34,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WholeSnapshots extends Snapshots {
   /**
-   * The slowest download rate that is supported: chunk requests extend the time for which a snapshot is served, but only as long as a download at this rate takes.
+   * The slowest download rate that is supported: chunk requests extend the time for which a
+   * snapshot is served, but only as long as a download at this rate takes.
    */
   private static final long MIN_BYTES_PER_SECOND = 64 << 10;
 
-  /**
-   * How long a snapshot is still served after a chunk request.
-   */
+  /** How long a snapshot is still served after a chunk request. */
   private static final long EXTENSION_NANOS = 30_000_000_000L;
 
   private final @Nullable SnapshotApplication application;
@@ -51,9 +50,7 @@ public final class WholeSnapshots extends Snapshots {
   /** The height of the snapshot that is being taken or written. */
   private final AtomicLong pending = new AtomicLong(NONE);
 
-  /**
-   * The snapshot that is being served to peers. Guarded by this, as is the storage's snapshot.
-   */
+  /** The snapshot that is being served to peers. Guarded by this, as is the storage's snapshot. */
   private @Nullable Held held;
 
   private record Held(

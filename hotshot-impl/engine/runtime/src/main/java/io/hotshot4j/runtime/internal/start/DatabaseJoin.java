@@ -16,14 +16,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Fetches the block at the height of the application's database when that database is ahead of the log, and verifies the database against the block. It writes nothing to the storage except the epoch ends that it learns. Runs on the thread that starts the node.
+ * Fetches the block at the height of the application's database when that database is ahead of the
+ * log, and verifies the database against the block. It writes nothing to the storage except the
+ * epoch ends that it learns. Runs on the thread that starts the node.
  */
 final class DatabaseJoin extends EarlyEnds {
   private static final long ASK_NANOS = 1_000_000_000L;
   private static final long TICK_NANOS = 100_000_000L;
 
   /**
-   * How long the node waits, after a block search, for connected peers that have not yet reported their latest epoch.
+   * How long the node waits, after a block search, for connected peers that have not yet reported
+   * their latest epoch.
    */
   private static final long SILENCE_NANOS = 3_000_000_000L;
 
@@ -70,7 +73,8 @@ final class DatabaseJoin extends EarlyEnds {
   }
 
   /**
-   * Fetches the block at the database's height from the members, and returns it with its proof. The transport must have been started.
+   * Fetches the block at the database's height from the members, and returns it with its proof. The
+   * transport must have been started.
    *
    * @throws HotShotException if no member supplies it, or the database is not the state after it
    */

@@ -22,7 +22,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Exchanges the ends of past epochs (their last blocks, with proofs) with peers before the replica exists. A starting node needs them to verify a snapshot, and for an {@link Inquiry}.
+ * Exchanges the ends of past epochs (their last blocks, with proofs) with peers before the replica
+ * exists. A starting node needs them to verify a snapshot, and for an {@link Inquiry}.
  */
 sealed class EarlyEnds implements StartupLoop.Task permits Inquiry, DatabaseJoin {
   /**
@@ -47,7 +48,8 @@ sealed class EarlyEnds implements StartupLoop.Task permits Inquiry, DatabaseJoin
   }
 
   /**
-   * Queues a frame if it is an epoch message or reveals its sender's epoch, and returns whether it was queued.
+   * Queues a frame if it is an epoch message or reveals its sender's epoch, and returns whether it
+   * was queued.
    */
   @Override
   public boolean offer(PeerId from, Bytes frame) {
@@ -79,7 +81,8 @@ sealed class EarlyEnds implements StartupLoop.Task permits Inquiry, DatabaseJoin
   }
 
   /**
-   * Completes the future from {@link #settle}, unless a peer has claimed a later epoch whose proof may still arrive. Returns the nanoseconds until the next check.
+   * Completes the future from {@link #settle}, unless a peer has claimed a later epoch whose proof
+   * may still arrive. Returns the nanoseconds until the next check.
    */
   long awaitClaimedEnds(boolean progressed) {
     long now = node.nanoTime();

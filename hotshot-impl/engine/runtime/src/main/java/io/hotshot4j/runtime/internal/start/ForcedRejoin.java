@@ -26,7 +26,8 @@ import java.util.Optional;
  */
 public record ForcedRejoin(NodeComponents components, Membership membership) {
   /**
-   * The number of views to skip if the clock is behind the stored views. It covers the views that have passed since a backup was taken.
+   * The number of views to skip if the clock is behind the stored views. It covers the views that
+   * have passed since a backup was taken.
    */
   private static final long JUMP_WITHOUT_CLOCK = 1_000_000_000L;
 
@@ -58,7 +59,8 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
   }
 
   /**
-   * Returns whether a signing floor is high enough to have been set by a forced rejoin. Bootstrapping never sets one that high.
+   * Returns whether a signing floor is high enough to have been set by a forced rejoin.
+   * Bootstrapping never sets one that high.
    */
   public static boolean mayHaveSet(View floor) {
     return floor.value() >= JUMP_WITHOUT_CLOCK;
@@ -93,7 +95,10 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
   }
 
   /**
-   * Returns the new signing floor: the wall clock in microseconds, or a fixed jump above the stored view if the clock is behind that. Views take longer than a microsecond, so the clock stays above the views that follow an earlier forced rejoin. A floor ahead of the clock would break that for the next forced rejoin, so it is only the fallback.
+   * Returns the new signing floor: the wall clock in microseconds, or a fixed jump above the stored
+   * view if the clock is behind that. Views take longer than a microsecond, so the clock stays
+   * above the views that follow an earlier forced rejoin. A floor ahead of the clock would break
+   * that for the next forced rejoin, so it is only the fallback.
    */
   private static View floor(View stored, long wallMillis) {
     long micros = 1000 * wallMillis;
@@ -101,7 +106,9 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
   }
 
   /**
-   * Returns whether a forced rejoin has chosen to build on the last decided block itself, and nothing has been certified since. The replica must then not learn the certificate of the proof's child block, or it would wait forever for that child.
+   * Returns whether a forced rejoin has chosen to build on the last decided block itself, and
+   * nothing has been certified since. The replica must then not learn the certificate of the
+   * proof's child block, or it would wait forever for that child.
    */
   static boolean abandonsChild(
       NodeComponents components, Membership membership, SafetyRecord record, CommitProof proof) {
@@ -117,7 +124,9 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
   }
 
   /**
-   * Returns the quorum certificate of the last decided block, taken from its parent's proof. Returns empty if {@code proof} also finalizes later blocks, because the last decided block cannot be built on then.
+   * Returns the quorum certificate of the last decided block, taken from its parent's proof.
+   * Returns empty if {@code proof} also finalizes later blocks, because the last decided block
+   * cannot be built on then.
    */
   private static Optional<QuorumCertificate> subjectQc(BlockLog log, CommitProof proof) {
     long height = log.lastDecided().value();

@@ -23,7 +23,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Detects that a member which is a quorum of the genesis committee by itself has bootstrapped the network a second time, as it can after losing its storage. Only its own key can sign an end of the first epoch, so an end that is not in its chain proves a second chain. On any other node this class does nothing, so the founder's key cannot stop other nodes. Runs on the replica thread.
+ * Detects that a member which is a quorum of the genesis committee by itself has bootstrapped the
+ * network a second time, as it can after losing its storage. Only its own key can sign an end of
+ * the first epoch, so an end that is not in its chain proves a second chain. On any other node this
+ * class does nothing, so the founder's key cannot stop other nodes. Runs on the replica thread.
  */
 public final class Founder {
   private static final int MAX_ASKED = 64;
@@ -37,7 +40,8 @@ public final class Founder {
   private final boolean isAlone;
 
   /**
-   * The peers that have been asked for their end of the first epoch. Each can cause one verification.
+   * The peers that have been asked for their end of the first epoch. Each can cause one
+   * verification.
    */
   private final Set<PeerId> asked = new HashSet<>();
 
@@ -90,7 +94,8 @@ public final class Founder {
   }
 
   /**
-   * Asks a newly connected peer for its end of the first epoch, or forgets a disconnected one. Every peer is asked, because two chains may have reached the same epoch.
+   * Asks a newly connected peer for its end of the first epoch, or forgets a disconnected one.
+   * Every peer is asked, because two chains may have reached the same epoch.
    */
   public void onPeer(PeerId peer, boolean present) {
     if (!present) {
@@ -156,7 +161,9 @@ public final class Founder {
   }
 
   /**
-   * Returns whether this member has rejoined through the other members' reports. A rejoin leaves a signing floor above view 1, among the views of the epoch in which it took place. If the member is in every quorum of that epoch, it cannot have had reports, so the rejoin was forced.
+   * Returns whether this member has rejoined through the other members' reports. A rejoin leaves a
+   * signing floor above view 1, among the views of the epoch in which it took place. If the member
+   * is in every quorum of that epoch, it cannot have had reports, so the rejoin was forced.
    */
   private boolean hasRejoinedThroughReports() {
     View floor = guard.record().floor();

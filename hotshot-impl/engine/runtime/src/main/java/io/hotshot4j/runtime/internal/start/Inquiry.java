@@ -11,7 +11,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Asks every peer whether the current epoch has ended, before this node starts signing without reports from other members. That step needs no other member's agreement, so nothing else would tell the node that the network has continued without it.
+ * Asks every peer whether the current epoch has ended, before this node starts signing without
+ * reports from other members. That step needs no other member's agreement, so nothing else would
+ * tell the node that the network has continued without it.
  */
 final class Inquiry extends EarlyEnds {
   static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -35,9 +37,7 @@ final class Inquiry extends EarlyEnds {
     this.beganNanos = node.nanoTime();
   }
 
-  /**
-   * Records a connected peer as having answered, unless it claims a later epoch.
-   */
+  /** Records a connected peer as having answered, unless it claims a later epoch. */
   @Override
   void onAnswer(PeerId peer, Epoch latest) {
     if (latest.compareTo(epoch) <= 0 && node.net().peers().isPresent(peer)) {

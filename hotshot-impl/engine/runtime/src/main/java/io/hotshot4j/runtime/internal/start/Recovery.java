@@ -108,7 +108,10 @@ public final class Recovery {
   }
 
   /**
-   * Starts the stored chain at the height of the application's database, which is ahead of it. The storage has lost blocks, so its safety record may have lost votes. The record is discarded before the log is extended, or else a restart would find the log complete and trust the old record.
+   * Starts the stored chain at the height of the application's database, which is ahead of it. The
+   * storage has lost blocks, so its safety record may have lost votes. The record is discarded
+   * before the log is extended, or else a restart would find the log complete and trust the old
+   * record.
    *
    * <p>A storage that was empty is left as after a start from a snapshot, so that the operator of a
    * new member can still declare a late first start. A declaration that is already there may be a
@@ -145,7 +148,9 @@ public final class Recovery {
   }
 
   /**
-   * Asks the peers for later epochs, and returns whether the stored chain's epoch is still the latest; warns if not. Forcing a rejoin in an epoch that has ended would continue that epoch as a second chain.
+   * Asks the peers for later epochs, and returns whether the stored chain's epoch is still the
+   * latest; warns if not. Forcing a rejoin in an epoch that has ended would continue that epoch as
+   * a second chain.
    */
   private boolean isStillInStoredEpoch() {
     startup.inquire();
@@ -163,7 +168,10 @@ public final class Recovery {
   }
 
   /**
-   * Returns whether this node has never had a safety record, knows only the first epoch, and is a quorum by itself, so that it should first ask its peers whether the network exists. This includes start mode {@code EXISTING}, in which the node would not bootstrap but needs the members' keys to ask for a snapshot.
+   * Returns whether this node has never had a safety record, knows only the first epoch, and is a
+   * quorum by itself, so that it should first ask its peers whether the network exists. This
+   * includes start mode {@code EXISTING}, in which the node would not bootstrap but needs the
+   * members' keys to ask for a snapshot.
    */
   private boolean couldBootstrapAlone(StoredSafety safety) {
     return safety.record().isEmpty()
@@ -173,7 +181,9 @@ public final class Recovery {
   }
 
   /**
-   * Starts the chain at a snapshot if applicable, and returns the resulting state. A node that has no blocks and has never signed may start from a snapshot instead of the genesis. A node that stopped while installing a snapshot completes the installation.
+   * Starts the chain at a snapshot if applicable, and returns the resulting state. A node that has
+   * no blocks and has never signed may start from a snapshot instead of the genesis. A node that
+   * stopped while installing a snapshot completes the installation.
    */
   private RecoveredState begun(RecoveredState state, StoredSafety safety) {
     boolean isNew = safety.record().isEmpty() && state.lastDecided().isEmpty();
@@ -278,7 +288,9 @@ public final class Recovery {
   }
 
   /**
-   * Creates the safety guard for the stored state. A node that is not a genesis member stores no record until it needs one, so that it can still start from a snapshot. If its host declares that it has never signed ({@code FOUNDING}), it gets the initial record.
+   * Creates the safety guard for the stored state. A node that is not a genesis member stores no
+   * record until it needs one, so that it can still start from a snapshot. If its host declares
+   * that it has never signed ({@code FOUNDING}), it gets the initial record.
    */
   private SafetyGuard guard(StoredSafety safety) {
     QuorumCertificate first = genesis.quorumCertificate();
@@ -320,7 +332,8 @@ public final class Recovery {
   }
 
   /**
-   * Decodes the stored undecided blocks, reporting and skipping damaged ones. The replica fetches a skipped block if it needs it.
+   * Decodes the stored undecided blocks, reporting and skipping damaged ones. The replica fetches a
+   * skipped block if it needs it.
    */
   private List<BlockRecord> readable(List<Bytes> undecided) {
     List<BlockRecord> records = new ArrayList<>();

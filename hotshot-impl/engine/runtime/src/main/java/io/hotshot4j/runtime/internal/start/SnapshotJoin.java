@@ -55,7 +55,8 @@ record SnapshotJoin(
   }
 
   /**
-   * Restores the stored snapshot, and returns whether that succeeded. An invalid snapshot is discarded, or the node would serve it and prune the blocks below it.
+   * Restores the stored snapshot, and returns whether that succeeded. An invalid snapshot is
+   * discarded, or the node would serve it and prune the blocks below it.
    */
   private boolean restoreStored(SnapshotRecord record) {
     Restorer.Outcome outcome = restorer.apply(record);
@@ -98,7 +99,9 @@ record SnapshotJoin(
   }
 
   /**
-   * Stores a fetched snapshot and then restores it; puts the previous one back and returns false if the restore fails. Storing comes first because, after a crash, only a stored snapshot explains why the application is ahead of the chain.
+   * Stores a fetched snapshot and then restores it; puts the previous one back and returns false if
+   * the restore fails. Storing comes first because, after a crash, only a stored snapshot explains
+   * why the application is ahead of the chain.
    */
   private boolean storeAndRestore(SnapshotRecord record) {
     try {
@@ -125,7 +128,8 @@ record SnapshotJoin(
   }
 
   /**
-   * Throws a {@code ForkException} if a block cannot descend from the last decided one, so that the node does not abandon its chain for it.
+   * Throws a {@code ForkException} if a block cannot descend from the last decided one, so that the
+   * node does not abandon its chain for it.
    */
   void requireNoFork(Block block) {
     if (!block.view().isAfter(last.view())) {

@@ -59,7 +59,8 @@ public final class Startup {
   private Optional<BlockHeight> kept = Optional.empty();
 
   /**
-   * Creates the startup steps of a node. Snapshots that are not streamed are written on the {@code io} lane.
+   * Creates the startup steps of a node. Snapshots that are not streamed are written on the {@code
+   * io} lane.
    */
   public Startup(NodeContext node, Lane io, Lane applicationLane) {
     this.node = node;
@@ -116,7 +117,8 @@ public final class Startup {
   }
 
   /**
-   * Returns the state of the application's database if it is ahead of the stored chain, unless restoring a stored snapshot explains that.
+   * Returns the state of the application's database if it is ahead of the stored chain, unless
+   * restoring a stored snapshot explains that.
    *
    * @throws DivergenceException if it claims to be the state of the genesis, but is another
    */
@@ -210,7 +212,8 @@ public final class Startup {
   /**
    * Asks the peers whether the current epoch has ended, and stores the ends that they prove.
    *
-   * @return whether a peer has shown a valid quorum certificate, which proves that the network is not new
+   * @return whether a peer has shown a valid quorum certificate, which proves that the network is
+   *     not new
    */
   boolean inquire() {
     listenEarly(false); // Silence counts as an answer only once the transport has started.
@@ -314,7 +317,8 @@ public final class Startup {
   }
 
   /**
-   * Starts the transport with the startup loop as its handler, before the replica exists, unless that has been done.
+   * Starts the transport with the startup loop as its handler, before the replica exists, unless
+   * that has been done.
    *
    * @param mayGoOn whether startup may continue before the transport has connected
    */
@@ -373,7 +377,8 @@ public final class Startup {
   }
 
   /**
-   * Returns the check for the payload in a snapshot. With dispersed payloads, a snapshot must contain none.
+   * Returns the check for the payload in a snapshot. With dispersed payloads, a snapshot must
+   * contain none.
    */
   private PayloadCheck payloads() {
     return components.custody().isDispersed()
@@ -437,7 +442,9 @@ public final class Startup {
   }
 
   /**
-   * Directs all further frames to the running node's handler, starting the transport if necessary. A node that has a chain does not wait for the transport to reach its server, unless the node is a quorum by itself: only the server can detect that another process uses the same key.
+   * Directs all further frames to the running node's handler, starting the transport if necessary.
+   * A node that has a chain does not wait for the transport to reach its server, unless the node is
+   * a quorum by itself: only the server can detect that another process uses the same key.
    */
   public void listen(InboundHandler frames) {
     boolean isAlone =

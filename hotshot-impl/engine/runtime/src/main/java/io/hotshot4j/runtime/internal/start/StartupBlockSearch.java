@@ -19,7 +19,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Fetches from other members, before the replica exists, the block at which the replica resumes. That is either an unreadable last decided block, or the block at the height of the application's database.
+ * Fetches from other members, before the replica exists, the block at which the replica resumes.
+ * That is either an unreadable last decided block, or the block at the height of the application's
+ * database.
  */
 final class StartupBlockSearch implements StartupLoop.Task {
   private static final String FAILED = "Cannot fetch the block to resume from";
@@ -33,9 +35,7 @@ final class StartupBlockSearch implements StartupLoop.Task {
   /** Completes when the members seem to have pruned the block. */
   private final CompletableFuture<Void> pruned = new CompletableFuture<>();
 
-  /**
-   * Completes with empty when all other members have reported that they have pruned the block.
-   */
+  /** Completes with empty when all other members have reported that they have pruned the block. */
   private final CompletableFuture<Optional<BlockLog.Decided>> prunedByAll =
       new CompletableFuture<>();
 
@@ -59,7 +59,8 @@ final class StartupBlockSearch implements StartupLoop.Task {
   }
 
   /**
-   * Waits until the members seem to have pruned the block (returns true) or the search has ended (returns false).
+   * Waits until the members seem to have pruned the block (returns true) or the search has ended
+   * (returns false).
    */
   boolean awaitPruned(StartupLoop loop) {
     loop.await(CompletableFuture.anyOf(ended, pruned), FAILED);

@@ -20,7 +20,8 @@ import java.util.concurrent.CompletableFuture;
 public record StartupCheck(NodeContext node, BlockLog log) {
 
   /**
-   * Checks the application's state commitment against the stored chain, and returns the configuration for checking later blocks for divergence.
+   * Checks the application's state commitment against the stored chain, and returns the
+   * configuration for checking later blocks for divergence.
    *
    * @param applied the height at which the application resumes
    * @throws DivergenceException if the application reports the commitment to another state
@@ -62,7 +63,9 @@ public record StartupCheck(NodeContext node, BlockLog log) {
   }
 
   /**
-   * Compares the application's reported state commitment with the chain's, and returns where the application resumes. Returns empty if there is nothing to compare with, and throws if they differ.
+   * Compares the application's reported state commitment with the chain's, and returns where the
+   * application resumes. Returns empty if there is nothing to compare with, and throws if they
+   * differ.
    */
   private Optional<Resumption> verify(BlockHeight applied, Hash reported) {
     // A4 allows a state that includes the next block.

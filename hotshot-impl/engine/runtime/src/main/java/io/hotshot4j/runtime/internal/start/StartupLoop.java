@@ -17,7 +17,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives frames and runs the startup tasks that need peers before the replica exists. It answers snapshot requests at once with "no snapshot", because in a new network all members ask each other. Frames that no task keeps are dropped until the running node takes over.
+ * Receives frames and runs the startup tasks that need peers before the replica exists. It answers
+ * snapshot requests at once with "no snapshot", because in a new network all members ask each
+ * other. Frames that no task keeps are dropped until the running node takes over.
  */
 final class StartupLoop implements InboundHandler {
   /** A step of the start that exchanges frames with peers. */
@@ -31,9 +33,7 @@ final class StartupLoop implements InboundHandler {
     }
   }
 
-  /**
-   * An upper bound on the length of a snapshot request's frame.
-   */
+  /** An upper bound on the length of a snapshot request's frame. */
   private static final int MAX_REQUEST_BYTES = 128;
 
   private final NodeContext node;
@@ -98,7 +98,8 @@ final class StartupLoop implements InboundHandler {
   }
 
   /**
-   * Ends the startup loop, and passes all further frames and peer changes to the running node's handler.
+   * Ends the startup loop, and passes all further frames and peer changes to the running node's
+   * handler.
    */
   void open(InboundHandler frames) {
     inside = frames;

@@ -9,7 +9,8 @@ import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 
 /**
- * Recovers the ends of past epochs from the stored decided blocks. That is needed if the storage does not keep epoch ends separately, or was populated without them.
+ * Recovers the ends of past epochs from the stored decided blocks. That is needed if the storage
+ * does not keep epoch ends separately, or was populated without them.
  */
 record StoredEnds(EpochTable epochs, BlockLog log) {
 

@@ -16,11 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the transport and waits until it has started, which may require connecting to a server. Runs on the thread that starts the node.
+ * Starts the transport and waits until it has started, which may require connecting to a server.
+ * Runs on the thread that starts the node.
  */
 final class TransportStart {
   /**
-   * How long {@link #awaitBriefly} waits for the transport. It is long enough for a server to refuse the node, so that wrong credentials fail the start.
+   * How long {@link #awaitBriefly} waits for the transport. It is long enough for a server to
+   * refuse the node, so that wrong credentials fail the start.
    */
   private static final long GRACE_NANOS = 2_000_000_000L;
 
@@ -110,7 +112,8 @@ final class TransportStart {
   }
 
   /**
-   * Records and reports the transport's current connection problem, or that there is none. Thread-safe.
+   * Records and reports the transport's current connection problem, or that there is none.
+   * Thread-safe.
    */
   private void onProblem(Optional<String> now) {
     node.net().connection().onProblem(now);

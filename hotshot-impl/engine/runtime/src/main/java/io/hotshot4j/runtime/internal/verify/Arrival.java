@@ -8,15 +8,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work for the replica thread that results from a received frame or a built block: an input for the replica, or a task to run.
+ * Work for the replica thread that results from a received frame or a built block: an input for the
+ * replica, or a task to run.
  */
 public final class Arrival {
   private final @Nullable Input input;
   private final Supplier<List<Input>> keep;
 
-  /**
-   * The epoch for which the input was verified, or null if it is valid in any epoch.
-   */
+  /** The epoch for which the input was verified, or null if it is valid in any epoch. */
   private @Nullable Epoch epoch;
 
   /**
@@ -30,9 +29,7 @@ public final class Arrival {
     this.keep = keep;
   }
 
-  /**
-   * Creates an input that comes with no payloads or shares to store.
-   */
+  /** Creates an input that comes with no payloads or shares to store. */
   public Arrival(Input input) {
     this(input, List::of);
   }
@@ -61,7 +58,8 @@ public final class Arrival {
   }
 
   /**
-   * Returns whether this is a task: there is no input for the replica, only the {@link #keep} action to run.
+   * Returns whether this is a task: there is no input for the replica, only the {@link #keep}
+   * action to run.
    */
   public boolean isTask() {
     return input == null;

@@ -15,7 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks payloads against their headers, and caches the decoded payloads of the message being verified, so that none is decoded or hashed twice. Each verification lane has its own instance.
+ * Checks payloads against their headers, and caches the decoded payloads of the message being
+ * verified, so that none is decoded or hashed twice. Each verification lane has its own instance.
  */
 public final class CommitmentCheck implements PayloadCheck {
   private final Application application;
@@ -31,9 +32,7 @@ public final class CommitmentCheck implements PayloadCheck {
     this.custody = custody;
   }
 
-  /**
-   * Returns a payload check that caches nothing between calls.
-   */
+  /** Returns a payload check that caches nothing between calls. */
   public static PayloadCheck of(Application application, Genesis genesis, Custody custody) {
     Hash empty = application.commit(Payload.EMPTY);
     return (header, encoded) ->
@@ -74,9 +73,7 @@ public final class CommitmentCheck implements PayloadCheck {
     }
   }
 
-  /**
-   * Returns the decoded payload for a header, if one has matched since the last {@link #reset}.
-   */
+  /** Returns the decoded payload for a header, if one has matched since the last {@link #reset}. */
   Optional<Payload> payload(BlockHeader header) {
     return Optional.ofNullable(checked.get(header.payloadCommitment()));
   }

@@ -11,12 +11,14 @@ public interface EpochSink {
   default void onEpochSeen(PeerId from, Epoch epoch) {}
 
   /**
-   * Called when a peer has sent a message about the boundary between epochs. Runs on the replica thread.
+   * Called when a peer has sent a message about the boundary between epochs. Runs on the replica
+   * thread.
    */
   default void onEpochMessage(PeerId from, EpochMessage message) {}
 
   /**
-   * Called when a peer has asked for the reports it needs to rejoin. The replica also receives the request. May be called on any thread.
+   * Called when a peer has asked for the reports it needs to rejoin. The replica also receives the
+   * request. May be called on any thread.
    */
   default void onReportRequest(PeerId from) {}
 }

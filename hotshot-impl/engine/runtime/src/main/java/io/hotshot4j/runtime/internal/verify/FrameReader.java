@@ -92,7 +92,8 @@ public final class FrameReader {
       EpochSink boundary) {}
 
   /**
-   * Creates a reader for one lane. {@code behind} returns up to the given number of frames that wait behind the current one.
+   * Creates a reader for one lane. {@code behind} returns up to the given number of frames that
+   * wait behind the current one.
    */
   public FrameReader(Shared shared, IntFunction<List<Bytes>> behind) {
     this.shared = shared;
@@ -145,7 +146,9 @@ public final class FrameReader {
   }
 
   /**
-   * Throws if the end of the latest known epoch in this message has an invalid certificate. Epoch ends are fully verified on the replica thread, and this early check keeps forged ones from occupying it.
+   * Throws if the end of the latest known epoch in this message has an invalid certificate. Epoch
+   * ends are fully verified on the replica thread, and this early check keeps forged ones from
+   * occupying it.
    */
   private void requireCertified(EpochMessage.Ends ends) throws DecodeException {
     EpochParts latest = shared.epochs().parts(shared.epochs().latest());
@@ -224,7 +227,8 @@ public final class FrameReader {
   }
 
   /**
-   * Verifies a block response from a past epoch and passes it to the payload retrieval, which may need it. The replica does not receive it.
+   * Verifies a block response from a past epoch and passes it to the payload retrieval, which may
+   * need it. The replica does not receive it.
    */
   private void readOld(PeerId from, Message answer, EpochParts past) {
     if (answer instanceof BlockResponse) {
@@ -234,7 +238,9 @@ public final class FrameReader {
   }
 
   /**
-   * Returns the input that reports a message of a past view to the replica. A proposal from that view's leader also counts as a heartbeat, because it shows that the leader is alive, however late it is.
+   * Returns the input that reports a message of a past view to the replica. A proposal from that
+   * view's leader also counts as a heartbeat, because it shows that the leader is alive, however
+   * late it is.
    */
   private Arrival stale(PeerId from, ViewMessage message) {
     Input stale = new Input.Stale(from, message.view());
@@ -288,7 +294,8 @@ public final class FrameReader {
   }
 
   /**
-   * Returns whether a response carries the epoch's root certificate in place of its parent's certificate. Such a response serves only to retrieve a dispersed payload.
+   * Returns whether a response carries the epoch's root certificate in place of its parent's
+   * certificate. Such a response serves only to retrieve a dispersed payload.
    */
   private boolean isForRetrievalOnly(BlockResponse response) {
     Leaf leaf = response.block().leaf();

@@ -7,16 +7,15 @@ import io.hotshot4j.transport.PeerId;
 import java.util.function.Consumer;
 
 /**
- * Verifies incoming frames on the replica thread itself. This avoids a hand-off between threads, and is fastest on few cores.
+ * Verifies incoming frames on the replica thread itself. This avoids a hand-off between threads,
+ * and is fastest on few cores.
  */
 public final class InlineArrivals implements Arrivals {
   private final MessageInbox inbox;
   private final FrameReader reader;
   private final Runnable wake;
 
-  /**
-   * Creates the verifier for an inbox. {@code wake} wakes the replica's loop.
-   */
+  /** Creates the verifier for an inbox. {@code wake} wakes the replica's loop. */
   public InlineArrivals(MessageInbox inbox, FrameReader.Shared shared, Runnable wake) {
     this.inbox = inbox;
     this.reader = new FrameReader(shared, inbox::peek);

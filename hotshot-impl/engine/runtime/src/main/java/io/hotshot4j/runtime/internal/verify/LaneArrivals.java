@@ -14,12 +14,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Verifies incoming frames on several lanes (threads). A peer always has the same lane, so its messages stay in order. A frame counts against its inbox's limit until the replica has seen it, so the verified messages are bounded too.
+ * Verifies incoming frames on several lanes (threads). A peer always has the same lane, so its
+ * messages stay in order. A frame counts against its inbox's limit until the replica has seen it,
+ * so the verified messages are bounded too.
  */
 public final class LaneArrivals implements Arrivals {
-  /**
-   * The interval at which a lane checks whether the switch to the next epoch has finished.
-   */
+  /** The interval at which a lane checks whether the switch to the next epoch has finished. */
   private static final long SWITCH_NANOS = 1_000_000L;
 
   private record Done(VerifyLane lane, Frame frame, Arrival arrival) {}

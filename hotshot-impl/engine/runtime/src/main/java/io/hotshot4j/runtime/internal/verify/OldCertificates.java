@@ -47,9 +47,7 @@ final class OldCertificates {
   private final TreeMap<View, Hash> certified = new TreeMap<>();
   private final TreeMap<View, TimedOutView> timedOut = new TreeMap<>();
 
-  /**
-   * Returns the message without its obsolete certificates, or empty if nothing useful remains.
-   */
+  /** Returns the message without its obsolete certificates, or empty if nothing useful remains. */
   Optional<Message> leaveOut(Message message, ReplicaProgress progress) {
     if (message instanceof Certificates pair) {
       Optional<TimeoutCertificate> tc = notOld(pair.highTc(), pair.highQc(), progress);
@@ -74,7 +72,8 @@ final class OldCertificates {
   }
 
   /**
-   * Returns a proposal without its obsolete certificates, or empty if nothing useful remains. The certificates that justify it, of its parent and of the previous view, are always kept.
+   * Returns a proposal without its obsolete certificates, or empty if nothing useful remains. The
+   * certificates that justify it, of its parent and of the previous view, are always kept.
    */
   private Optional<Message> leaveOut(Proposal proposal, ReplicaProgress progress) {
     QuorumCertificate justify = proposal.justify();
@@ -130,7 +129,9 @@ final class OldCertificates {
   }
 
   /**
-   * Returns the timeout certificate unless it is obsolete. {@code beside} is the quorum certificate that stays in the same message, so an equivalent one inside the timeout certificate is nothing new.
+   * Returns the timeout certificate unless it is obsolete. {@code beside} is the quorum certificate
+   * that stays in the same message, so an equivalent one inside the timeout certificate is nothing
+   * new.
    */
   private Optional<TimeoutCertificate> notOld(
       Optional<TimeoutCertificate> tc, QuorumCertificate beside, ReplicaProgress progress) {

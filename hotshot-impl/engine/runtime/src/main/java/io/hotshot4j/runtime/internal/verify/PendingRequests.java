@@ -20,7 +20,8 @@ public final class PendingRequests {
   private static final int CAPACITY = 256;
 
   /**
-   * A request to one peer for one block. Requests are tracked per peer, so that one peer's answer without the payload does not exclude the others' answers.
+   * A request to one peer for one block. Requests are tracked per peer, so that one peer's answer
+   * without the payload does not exclude the others' answers.
    */
   private record Asked(PeerId peer, Hash leaf) {}
 
@@ -51,7 +52,8 @@ public final class PendingRequests {
   }
 
   /**
-   * Returns whether a message may be processed: a block response or a report must match an outstanding request, and any other message is admitted.
+   * Returns whether a message may be processed: a block response or a report must match an
+   * outstanding request, and any other message is admitted.
    */
   synchronized boolean admits(PeerId from, Message message) {
     if (message instanceof BlockResponse response) {

@@ -15,20 +15,15 @@ import java.util.Optional;
 
 /** Classifies a message by whether it is worth verifying, given the replica's progress. */
 enum Triage {
-  /**
-   * The message may affect the replica, and must be verified.
-   */
+  /** The message may affect the replica, and must be verified. */
   VERIFY,
-  /**
-   * The message belongs to a view that is over, and carries no new certificate.
-   */
+  /** The message belongs to a view that is over, and carries no new certificate. */
   STALE,
-  /**
-   * The message is too far ahead to be kept, and carries no new certificate.
-   */
+  /** The message is too far ahead to be kept, and carries no new certificate. */
   TOO_FAR,
   /**
-   * The message is a commit vote that arrives too late to count. Unlike a stale message, it does not show that its sender is behind.
+   * The message is a commit vote that arrives too late to count. Unlike a stale message, it does
+   * not show that its sender is behind.
    */
   SURPLUS;
 
@@ -77,7 +72,10 @@ enum Triage {
   }
 
   /**
-   * Returns whether a timeout for a past view must still be verified. In a large committee only a few members receive it, and each of them must answer. A timeout with a much older certificate is excluded: that certificate is not cached, so anyone could make this node verify it repeatedly.
+   * Returns whether a timeout for a past view must still be verified. In a large committee only a
+   * few members receive it, and each of them must answer. A timeout with a much older certificate
+   * is excluded: that certificate is not cached, so anyone could make this node verify it
+   * repeatedly.
    */
   private static boolean isForCollector(
       Timeout timeout, ReplicaProgress progress, Committee committee) {
@@ -87,7 +85,8 @@ enum Triage {
   }
 
   /**
-   * Returns whether the signer is a member that is in every quorum, which the replica follows into any later view. The signer's index is not verified yet.
+   * Returns whether the signer is a member that is in every quorum, which the replica follows into
+   * any later view. The signer's index is not verified yet.
    */
   private static boolean isFollowed(int signer, Committee committee) {
     return signer >= 0 && signer < committee.size() && committee.isInEveryQuorum(signer);

@@ -24,7 +24,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * Verifies a vote in one batch with the votes queued right behind it, and caches their results. Each frame is still read, and rejected if invalid, as if it had arrived alone. Not thread-safe.
+ * Verifies a vote in one batch with the votes queued right behind it, and caches their results.
+ * Each frame is still read, and rejected if invalid, as if it had arrived alone. Not thread-safe.
  */
 final class VoteBursts implements Verifier {
   private static final int MAX_VOTES = 8;
@@ -63,7 +64,9 @@ final class VoteBursts implements Verifier {
   }
 
   /**
-   * If the message, which is verified next, is a vote without a cached result, batch-verifies it with the votes queued behind it and caches the results. Votes and commit votes form separate batches.
+   * If the message, which is verified next, is a vote without a cached result, batch-verifies it
+   * with the votes queued behind it and caches the results. Votes and commit votes form separate
+   * batches.
    */
   void before(Message first) {
     Claim own = claim(first).orElse(null);

@@ -33,9 +33,7 @@ public final class EpochFrames {
 
   private EpochFrames() {}
 
-  /**
-   * Returns whether a frame's kind is that of an epoch message, without decoding the frame.
-   */
+  /** Returns whether a frame's kind is that of an epoch message, without decoding the frame. */
   public static boolean holdsOne(Bytes frame) {
     return frame.length() > 1 && frame.get(1) >= READY && frame.get(1) <= ENDS;
   }

@@ -18,7 +18,8 @@ import java.util.Optional;
 public sealed interface EpochMessage {
 
   /**
-   * Carries announcements that members are ready for the next epoch. It is sent by the member itself or relayed by a leader.
+   * Carries announcements that members are ready for the next epoch. It is sent by the member
+   * itself or relayed by a leader.
    *
    * @param next the epoch that they are ready for
    */
@@ -65,7 +66,9 @@ public sealed interface EpochMessage {
     }
 
     /**
-     * Returns the response to send if the sender's own state may be stale: {@code latest} becomes 0 if there are no pieces. Epoch ends can be verified on their own, but such a sender must not confirm that none exist.
+     * Returns the response to send if the sender's own state may be stale: {@code latest} becomes 0
+     * if there are no pieces. Epoch ends can be verified on their own, but such a sender must not
+     * confirm that none exist.
      */
     public Ends unconfirmed() {
       return pieces.isEmpty() ? new Ends(new Epoch(0), pieces) : this;
@@ -73,7 +76,8 @@ public sealed interface EpochMessage {
   }
 
   /**
-   * An epoch end, or a part of one that has many closing leaves. Parts go from the certificate downwards, so each can be verified when it arrives.
+   * An epoch end, or a part of one that has many closing leaves. Parts go from the certificate
+   * downwards, so each can be verified when it arrives.
    *
    * @param descending consecutive closing leaves, highest first
    * @param block the ending block, if it is the parent of the lowest leaf

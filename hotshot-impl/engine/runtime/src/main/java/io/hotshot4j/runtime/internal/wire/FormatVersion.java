@@ -3,9 +3,7 @@ package io.hotshot4j.runtime.internal.wire;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.DecodeException;
 
-/**
- * Reads the format version, which is the first byte of every frame and stored record.
- */
+/** Reads the format version, which is the first byte of every frame and stored record. */
 public final class FormatVersion {
   private FormatVersion() {}
 

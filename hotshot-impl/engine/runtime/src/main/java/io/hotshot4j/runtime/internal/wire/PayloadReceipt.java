@@ -39,7 +39,8 @@ public record PayloadReceipt(
     long until,
     Signature signature) {
   /**
-   * The kinds of receipts. A member answers with {@code RETAINED} or {@code FETCHING} only if the request has one of these two kinds.
+   * The kinds of receipts. A member answers with {@code RETAINED} or {@code FETCHING} only if the
+   * request has one of these two kinds.
    */
   public enum Kind {
     /** The blocks below {@code keptFrom} are pruned, or the member has never had them. */
@@ -60,7 +61,8 @@ public record PayloadReceipt(
   private static final Signature UNSIGNED = new Signature(Bytes.EMPTY);
 
   /**
-   * Returns a former member's unsigned request for a receipt for the blocks from height {@code from} on.
+   * Returns a former member's unsigned request for a receipt for the blocks from height {@code
+   * from} on.
    */
   public static PayloadReceipt request(PublicKey formerMember, Epoch ended, long from) {
     return new PayloadReceipt(formerMember, Kind.RETAINED, ended, from, from, from, UNSIGNED);
@@ -72,7 +74,8 @@ public record PayloadReceipt(
   }
 
   /**
-   * Returns the receipt or request that a readiness message for epoch 0 carries, or empty if it is malformed.
+   * Returns the receipt or request that a readiness message for epoch 0 carries, or empty if it is
+   * malformed.
    */
   public static Optional<PayloadReceipt> of(Ready message) {
     if (message.announcements().size() != 1) {
@@ -115,7 +118,8 @@ public record PayloadReceipt(
   }
 
   /**
-   * Returns the unsigned answer of a member that is still fetching the blocks below {@code lowest}. A request of kind {@code STORED} gets a receipt for an empty range instead.
+   * Returns the unsigned answer of a member that is still fetching the blocks below {@code lowest}.
+   * A request of kind {@code STORED} gets a receipt for an empty range instead.
    */
   public PayloadReceipt stillFetching(PublicKey member, long lowest) {
     return kind == Kind.STORED
@@ -133,9 +137,7 @@ public record PayloadReceipt(
     return Statement.ready(domain, NO_EPOCH, numbers(), kind.code);
   }
 
-  /**
-   * Returns the readiness message for epoch 0 that carries this receipt or request.
-   */
+  /** Returns the readiness message for epoch 0 that carries this receipt or request. */
   public Ready message() {
     return new Ready(NO_EPOCH, List.of(new Announcement(signer, numbers(), kind.code, signature)));
   }

@@ -31,7 +31,8 @@ public final class WireCodec {
   }
 
   /**
-   * Raises the frame limits to those of a larger committee; smaller limits are ignored. Must not be called concurrently.
+   * Raises the frame limits to those of a larger committee; smaller limits are ignored. Must not be
+   * called concurrently.
    */
   public void allow(WireLimits larger) {
     if (larger.frameBytes() > limits.frameBytes()) {
@@ -99,7 +100,8 @@ public final class WireCodec {
   }
 
   /**
-   * Rejects an envelope with more top-level fields than its kind allows. The fields are skipped, not parsed, so that a large number of them cannot consume memory.
+   * Rejects an envelope with more top-level fields than its kind allows. The fields are skipped,
+   * not parsed, so that a large number of them cannot consume memory.
    */
   private static void checkFieldCount(FrameKind kind, byte[] envelope)
       throws IOException, DecodeException {

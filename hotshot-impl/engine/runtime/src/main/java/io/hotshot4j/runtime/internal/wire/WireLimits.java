@@ -50,7 +50,8 @@ public record WireLimits(int payloadBytes, int controlBytes) {
   }
 
   /**
-   * Returns the size in bytes of a snapshot chunk. Each frame carries one chunk, and only the last may be shorter.
+   * Returns the size in bytes of a snapshot chunk. Each frame carries one chunk, and only the last
+   * may be shorter.
    */
   public int chunkBytes() {
     return Math.min(SnapshotResponse.MAX_CHUNK_BYTES, payloadBytes);

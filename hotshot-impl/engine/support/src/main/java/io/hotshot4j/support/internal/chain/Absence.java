@@ -7,7 +7,9 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.PublicKey;
 
 /**
- * Decides when a member that has not reached the others must refuse transactions. The others may have removed it from the committee, and accept a removed member's transactions for only 10 minutes.
+ * Decides when a member that has not reached the others must refuse transactions. The others may
+ * have removed it from the committee, and accept a removed member's transactions for only 10
+ * minutes.
  */
 public final class Absence {
   /** The message for clients. */
@@ -16,14 +18,17 @@ public final class Absence {
           + " replaced it; try again when it is ready, or submit to another member";
 
   /**
-   * The maximum age of the last decided block. A removal happens after that block, so at least 5 of the 10 minutes remain for handing transactions over to the members.
+   * The maximum age of the last decided block. A removal happens after that block, so at least 5 of
+   * the 10 minutes remain for handing transactions over to the members.
    */
   private static final long LONGEST_MILLIS = 300_000;
 
   private Absence() {}
 
   /**
-   * Returns whether this member has been out of contact so long that it may have been removed from the committee too long ago to hand over transactions. Always false for a member that is in every quorum, because it takes part in its own removal.
+   * Returns whether this member has been out of contact so long that it may have been removed from
+   * the committee too long ago to hand over transactions. Always false for a member that is in
+   * every quorum, because it takes part in its own removal.
    *
    * @param last the last decided block, or the genesis block
    */

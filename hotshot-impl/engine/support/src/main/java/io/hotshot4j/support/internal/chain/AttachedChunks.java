@@ -47,9 +47,7 @@ public interface AttachedChunks extends SnapshotChunks {
         };
   }
 
-  /**
-   * Returns the attachment of a snapshot's chunks, or empty bytes if they have none.
-   */
+  /** Returns the attachment of a snapshot's chunks, or empty bytes if they have none. */
   static Bytes of(SnapshotChunks chunks) {
     return chunks instanceof AttachedChunks attached ? attached.attachment() : Bytes.EMPTY;
   }

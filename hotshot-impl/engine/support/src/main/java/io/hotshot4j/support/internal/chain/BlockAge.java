@@ -4,13 +4,15 @@ import java.time.Duration;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Finds the oldest block within a retention age, by walking back from the newest block until the age is used up. A halt of the chain or a jump of its clocks counts as one minute.
+ * Finds the oldest block within a retention age, by walking back from the newest block until the
+ * age is used up. A halt of the chain or a jump of its clocks counts as one minute.
  */
 public final class BlockAge {
   private static final long GAP_MILLIS = 60_000;
 
   /**
-   * The number of intervals into which the age is divided to search for gaps in the timestamps. Each interval costs a few lookups.
+   * The number of intervals into which the age is divided to search for gaps in the timestamps.
+   * Each interval costs a few lookups.
    */
   private static final long PARTS = 1_000;
 
@@ -42,14 +44,17 @@ public final class BlockAge {
   }
 
   /**
-   * Estimates whether a block is within a retention age, given the number of blocks and the time since it. The estimate errs towards true, because a halt advances the timestamps but does not count towards the age.
+   * Estimates whether a block is within a retention age, given the number of blocks and the time
+   * since it. The estimate errs towards true, because a halt advances the timestamps but does not
+   * count towards the age.
    */
   public static boolean mayCover(Duration age, long blocksAbove, Duration timeAbove) {
     return blocksAbove <= MIN_HISTORY || timeAbove.dividedBy(2).compareTo(age) <= 0;
   }
 
   /**
-   * Walks back from {@code high} towards {@code low}, using up the remaining age, and returns the lowest height reached.
+   * Walks back from {@code high} towards {@code low}, using up the remaining age, and returns the
+   * lowest height reached.
    */
   private long back(long low, long high) {
     long span = Math.max(0, timestampMillis.applyAsLong(high) - timestampMillis.applyAsLong(low));

@@ -22,7 +22,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A base for wrappers of an application. It forwards every call, so that a default method of the interface cannot hide the wrapped application's override.
+ * A base for wrappers of an application. It forwards every call, so that a default method of the
+ * interface cannot hide the wrapped application's override.
  */
 public abstract class ForwardingApplication implements Application {
   private final Application inner;

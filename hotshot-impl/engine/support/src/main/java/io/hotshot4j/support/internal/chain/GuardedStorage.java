@@ -5,15 +5,16 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.ForwardingStorage;
 
 /**
- * A storage wrapper that forbids the engine to skip the log ahead to the application's database, because a node extension keeps state of its own, which would miss the skipped blocks. It also exposes the durable application, which the extension's wrapper may hide, so that the engine refuses to start before a snapshot could replace that database.
+ * A storage wrapper that forbids the engine to skip the log ahead to the application's database,
+ * because a node extension keeps state of its own, which would miss the skipped blocks. It also
+ * exposes the durable application, which the extension's wrapper may hide, so that the engine
+ * refuses to start before a snapshot could replace that database.
  */
 public final class GuardedStorage extends ForwardingStorage {
   private final DurableApplication application;
   private final String extension;
 
-  /**
-   * Wraps a storage, given the unwrapped application and the name of the extension.
-   */
+  /** Wraps a storage, given the unwrapped application and the name of the extension. */
   public GuardedStorage(
       ConsensusStorage storage, DurableApplication application, String extension) {
     super(storage);

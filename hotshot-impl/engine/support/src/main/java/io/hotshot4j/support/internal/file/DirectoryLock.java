@@ -93,7 +93,8 @@ public final class DirectoryLock implements Closeable {
   }
 
   /**
-   * Writes and syncs the guard file. On NTFS, this also makes earlier creations, renames and deletions durable.
+   * Writes and syncs the guard file. On NTFS, this also makes earlier creations, renames and
+   * deletions durable.
    */
   public void touch() throws IOException {
     guard.write(ByteBuffer.allocate(1), 0);
@@ -101,7 +102,8 @@ public final class DirectoryLock implements Closeable {
   }
 
   /**
-   * Deletes the lock's files. Use it only for a lock that is never needed again, because a second holder can then acquire it.
+   * Deletes the lock's files. Use it only for a lock that is never needed again, because a second
+   * holder can then acquire it.
    */
   void deleteFiles() throws IOException {
     Files.deleteIfExists(file);

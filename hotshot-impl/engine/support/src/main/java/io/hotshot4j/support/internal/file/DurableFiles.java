@@ -17,7 +17,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * File operations that survive a power loss once the call has returned. A crash before that leaves the old content or the new, never a part.
+ * File operations that survive a power loss once the call has returned. A crash before that leaves
+ * the old content or the new, never a part.
  */
 public final class DurableFiles {
   private DurableFiles() {}
@@ -84,7 +85,8 @@ public final class DurableFiles {
   }
 
   /**
-   * Moves a draft to its final name, or fails if that name is taken. A lock excludes other writers between the check and the move.
+   * Moves a draft to its final name, or fails if that name is taken. A lock excludes other writers
+   * between the check and the move.
    */
   static void moveUnlessTaken(Path draft, Path file) throws IOException {
     DirectoryLock lock =

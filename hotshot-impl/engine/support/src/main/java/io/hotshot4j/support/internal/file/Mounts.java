@@ -21,7 +21,8 @@ public record Mounts(Path configured, Path mounted) {
       new Mounts(Path.of("/etc/fstab"), Path.of("/proc/self/mounts"));
 
   /**
-   * Throws if a directory lies under a mount point that is configured but not mounted. Does nothing on a system without these tables.
+   * Throws if a directory lies under a mount point that is configured but not mounted. Does nothing
+   * on a system without these tables.
    */
   public void requireMounted(Path directory) throws IOException {
     List<Path> present = mountPoints(mounted);
@@ -40,9 +41,7 @@ public record Mounts(Path configured, Path mounted) {
     }
   }
 
-  /**
-   * Returns an error message if a dangling link or a regular file blocks a path, else empty.
-   */
+  /** Returns an error message if a dangling link or a regular file blocks a path, else empty. */
   public static Optional<String> obstacle(Path path) {
     for (Path part = path; part != null; part = part.getParent()) {
       if (Files.isSymbolicLink(part) && !Files.exists(part)) {

@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Installs, with npm, the packages of the {@code package-lock.json} resource next to {@code owner} into a directory.
+ * Installs, with npm, the packages of the {@code package-lock.json} resource next to {@code owner}
+ * into a directory.
  */
 public record NpmPackages(Path directory, Path npm, Class<?> owner) {
   private static final String LOCK = "package-lock.json";

@@ -33,15 +33,14 @@ public record OpenFiles(int limit) {
   }
 
   /**
-   * Returns the maximum number of connections of one HTTP or CDN server. A program has at most two such servers.
+   * Returns the maximum number of connections of one HTTP or CDN server. A program has at most two
+   * such servers.
    */
   public int forServer() {
     return share(45);
   }
 
-  /**
-   * Returns the maximum number of connections that have not finished their handshake.
-   */
+  /** Returns the maximum number of connections that have not finished their handshake. */
   public int forHandshakes() {
     return share(10);
   }

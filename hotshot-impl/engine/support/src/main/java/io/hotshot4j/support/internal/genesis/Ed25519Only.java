@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Checks that a network uses Ed25519 keys, for features whose formats or contracts support no others.
+ * Checks that a network uses Ed25519 keys, for features whose formats or contracts support no
+ * others.
  */
 public final class Ed25519Only {
   private static final int KEY_BYTES = 32;
@@ -25,9 +26,7 @@ public final class Ed25519Only {
                     .formatted(feature, key));
   }
 
-  /**
-   * Throws the exception made by {@code failure} if a member's key is not an Ed25519 key.
-   */
+  /** Throws the exception made by {@code failure} if a member's key is not an Ed25519 key. */
   public static void require(
       String feature, Genesis genesis, Function<String, RuntimeException> failure) {
     Optional<String> objection = objection(feature, genesis);

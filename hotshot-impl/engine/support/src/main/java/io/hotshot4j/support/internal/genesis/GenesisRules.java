@@ -5,7 +5,9 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Genesis;
 
 /**
- * The state rules version and the machine version with which a state machine starts. They are appended to the genesis's application data, so the genesis hash covers them. Rules version 1 appends nothing.
+ * The state rules version and the machine version with which a state machine starts. They are
+ * appended to the genesis's application data, so the genesis hash covers them. Rules version 1
+ * appends nothing.
  *
  * @param machineVersion from state rules version 3 on, it may be {@link #UNNAMED}
  */
@@ -25,7 +27,8 @@ public record GenesisRules(int rules, int machineVersion) {
   private static final int LENGTH = TAG.length() + Long.BYTES;
 
   /**
-   * Returns the rules and machine version that a genesis specifies. They may be those of a later release.
+   * Returns the rules and machine version that a genesis specifies. They may be those of a later
+   * release.
    */
   public static GenesisRules of(Genesis genesis) {
     Bytes data = genesis.application();

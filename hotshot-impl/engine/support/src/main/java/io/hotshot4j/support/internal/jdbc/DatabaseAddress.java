@@ -9,13 +9,9 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/**
- * The address and credentials of a PostgreSQL database. {@code toString} reveals no secrets.
- */
+/** The address and credentials of a PostgreSQL database. {@code toString} reveals no secrets. */
 public final class DatabaseAddress {
-  /**
-   * The timeout in seconds for connecting to each host, and for each step of the handshake.
-   */
+  /** The timeout in seconds for connecting to each host, and for each step of the handshake. */
   public static final int CONNECT_SECONDS = 5;
 
   private static final int MAX_SECONDS = Integer.MAX_VALUE / 1000;
@@ -73,9 +69,7 @@ public final class DatabaseAddress {
     return 1000 * silenceSeconds;
   }
 
-  /**
-   * Returns the role to connect as: the URL's user, or else the operating system's user.
-   */
+  /** Returns the role to connect as: the URL's user, or else the operating system's user. */
   public String user() {
     return parameter(url, "user").orElse(System.getProperty("user.name"));
   }
@@ -98,7 +92,8 @@ public final class DatabaseAddress {
   }
 
   /**
-   * Remembers the first schema that the server chose for this address and always returns that one, so that a later change of its search_path does not move a running node to other tables.
+   * Remembers the first schema that the server chose for this address and always returns that one,
+   * so that a later change of its search_path does not move a running node to other tables.
    */
   public synchronized Optional<String> pin(Optional<String> chosen) {
     pinned = pinned.or(() -> chosen);
@@ -121,9 +116,7 @@ public final class DatabaseAddress {
     return url.substring(0, url.indexOf('?'));
   }
 
-  /**
-   * Returns the URL with only its host, database and schema.
-   */
+  /** Returns the URL with only its host, database and schema. */
   @Override
   public String toString() {
     return place() + schema().map(name -> "?currentSchema=" + name).orElse("");

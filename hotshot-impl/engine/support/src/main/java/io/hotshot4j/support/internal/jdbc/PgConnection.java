@@ -11,7 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Gives access to the PostgreSQL driver's physical connection beneath any pool. It uses reflection because the driver is optional.
+ * Gives access to the PostgreSQL driver's physical connection beneath any pool. It uses reflection
+ * because the driver is optional.
  */
 public final class PgConnection {
   private static final String INTERFACE = "org.postgresql.PGConnection";
@@ -22,13 +23,12 @@ public final class PgConnection {
   public static final class Finder {
     private final Map<Class<?>, Optional<Api>> known = new ConcurrentHashMap<>();
 
-    /**
-     * Creates a finder for the connections of one data source.
-     */
+    /** Creates a finder for the connections of one data source. */
     public Finder() {}
 
     /**
-     * Returns the PostgreSQL connection beneath a JDBC connection, or empty if the driver is another one or a wrapper hides it.
+     * Returns the PostgreSQL connection beneath a JDBC connection, or empty if the driver is
+     * another one or a wrapper hides it.
      */
     public Optional<PgConnection> find(Connection connection) throws SQLException {
       if (!known.containsKey(connection.getClass())) {
@@ -76,9 +76,7 @@ public final class PgConnection {
     return Optional.empty();
   }
 
-  /**
-   * Returns an object that identifies the physical connection, however often a pool lends it.
-   */
+  /** Returns an object that identifies the physical connection, however often a pool lends it. */
   public Object identity() {
     return physical;
   }
@@ -89,14 +87,16 @@ public final class PgConnection {
   }
 
   /**
-   * Returns the number of executions after which the driver prepares a statement on the server; 0 for never.
+   * Returns the number of executions after which the driver prepares a statement on the server; 0
+   * for never.
    */
   public int prepareThreshold() throws SQLException {
     return number(api.getThreshold());
   }
 
   /**
-   * Sets the number of executions after which the driver prepares a statement on the server. It applies to statements created afterwards, and to commits.
+   * Sets the number of executions after which the driver prepares a statement on the server. It
+   * applies to statements created afterwards, and to commits.
    */
   public void setPrepareThreshold(int runs) throws SQLException {
     try {

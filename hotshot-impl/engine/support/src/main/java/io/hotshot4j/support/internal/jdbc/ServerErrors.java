@@ -8,18 +8,14 @@ public final class ServerErrors {
   /** The SQLSTATE of a write to a read-only server. */
   public static final String READ_ONLY = "25006";
 
-  /**
-   * This library's own SQLSTATE for a pooler that does not pass on the schema of the URL.
-   */
+  /** This library's own SQLSTATE for a pooler that does not pass on the schema of the URL. */
   public static final String NO_SEARCH_PATH = "HS001";
 
   private static final String NO_OPTIONS = "HS002";
   private static final String NO_TRANSACTIONS = "HS003";
   private static final String NO_POOL = "HS004";
 
-  /**
-   * This library's own SQLSTATE for a connection that cannot be secured as the URL demands.
-   */
+  /** This library's own SQLSTATE for a connection that cannot be secured as the URL demands. */
   public static final String NO_TLS = "HS005";
 
   /** Part of the driver's message, in any language, if none of several hosts is a primary. */
@@ -74,7 +70,8 @@ public final class ServerErrors {
   }
 
   /**
-   * Returns the innermost SQLException in a chain of causes. A pool reports only that it has no connection; the cause has the reason.
+   * Returns the innermost SQLException in a chain of causes. A pool reports only that it has no
+   * connection; the cause has the reason.
    */
   public static SQLException origin(SQLException failure) {
     SQLException origin = failure;

@@ -20,7 +20,9 @@ public record ServerSession(boolean isPooled, String searchPath, Optional<String
           + " pg_backend_pid(), current_setting('search_path'), quote_ident(current_schema())";
 
   /**
-   * Checks that a connection's server accepts writes, and returns the session's properties. Behind a pooler, it also disables named prepared statements, because another client's statement may have the same name.
+   * Checks that a connection's server accepts writes, and returns the session's properties. Behind
+   * a pooler, it also disables named prepared statements, because another client's statement may
+   * have the same name.
    *
    * @throws SQLException also if the server is read-only, since its data may then be out of date
    */
@@ -47,7 +49,8 @@ public record ServerSession(boolean isPooled, String searchPath, Optional<String
   }
 
   /**
-   * Returns whether a pooler has dropped the URL's currentSchema, so that the session uses a schema other than {@code wanted}.
+   * Returns whether a pooler has dropped the URL's currentSchema, so that the session uses a schema
+   * other than {@code wanted}.
    */
   public boolean ignores(String wanted) {
     return isPooled && !wanted.equals(searchPath) && !schema.equals(Optional.of(wanted));

@@ -18,17 +18,17 @@ import javax.net.SocketFactory;
  */
 public final class TimedSockets extends SocketFactory {
   /**
-   * The size of the chunks in which data is written. The timeout applies to each chunk, so a slow link is not mistaken for a dead one.
+   * The size of the chunks in which data is written. The timeout applies to each chunk, so a slow
+   * link is not mistaken for a dead one.
    */
   private static final int CHUNK_BYTES = 64 * 1024;
 
-  /**
-   * Creates the factory. The driver calls this by reflection.
-   */
+  /** Creates the factory. The driver calls this by reflection. */
   public TimedSockets() {}
 
   /**
-   * Returns whether the driver can load this class by name. It cannot from an unrelated class loader, such as an application server's.
+   * Returns whether the driver can load this class by name. It cannot from an unrelated class
+   * loader, such as an application server's.
    */
   static boolean areVisibleTo(Driver driver) {
     Class<?> own = TimedSockets.class;
@@ -68,7 +68,8 @@ public final class TimedSockets extends SocketFactory {
   }
 
   /**
-   * Returns the exception for a request for a connected socket. The driver makes none: it connects its sockets itself, with a timeout.
+   * Returns the exception for a request for a connected socket. The driver makes none: it connects
+   * its sockets itself, with a timeout.
    */
   private static SocketException connected() {
     return new SocketException("only unconnected sockets are supported");

@@ -26,12 +26,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Watchdog {
   /**
-   * The maximum number of concurrent connection attempts. An attempt that timed out keeps its thread and socket until the driver returns.
+   * The maximum number of concurrent connection attempts. An attempt that timed out keeps its
+   * thread and socket until the driver returns.
    */
   private static final int MAX_OPENING = 64;
 
   /**
-   * The timer for all timeouts. It is static because the driver creates {@link TimedSockets} by name. Its thread ends when idle.
+   * The timer for all timeouts. It is static because the driver creates {@link TimedSockets} by
+   * name. Its thread ends when idle.
    */
   private static final ScheduledThreadPoolExecutor TIMER =
       new ScheduledThreadPoolExecutor(1, DaemonThreads.named("hotshot-database-timeouts"));
@@ -45,16 +47,12 @@ public final class Watchdog {
   private final int millis;
   private final Semaphore opening = new Semaphore(MAX_OPENING);
 
-  /**
-   * Creates a watchdog with this timeout for opening a connection and for each statement.
-   */
+  /** Creates a watchdog with this timeout for opening a connection and for each statement. */
   public Watchdog(int millis) {
     this.millis = millis;
   }
 
-  /**
-   * Returns the timeout in milliseconds for opening a connection and for each statement.
-   */
+  /** Returns the timeout in milliseconds for opening a connection and for each statement. */
   public int millis() {
     return millis;
   }

@@ -61,9 +61,7 @@ public final class Json {
     return new Json(name, plain, text -> text);
   }
 
-  /**
-   * Parses a document. Error messages refer to it by {@code name}.
-   */
+  /** Parses a document. Error messages refer to it by {@code name}. */
   public static Json parse(String name, byte[] document) throws JsonException {
     return parse(name, document, key -> true);
   }
@@ -151,9 +149,7 @@ public final class Json {
     return new IllegalArgumentException(place + " is not JSON: " + cause);
   }
 
-  /**
-   * Builds maps, lists and scalars from a parser, and limits their number to bound memory use.
-   */
+  /** Builds maps, lists and scalars from a parser, and limits their number to bound memory use. */
   private static final class Reader {
     private final JsonParser parser;
     private int valuesLeft;
@@ -178,7 +174,8 @@ public final class Json {
     }
 
     /**
-     * Reads a fractional number as an exact decimal, so that an error message or a proxy repeats the value that was written.
+     * Reads a fractional number as an exact decimal, so that an error message or a proxy repeats
+     * the value that was written.
      */
     private Object decimal() throws IOException {
       try {
@@ -294,7 +291,8 @@ public final class Json {
   }
 
   /**
-   * Returns a field of this object like {@link #field}, but error messages keep using this value's name.
+   * Returns a field of this object like {@link #field}, but error messages keep using this value's
+   * name.
    */
   public Json unwrap(String key) throws JsonException {
     return new Json(name, object().get(key), hide);
@@ -379,9 +377,7 @@ public final class Json {
     throw expected("hexadecimal bytes");
   }
 
-  /**
-   * Returns this hexadecimal string as bytes, which must number exactly {@code length}.
-   */
+  /** Returns this hexadecimal string as bytes, which must number exactly {@code length}. */
   public Bytes bytes(int length) throws JsonException {
     Bytes bytes = bytes();
     if (bytes.length() == length) {
@@ -405,7 +401,8 @@ public final class Json {
   }
 
   /**
-   * Returns a copy that passes values through a filter before quoting them in error messages, for example to hide secrets. Its fields and items inherit the filter.
+   * Returns a copy that passes values through a filter before quoting them in error messages, for
+   * example to hide secrets. Its fields and items inherit the filter.
    */
   public Json hiding(UnaryOperator<String> filter) {
     return new Json(name, value, filter);

@@ -7,7 +7,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the fields of a JSON object from a hand-edited file. An invalid field causes an {@link IllegalArgumentException} that names it and the allowed values.
+ * Reads the fields of a JSON object from a hand-edited file. An invalid field causes an {@link
+ * IllegalArgumentException} that names it and the allowed values.
  */
 public final class JsonObject {
   private static final int MAX_QUOTED = 200;
@@ -24,9 +25,7 @@ public final class JsonObject {
     this.name = name;
   }
 
-  /**
-   * Throws if the object has a field that is not in {@code known}.
-   */
+  /** Throws if the object has a field that is not in {@code known}. */
   public void allowOnly(Set<String> known) {
     for (Object field : fields.keySet()) {
       if (!known.contains(field)) {
@@ -93,9 +92,7 @@ public final class JsonObject {
         : value instanceof Map ? "an object" : shorten("" + value);
   }
 
-  /**
-   * Truncates a text to 200 characters and an ellipsis, for quoting in an error message.
-   */
+  /** Truncates a text to 200 characters and an ellipsis, for quoting in an error message. */
   public static String shorten(String text) {
     return text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "...";
   }

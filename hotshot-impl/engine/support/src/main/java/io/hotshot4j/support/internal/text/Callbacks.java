@@ -6,7 +6,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tags an exception with the application method that threw it, without changing the exception's type.
+ * Tags an exception with the application method that threw it, without changing the exception's
+ * type.
  */
 public final class Callbacks {
   private Callbacks() {}
@@ -20,7 +21,8 @@ public final class Callbacks {
   }
 
   /**
-   * Tags a failure with the application method that threw it, unless it is already tagged, and returns the failure.
+   * Tags a failure with the application method that threw it, unless it is already tagged, and
+   * returns the failure.
    */
   public static <T extends Throwable> T blame(String method, T failure) {
     if (origin(failure).isEmpty()) {
@@ -30,7 +32,8 @@ public final class Callbacks {
   }
 
   /**
-   * Calls an application method, rejects a null result, and tags any exception with the method's name.
+   * Calls an application method, rejects a null result, and tags any exception with the method's
+   * name.
    */
   public static <T> T call(String method, Supplier<? extends @Nullable T> call) {
     try {
@@ -50,7 +53,8 @@ public final class Callbacks {
   }
 
   /**
-   * Returns a message suffix that names the application method that threw a failure, or an empty string if it is not tagged.
+   * Returns a message suffix that names the application method that threw a failure, or an empty
+   * string if it is not tagged.
    */
   static String origin(Throwable failure) {
     return Stream.of(failure.getSuppressed())

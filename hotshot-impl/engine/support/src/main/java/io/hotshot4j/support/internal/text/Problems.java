@@ -26,7 +26,8 @@ public final class Problems {
   private Problems() {}
 
   /**
-   * Describes a failure for a message. A checked exception or one of this library's own is described in words. Any other is treated as a bug, and its class name is included.
+   * Describes a failure for a message. A checked exception or one of this library's own is
+   * described in words. Any other is treated as a bug, and its class name is included.
    */
   public static String describe(@Nullable Throwable failure) {
     if (failure == null) {
@@ -38,7 +39,8 @@ public final class Problems {
   }
 
   /**
-   * Returns a {@code HotShotException} unchanged, and wraps any other failure in one whose message starts with {@code what}.
+   * Returns a {@code HotShotException} unchanged, and wraps any other failure in one whose message
+   * starts with {@code what}.
    */
   public static HotShotException explained(String what, @Nullable Throwable failure) {
     if (failure == null) {
@@ -64,9 +66,7 @@ public final class Problems {
     return failure instanceof UnknownHostException ? kind(failure) + ": " + message : message;
   }
 
-  /**
-   * Describes a file system error in words, because the message of most of them is only a path.
-   */
+  /** Describes a file system error in words, because the message of most of them is only a path. */
   private static String ofFile(FileSystemException fault) {
     Path path = Path.of(fault.getFile()).toAbsolutePath();
     if (fault instanceof AccessDeniedException) {
@@ -83,7 +83,8 @@ public final class Problems {
   }
 
   /**
-   * Describes a denied access with the owner and mode of the deepest visible part of the path, whose permissions are the relevant ones.
+   * Describes a denied access with the owner and mode of the deepest visible part of the path,
+   * whose permissions are the relevant ones.
    */
   private static String denied(Path path) {
     String denied = "permission denied for user " + System.getProperty("user.name");
@@ -105,7 +106,8 @@ public final class Problems {
   }
 
   /**
-   * Returns whether an exception only wraps its cause. The JDK gives such a wrapper the text of its cause as its message.
+   * Returns whether an exception only wraps its cause. The JDK gives such a wrapper the text of its
+   * cause as its message.
    */
   private static boolean isWrapper(Throwable failure) {
     return failure.getCause() != null && failure.getCause().toString().equals(failure.getMessage());
@@ -128,7 +130,8 @@ public final class Problems {
   }
 
   /**
-   * Describes a failure that the caller expects. Unlike {@code describe}, it also omits the class name of an unchecked exception that has a message.
+   * Describes a failure that the caller expects. Unlike {@code describe}, it also omits the class
+   * name of an unchecked exception that has a message.
    */
   public static String message(Throwable failure) {
     String message = failure.getMessage();
@@ -145,7 +148,8 @@ public final class Problems {
   }
 
   /**
-   * Returns whether two problem descriptions are equal apart from their numbers, because prices, balances and heights change all the time.
+   * Returns whether two problem descriptions are equal apart from their numbers, because prices,
+   * balances and heights change all the time.
    */
   public static boolean isSame(String one, String other) {
     return one.replaceAll("\\d+", "").equals(other.replaceAll("\\d+", ""));

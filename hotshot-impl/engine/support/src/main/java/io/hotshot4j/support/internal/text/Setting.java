@@ -1,7 +1,9 @@
 package io.hotshot4j.support.internal.text;
 
 /**
- * A setting or operation that the library's messages recommend to the user. It prints as the Java call, unless a program that owns the process has given it another name, such as a command-line option. See doc/design/packaging.md#advice-in-messages.
+ * A setting or operation that the library's messages recommend to the user. It prints as the Java
+ * call, unless a program that owns the process has given it another name, such as a command-line
+ * option. See doc/design/packaging.md#advice-in-messages.
  */
 public enum Setting {
   FIRST_START("StartMode.FOUNDING"),

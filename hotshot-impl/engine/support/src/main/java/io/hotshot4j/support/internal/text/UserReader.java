@@ -47,9 +47,7 @@ final class UserReader extends Reader {
     return count;
   }
 
-  /**
-   * Detects the charset from a byte order mark in the first two bytes; the default is UTF-8.
-   */
+  /** Detects the charset from a byte order mark in the first two bytes; the default is UTF-8. */
   private Charset begin() throws IOException {
     while (bytes.remaining() < 2 && !ended) {
       fill();
@@ -69,9 +67,7 @@ final class UserReader extends Reader {
     bytes.position(bytes.position() + Math.max(0, read)).flip();
   }
 
-  /**
-   * Decodes more input into the text buffer. Returns false at the end of the input.
-   */
+  /** Decodes more input into the text buffer. Returns false at the end of the input. */
   private boolean decode(CharsetDecoder from) throws IOException {
     text.clear();
     while (true) {
@@ -93,7 +89,8 @@ final class UserReader extends Reader {
   }
 
   /**
-   * Counts the lines in the text buffer, and rejects a NUL character in UTF-8: real text has none, but UTF-16 without a byte order mark would decode that way.
+   * Counts the lines in the text buffer, and rejects a NUL character in UTF-8: real text has none,
+   * but UTF-16 without a byte order mark would decode that way.
    */
   private void check(Charset charset) throws Undecodable {
     for (int i = text.position(); i < text.limit(); i++) {

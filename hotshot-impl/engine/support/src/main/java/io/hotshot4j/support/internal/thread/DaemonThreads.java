@@ -42,9 +42,7 @@ public final class DaemonThreads {
     };
   }
 
-  /**
-   * Starts and returns a named daemon thread that belongs to no set.
-   */
+  /** Starts and returns a named daemon thread that belongs to no set. */
   public static Thread start(String name, Runnable task) {
     Thread thread = named(name).newThread(task);
     thread.start();

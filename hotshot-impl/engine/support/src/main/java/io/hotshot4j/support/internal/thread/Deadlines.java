@@ -17,9 +17,7 @@ import java.util.concurrent.TimeoutException;
 public final class Deadlines implements AutoCloseable {
   private final ScheduledExecutorService timer;
 
-  /**
-   * Creates an instance whose timer thread is started when it is first needed.
-   */
+  /** Creates an instance whose timer thread is started when it is first needed. */
   public Deadlines(ThreadFactory threads) {
     var pool = new ScheduledThreadPoolExecutor(1, threads);
     pool.setRemoveOnCancelPolicy(true);

@@ -5,9 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A reentrant lock that, unlike a monitor, may be held while waiting in a {@link Scheduler}.
- */
+/** A reentrant lock that, unlike a monitor, may be held while waiting in a {@link Scheduler}. */
 public final class Mutex {
   private final Scheduler scheduler;
   private final AtomicReference<CompletableFuture<Boolean>> last =
@@ -25,9 +23,7 @@ public final class Mutex {
     this.scheduler = scheduler;
   }
 
-  /**
-   * Runs a section under the lock, after waiting uninterruptibly for all earlier callers.
-   */
+  /** Runs a section under the lock, after waiting uninterruptibly for all earlier callers. */
   public <E extends Exception> void run(Section<E> section) throws E {
     if (Thread.currentThread().equals(holder)) {
       section.run();

@@ -8,13 +8,15 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 
 /**
- * Maps a list in parallel on a private thread pool. A parallel stream would use the common pool, which the host application shares.
+ * Maps a list in parallel on a private thread pool. A parallel stream would use the common pool,
+ * which the host application shares.
  */
 public final class Parallel {
   private Parallel() {}
 
   /**
-   * Applies a function to all items in parallel and returns the results in order. If any call fails, throws the failure of the earliest such item.
+   * Applies a function to all items in parallel and returns the results in order. If any call
+   * fails, throws the failure of the earliest such item.
    */
   public static <T, R> List<R> map(String threadName, List<T> items, Function<T, R> function) {
     int count = Runtime.getRuntime().availableProcessors();

@@ -4,7 +4,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * Computes exponential backoff delays, which double up to a limit, in the caller's unit. It reads no clock. Not thread-safe.
+ * Computes exponential backoff delays, which double up to a limit, in the caller's unit. It reads
+ * no clock. Not thread-safe.
  */
 public final class Backoff {
   private final long first;

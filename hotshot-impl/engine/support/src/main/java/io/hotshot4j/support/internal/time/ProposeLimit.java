@@ -6,20 +6,24 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Detects a configured delay in a {@link Timing} that cannot take full effect, because the view timeout limits it.
+ * Detects a configured delay in a {@link Timing} that cannot take full effect, because the view
+ * timeout limits it.
  */
 public final class ProposeLimit {
   private ProposeLimit() {}
 
   /**
-   * Returns a warning if a timing, or the block spacing that it carries, has a delay that cannot take full effect. A maximum propose time left at its default is not checked against the view timeout, because the user did not choose it.
+   * Returns a warning if a timing, or the block spacing that it carries, has a delay that cannot
+   * take full effect. A maximum propose time left at its default is not checked against the view
+   * timeout, because the user did not choose it.
    */
   public static Optional<String> warning(Timing given) {
     return warning(SpacedTiming.withoutSpacing(given), SpacedTiming.spacing(given));
   }
 
   /**
-   * Returns a warning if the view timeout cuts the leader's propose delay short, or if the timing reduces the block spacing.
+   * Returns a warning if the view timeout cuts the leader's propose delay short, or if the timing
+   * reduces the block spacing.
    */
   public static Optional<String> warning(Timing timing, Duration spacing) {
     if (spacing.compareTo(timing.viewTimeout().dividedBy(4)) > 0) {

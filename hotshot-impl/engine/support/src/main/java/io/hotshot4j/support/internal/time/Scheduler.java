@@ -81,9 +81,7 @@ public interface Scheduler {
   /** Receives an exception that a task has survived. In a simulation, it fails the run. */
   default void onDefect(String task, RuntimeException defect) {}
 
-  /**
-   * Returns a scheduler with the same clock whose tasks do not keep the JVM alive.
-   */
+  /** Returns a scheduler with the same clock whose tasks do not keep the JVM alive. */
   default Scheduler daemons() {
     return this;
   }

@@ -4,7 +4,10 @@ import io.hotshot4j.api.Timing;
 import java.time.Duration;
 
 /**
- * Encodes the block spacing in a {@link Timing}, which is what the CDN server sends and a node stores. The minimum propose time is set to the spacing minus 1 ns; options are whole microseconds, so no explicit minimum has such a value. A node of an earlier release waits that long in each view, which keeps its blocks within about the same rate.
+ * Encodes the block spacing in a {@link Timing}, which is what the CDN server sends and a node
+ * stores. The minimum propose time is set to the spacing minus 1 ns; options are whole
+ * microseconds, so no explicit minimum has such a value. A node of an earlier release waits that
+ * long in each view, which keeps its blocks within about the same rate.
  */
 public final class SpacedTiming {
   /** The longest spacing. */
@@ -13,7 +16,8 @@ public final class SpacedTiming {
   private SpacedTiming() {}
 
   /**
-   * Returns a copy of the timing whose minimum propose time encodes the spacing, which must be whole microseconds. The spacing is capped at the maximum propose time.
+   * Returns a copy of the timing whose minimum propose time encodes the spacing, which must be
+   * whole microseconds. The spacing is capped at the maximum propose time.
    */
   public static Timing of(Timing timing, Duration spacing) {
     Duration most = timing.maxProposeTime();

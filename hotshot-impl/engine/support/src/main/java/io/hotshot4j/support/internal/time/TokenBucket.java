@@ -2,12 +2,11 @@ package io.hotshot4j.support.internal.time;
 
 import java.util.function.LongSupplier;
 
-/**
- * A token bucket rate limiter that refills with time and can go into debt. Thread-safe.
- */
+/** A token bucket rate limiter that refills with time and can go into debt. Thread-safe. */
 public final class TokenBucket {
   /**
-   * The longest elapsed time that one refill counts, so that multiplying it by the rate cannot overflow.
+   * The longest elapsed time that one refill counts, so that multiplying it by the rate cannot
+   * overflow.
    */
   private static final long MAX_MICROS = 3_600_000_000L;
 
@@ -28,9 +27,7 @@ public final class TokenBucket {
     this.lastNanos = nanoTime.getAsLong();
   }
 
-  /**
-   * Returns the nanoseconds until a token is available, or 0 if one is available now.
-   */
+  /** Returns the nanoseconds until a token is available, or 0 if one is available now. */
   public synchronized long nanosUntilOpen() {
     refill();
     return tokens > 0 ? 0 : (1 - tokens) * 1_000_000 / perSecond * 1_000 + 1_000;

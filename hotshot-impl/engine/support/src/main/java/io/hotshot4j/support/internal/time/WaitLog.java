@@ -16,9 +16,7 @@ public final class WaitLog {
 
   private static final Duration LATER = Duration.ofSeconds(10);
 
-  /**
-   * The minimum interval between two log lines when the cause of the wait changes.
-   */
+  /** The minimum interval between two log lines when the cause of the wait changes. */
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
   private final LongSupplier nanoClock;
@@ -61,9 +59,7 @@ public final class WaitLog {
     sinceNanos = nanoClock.getAsLong();
   }
 
-  /**
-   * Ends the current wait, and returns whether there was one.
-   */
+  /** Ends the current wait, and returns whether there was one. */
   public synchronized boolean end() {
     boolean waited = logged != null;
     logged = null;

@@ -5,22 +5,19 @@ import java.nio.ByteBuffer;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the data on a control connection, so that votes and timeouts do not wait behind it. Data frames are forwarded transactions, VID shares, block, range and snapshot responses, and the application's messages; they can be small and yet fill a link. Those beyond the budget belong on the bulk connection. Thread-safe.
+ * Limits the data on a control connection, so that votes and timeouts do not wait behind it. Data
+ * frames are forwarded transactions, VID shares, block, range and snapshot responses, and the
+ * application's messages; they can be small and yet fill a link. Those beyond the budget belong on
+ * the bulk connection. Thread-safe.
  */
 public final class DataBudget {
-  /**
-   * The maximum burst of data. A link of 10 Mbit/s carries it in 52 ms.
-   */
+  /** The maximum burst of data. A link of 10 Mbit/s carries it in 52 ms. */
   public static final int BURST_BYTES = 64 << 10;
 
-  /**
-   * The sustained data rate: a tenth of a link of 10 Mbit/s.
-   */
+  /** The sustained data rate: a tenth of a link of 10 Mbit/s. */
   public static final int BYTES_PER_SECOND = 128 << 10;
 
-  /**
-   * The bytes charged per frame for the headers of the transport and of TCP.
-   */
+  /** The bytes charged per frame for the headers of the transport and of TCP. */
   static final int OVERHEAD = 128;
 
   // The first two bytes of the engine's frames are the version and the kind.
@@ -38,7 +35,8 @@ public final class DataBudget {
   }
 
   /**
-   * Returns whether a small frame may use the control connection, and charges it to the budget if it is a data frame.
+   * Returns whether a small frame may use the control connection, and charges it to the budget if
+   * it is a data frame.
    */
   public boolean admits(ByteBuffer frame) {
     int length = frame.remaining();
@@ -47,7 +45,8 @@ public final class DataBudget {
   }
 
   /**
-   * Returns whether a frame with these first two bytes and this length may use the control connection, and charges it to the budget if it is a data frame.
+   * Returns whether a frame with these first two bytes and this length may use the control
+   * connection, and charges it to the budget if it is a data frame.
    */
   public boolean admits(byte version, byte kind, int length) {
     if (!isData(version, kind)) {
@@ -64,7 +63,8 @@ public final class DataBudget {
   }
 
   /**
-   * Returns whether an engine frame of this kind counts against the budget. A leader's payload does not: there is one per view, and votes depend on it.
+   * Returns whether an engine frame of this kind counts against the budget. A leader's payload does
+   * not: there is one per view, and votes depend on it.
    */
   private static boolean isData(int kind) {
     return switch (kind) {

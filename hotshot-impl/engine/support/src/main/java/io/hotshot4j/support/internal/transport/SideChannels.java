@@ -15,12 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
 /**
- * Multiplexes additional channels over the engine's transport. A frame whose first byte is a channel's mark goes to that channel instead of the engine.
+ * Multiplexes additional channels over the engine's transport. A frame whose first byte is a
+ * channel's mark goes to that channel instead of the engine.
  */
 public final class SideChannels extends ForwardingTransport {
-  /**
-   * The first byte of the frames on the application's channels.
-   */
+  /** The first byte of the frames on the application's channels. */
   public static final int APPLICATION = 0xEA;
 
   private record Channel(Topic topic, BiConsumer<PeerId, ByteBuffer> receiver) {}
@@ -37,9 +36,11 @@ public final class SideChannels extends ForwardingTransport {
   }
 
   /**
-   * Adds a channel before the transport starts, and returns the transport for the engine to use. That is the given transport if it is already a {@code SideChannels}, and otherwise a wrapper.
+   * Adds a channel before the transport starts, and returns the transport for the engine to use.
+   * That is the given transport if it is already a {@code SideChannels}, and otherwise a wrapper.
    *
-   * @param topic the topic of the channel's broadcasts, to which nodes without this channel do not subscribe
+   * @param topic the topic of the channel's broadcasts, to which nodes without this channel do not
+   *     subscribe
    * @param mark the first byte of each frame; the engine's frames start with a version number
    * @param receiver must neither block nor throw
    */
@@ -80,7 +81,8 @@ public final class SideChannels extends ForwardingTransport {
   }
 
   /**
-   * Lets these peers connect as if the engine had named them as members. Replaces the set from the previous call.
+   * Lets these peers connect as if the engine had named them as members. Replaces the set from the
+   * previous call.
    */
   public synchronized void admit(Set<PeerId> peers) {
     if (!peers.equals(admitted)) {
@@ -97,9 +99,7 @@ public final class SideChannels extends ForwardingTransport {
     super.onMembersNamed(all);
   }
 
-  /**
-   * Denies these peers. Their side-channel frames also go to the engine, which refuses them.
-   */
+  /** Denies these peers. Their side-channel frames also go to the engine, which refuses them. */
   @Override
   public void deny(Set<PeerId> peers) {
     denied = Set.copyOf(peers);

@@ -6,11 +6,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the threads of a warm-up's throwaway nodes: the thread that runs the warm-up and all its descendants.
+ * Identifies the threads of a warm-up's throwaway nodes: the thread that runs the warm-up and all
+ * its descendants.
  */
 public final class WarmUpThreads {
   /**
-   * Matches the names of JDK and Netty threads that serve the whole JVM. They never count as warm-up threads, even if a warm-up started them.
+   * Matches the names of JDK and Netty threads that serve the whole JVM. They never count as
+   * warm-up threads, even if a warm-up started them.
    */
   private static final Pattern SHARED =
       Pattern.compile(

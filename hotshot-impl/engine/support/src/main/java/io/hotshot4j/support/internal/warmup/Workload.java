@@ -42,7 +42,8 @@ public interface Workload {
     Genesis genesis();
 
     /**
-     * Opens a member's transport to the other members. It is of the same kind as the real node's, if that is one of this library's transports.
+     * Opens a member's transport to the other members. It is of the same kind as the real node's,
+     * if that is one of this library's transports.
      */
     Transport connect(LocalNode member);
 
@@ -65,7 +66,8 @@ public interface Workload {
   }
 
   /**
-   * Returns the member to which a numbered transaction is submitted. The choice rotates out of step with the leaders, so that some transactions are forwarded.
+   * Returns the member to which a numbered transaction is submitted. The choice rotates out of step
+   * with the leaders, so that some transactions are forwarded.
    */
   static <T> T choose(List<T> members, int number) {
     return members.get(number / 5 % members.size());

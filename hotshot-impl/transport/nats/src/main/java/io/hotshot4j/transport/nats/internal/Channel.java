@@ -32,24 +32,28 @@ final class Channel {
   private static final long MAX_BACKOFF = TimeUnit.SECONDS.toNanos(2);
 
   /**
-   * How long to keep a connection with a denied permission before reconnecting. A server checks a subscription only once.
+   * How long to keep a connection with a denied permission before reconnecting. A server checks a
+   * subscription only once.
    */
   private static final long DENIED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /**
-   * How long the old connection stays open after a move, such as from a server in lame duck mode, while the new subscriptions propagate.
+   * How long the old connection stays open after a move, such as from a server in lame duck mode,
+   * while the new subscriptions propagate.
    */
   private static final long OVERLAP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * A bulk connection on another server than the control lane's is replaced after this long without a heartbeat from a known process.
+   * A bulk connection on another server than the control lane's is replaced after this long without
+   * a heartbeat from a known process.
    */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private static final long MAX_FOLLOW_BACKOFF = TimeUnit.SECONDS.toNanos(30);
 
   /**
-   * The maximum number of consecutive dials to reach a specific server, when its address leads to several servers.
+   * The maximum number of consecutive dials to reach a specific server, when its address leads to
+   * several servers.
    */
   private static final int DIALS_FOR_ONE_SERVER = 4;
 
@@ -96,9 +100,7 @@ final class Channel {
   private volatile boolean stopped;
   private volatile long heardAt;
 
-  /**
-   * The server to move to. The bulk lane keeps retrying it; the control lane tries it once.
-   */
+  /** The server to move to. The bulk lane keeps retrying it; the control lane tries it once. */
   private final AtomicReference<@Nullable Place> wanted = new AtomicReference<>();
 
   // The rest belongs to the channel's thread.
@@ -115,7 +117,8 @@ final class Channel {
   private long nextFollow;
 
   /**
-   * Whether the bulk lane failed to move to the control lane's server, and therefore subscribes to heartbeats itself.
+   * Whether the bulk lane failed to move to the control lane's server, and therefore subscribes to
+   * heartbeats itself.
    */
   private boolean isApart;
 
@@ -382,7 +385,8 @@ final class Channel {
   }
 
   /**
-   * Connects to the first address of the server that works. If all fail, a refusal is thrown in preference to other failures, because it is more informative.
+   * Connects to the first address of the server that works. If all fail, a refusal is thrown in
+   * preference to other failures, because it is more informative.
    */
   private Link open(Cluster.Target target) throws Link.Failure {
     Link.Failure failure = null;

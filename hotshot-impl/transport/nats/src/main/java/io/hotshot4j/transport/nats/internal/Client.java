@@ -249,9 +249,7 @@ public final class Client implements ReportingTransport {
     }
   }
 
-  /**
-   * Runs the due work of the client's thread, and returns whether more may be waiting.
-   */
+  /** Runs the due work of the client's thread, and returns whether more may be waiting. */
   private boolean step(boolean isTick) {
     if (protocol == null) {
       obtainIdentity(isTick);
@@ -290,7 +288,8 @@ public final class Client implements ReportingTransport {
   }
 
   /**
-   * Creates the session keys and has them signed, on another thread because the signer may block. After a failure, retries on the next tick.
+   * Creates the session keys and has them signed, on another thread because the signer may block.
+   * After a failure, retries on the next tick.
    */
   private void obtainIdentity(boolean isTick) {
     CompletableFuture<Identity> pending = signing;

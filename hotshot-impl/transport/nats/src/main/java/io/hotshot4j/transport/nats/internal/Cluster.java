@@ -38,7 +38,10 @@ final class Cluster {
   }
 
   /**
-   * Records the server addresses that a server's INFO announces. As in NATS' Go client, a server that is announced by an IP address needs a certificate for the name of the server that announced it. A list that has only shrunk is ignored, because a partitioned server withdraws the healthy ones.
+   * Records the server addresses that a server's INFO announces. As in NATS' Go client, a server
+   * that is announced by an IP address needs a certificate for the name of the server that
+   * announced it. A list that has only shrunk is ignored, because a partitioned server withdraws
+   * the healthy ones.
    */
   synchronized void announce(Target by, List<String> addresses) {
     List<Target> targets = new ArrayList<>();
@@ -64,9 +67,7 @@ final class Cluster {
     return host.startsWith("[") || host.matches("[0-9.]+");
   }
 
-  /**
-   * Returns all servers in the order in which to try them, with {@code last} at the end.
-   */
+  /** Returns all servers in the order in which to try them, with {@code last} at the end. */
   List<Target> round(@Nullable Server last) {
     List<Target> round = new ArrayList<>(configured);
     round.addAll(announced);

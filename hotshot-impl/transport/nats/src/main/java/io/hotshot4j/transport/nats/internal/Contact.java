@@ -8,13 +8,15 @@ import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**
- * A remote process whose certificate has been verified, with the pairwise MAC keys that it shares with this process.
+ * A remote process whose certificate has been verified, with the pairwise MAC keys that it shares
+ * with this process.
  */
 final class Contact {
   private static final String HMAC = "HmacSHA256";
 
   /**
-   * Limits the handshake replies per tick. It allows for two simultaneous handshakes and a retry of each.
+   * Limits the handshake replies per tick. It allows for two simultaneous handshakes and a retry of
+   * each.
    */
   private static final int MAX_ANSWERS_PER_TICK = 4;
 
@@ -68,18 +70,14 @@ final class Contact {
     return destination;
   }
 
-  /**
-   * Returns the MAC tag of a message to this contact.
-   */
+  /** Returns the MAC tag of a message to this contact. */
   byte[] tag(byte[] digest) {
     synchronized (outgoing) {
       return outgoing.doFinal(digest);
     }
   }
 
-  /**
-   * Returns whether the message carries this contact's valid MAC tag for this process.
-   */
+  /** Returns whether the message carries this contact's valid MAC tag for this process. */
   boolean hasTagged(Envelope envelope, byte[] digest) {
     synchronized (incoming) {
       return envelope.hasTag(incoming.doFinal(digest));
@@ -93,7 +91,8 @@ final class Contact {
   }
 
   /**
-   * Returns whether to start a handshake with this contact: at most once per tick, so that replayed heartbeats cause no flood of handshakes.
+   * Returns whether to start a handshake with this contact: at most once per tick, so that replayed
+   * heartbeats cause no flood of handshakes.
    */
   boolean mayAsk(long tick) {
     boolean may = askedAt != tick;
@@ -102,7 +101,8 @@ final class Contact {
   }
 
   /**
-   * Returns whether to answer the handshake challenge {@code ask}, and records it. Each challenge is answered at most once, and only a few per tick.
+   * Returns whether to answer the handshake challenge {@code ask}, and records it. Each challenge
+   * is answered at most once, and only a few per tick.
    */
   boolean mayAnswer(long ask, long tick) {
     if (ask <= lastAsk) {

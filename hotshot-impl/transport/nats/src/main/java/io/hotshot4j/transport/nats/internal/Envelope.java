@@ -22,7 +22,8 @@ final class Envelope {
   static final int MIN_FRAGMENT = 1_024;
 
   /**
-   * The smallest NATS {@code max_payload} that fits a fragment of {@code MIN_FRAGMENT} bytes with all tags.
+   * The smallest NATS {@code max_payload} that fits a fragment of {@code MIN_FRAGMENT} bytes with
+   * all tags.
    */
   static final int MIN_MAX_PAYLOAD = 4_096;
 
@@ -54,7 +55,9 @@ final class Envelope {
       int total,
       int offset) {
     /**
-     * Returns the {@code max_payload} of the sender's NATS server, which messages other than frames encode as {@code frame - sequence}. Earlier releases send the sequence number as {@code frame}, which gives 0, and ignore that field.
+     * Returns the {@code max_payload} of the sender's NATS server, which messages other than frames
+     * encode as {@code frame - sequence}. Earlier releases send the sequence number as {@code
+     * frame}, which gives 0, and ignore that field.
      */
     long maxPayload() {
       return frame - sequence;

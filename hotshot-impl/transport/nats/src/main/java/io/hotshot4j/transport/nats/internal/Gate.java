@@ -25,7 +25,8 @@ final class Gate {
   }
 
   /**
-   * Closes the gate and waits for the running callbacks, except those that have called close themselves.
+   * Closes the gate and waits for the running callbacks, except those that have called close
+   * themselves.
    */
   synchronized void close() {
     closed = true;

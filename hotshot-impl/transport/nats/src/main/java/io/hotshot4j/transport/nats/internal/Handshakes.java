@@ -13,7 +13,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens sessions by challenge and response. A process answers an unknown certificate with a challenge (a stamp), and opens the session when the stamp is echoed under the pairwise key. No state is kept per stamp, so replayed certificates cannot displace real ones. Certificates are not verified on the thread that delivers frames.
+ * Opens sessions by challenge and response. A process answers an unknown certificate with a
+ * challenge (a stamp), and opens the session when the stamp is echoed under the pairwise key. No
+ * state is kept per stamp, so replayed certificates cannot displace real ones. Certificates are not
+ * verified on the thread that delivers frames.
  */
 final class Handshakes {
   static final int MAX_WAITING_PER_MEMBER = 8;
@@ -32,7 +35,8 @@ final class Handshakes {
   private final Runnable onWork;
 
   /**
-   * The members' messages that await certificate verification, served round-robin in the map's order.
+   * The members' messages that await certificate verification, served round-robin in the map's
+   * order.
    */
   private final Map<PeerId, Queue<Arrival>> fromMembers = new LinkedHashMap<>();
 

@@ -14,7 +14,8 @@ import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Authenticates messages and delivers their frames, on the thread that reads the connection. A message changes a peer's state only after it has been authenticated and passed the replay check.
+ * Authenticates messages and delivers their frames, on the thread that reads the connection. A
+ * message changes a peer's state only after it has been authenticated and passed the replay check.
  */
 final class Inbound {
   static final int SIGNATURES_PER_TICK = 256;

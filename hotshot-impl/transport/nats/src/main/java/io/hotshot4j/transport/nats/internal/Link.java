@@ -47,9 +47,7 @@ final class Link {
   static final class Failure extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Whether the cause is a configuration error, so that a retry is unlikely to help.
-     */
+    /** Whether the cause is a configuration error, so that a retry is unlikely to help. */
     final boolean isRefusal;
 
     Failure(String reason, boolean isRefusal) {
@@ -138,7 +136,8 @@ final class Link {
   }
 
   /**
-   * Fails a login in progress when a jnats task ends, and interrupts the dialing thread. If its reader ends during the login, jnats would otherwise wait for the whole timeout.
+   * Fails a login in progress when a jnats task ends, and interrupts the dialing thread. If its
+   * reader ends during the login, jnats would otherwise wait for the whole timeout.
    */
   private synchronized void onTaskEnd() {
     if (dialing != null) {
@@ -175,7 +174,8 @@ final class Link {
   }
 
   /**
-   * Returns the {@code max_payload} of the server's latest INFO. A server may lower it after the login.
+   * Returns the {@code max_payload} of the server's latest INFO. A server may lower it after the
+   * login.
    */
   long maxPayload() {
     long limit = connection().getMaxPayload();
@@ -297,7 +297,8 @@ final class Link {
   }
 
   /**
-   * Records a failure. The first one is kept, since later ones are its consequences, except that a refusal replaces another kind of failure.
+   * Records a failure. The first one is kept, since later ones are its consequences, except that a
+   * refusal replaces another kind of failure.
    */
   private void fail(String reason, boolean isRefusal) {
     Failure next = new Failure(printable(reason), isRefusal);
@@ -310,7 +311,8 @@ final class Link {
   }
 
   /**
-   * Counts the bytes that jnats has written. Its own methods report them only under the writer's lock.
+   * Counts the bytes that jnats has written. Its own methods report them only under the writer's
+   * lock.
    */
   private final class Writes extends NatsStatistics {
     @Override
@@ -323,7 +325,8 @@ final class Link {
   }
 
   /**
-   * Receives the messages, errors and connection events of jnats. It replaces the default error listener, which logs through java.util.logging.
+   * Receives the messages, errors and connection events of jnats. It replaces the default error
+   * listener, which logs through java.util.logging.
    */
   private final class Listener implements ErrorListener, ConnectionListener, ReadListener {
     private final BiConsumer<String, byte[]> receiver;

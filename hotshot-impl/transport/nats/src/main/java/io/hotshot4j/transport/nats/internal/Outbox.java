@@ -5,7 +5,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outbound queue of one connection. Items for members and for non-members have separate capacity, and while both kinds wait, members get four fifths of the bytes sent.
+ * The outbound queue of one connection. Items for members and for non-members have separate
+ * capacity, and while both kinds wait, members get four fifths of the bytes sent.
  */
 final class Outbox {
   /** The bytes that an item counts in addition to its payload. */
@@ -21,9 +22,7 @@ final class Outbox {
   private long membersBytes;
   private long observersBytes;
 
-  /**
-   * The bytes sent to members while the first queued item for a non-member has been waiting.
-   */
+  /** The bytes sent to members while the first queued item for a non-member has been waiting. */
   private long passed;
 
   Outbox(long membersRoom, long observersRoom) {

@@ -15,14 +15,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the committee and the session of each present peer. Time is counted in this process's ticks, so a local pause does not make peers time out. Lookups take no lock.
+ * Tracks the committee and the session of each present peer. Time is counted in this process's
+ * ticks, so a local pause does not make peers time out. Lookups take no lock.
  */
 final class Peers {
   /** A peer is absent after more than this many ticks of silence. */
   static final int SILENT_TICKS = 6;
 
   /**
-   * The maximum age, in ticks, of a handshake challenge whose echo still proves that a process is running.
+   * The maximum age, in ticks, of a handshake challenge whose echo still proves that a process is
+   * running.
    */
   static final int FRESH_TICKS = 10;
 
@@ -30,12 +32,14 @@ final class Peers {
   static final int MAX_OBSERVERS = 4_096;
 
   /**
-   * The maximum number of non-members that get MAC tags on a broadcast. With more, one signature is cheaper.
+   * The maximum number of non-members that get MAC tags on a broadcast. With more, one signature is
+   * cheaper.
    */
   static final int MAX_TAGGED_OBSERVERS = 16;
 
   /**
-   * The lowest {@code max_payload} accepted from a non-member, since the lowest value limits the messages to all peers.
+   * The lowest {@code max_payload} accepted from a non-member, since the lowest value limits the
+   * messages to all peers.
    */
   static final int OBSERVERS_MIN_MESSAGE = 32 << 10;
 
@@ -48,13 +52,12 @@ final class Peers {
     }
   }
 
-  /**
-   * A change in a peer's presence, to be reported to the inbound handler.
-   */
+  /** A change in a peer's presence, to be reported to the inbound handler. */
   record Change(PeerId peer, boolean present) {}
 
   /**
-   * The session state of one peer. The entry outlives its session for as long as the echo that opened the session could be replayed.
+   * The session state of one peer. The entry outlives its session for as long as the echo that
+   * opened the session could be replayed.
    */
   private static final class Entry {
     volatile @Nullable Session session;
@@ -157,7 +160,8 @@ final class Peers {
   }
 
   /**
-   * Returns a new handshake challenge: a number that is higher than all earlier ones and has the tick in its high bits.
+   * Returns a new handshake challenge: a number that is higher than all earlier ones and has the
+   * tick in its high bits.
    */
   synchronized long stamp() {
     stamp = Math.max(stamp + 1, tick << STAMP_BITS);
@@ -165,7 +169,8 @@ final class Peers {
   }
 
   /**
-   * Returns whether the contact's session was replaced by that of another process with the same key, which is still open.
+   * Returns whether the contact's session was replaced by that of another process with the same
+   * key, which is still open.
    */
   synchronized boolean isReplaced(Contact contact) {
     Entry entry = entries.get(contact.peer());
@@ -255,7 +260,8 @@ final class Peers {
   }
 
   /**
-   * Returns and clears the presence changes since the last call. A peer's replaced session is reported as a departure and an arrival.
+   * Returns and clears the presence changes since the last call. A peer's replaced session is
+   * reported as a departure and an arrival.
    */
   synchronized List<Change> changes() {
     List<Change> changes = new ArrayList<>();

@@ -9,7 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks whether a node that is about to become a member has the NATS permissions for a member's subjects. A server cannot be queried for them, so this tries the subjects on a separate connection, where a denial is harmless. Thread-safe.
+ * Checks whether a node that is about to become a member has the NATS permissions for a member's
+ * subjects. A server cannot be queried for them, so this tries the subjects on a separate
+ * connection, where a denial is harmless. Thread-safe.
  */
 final class Permissions {
   private static final Logger LOG = LoggerFactory.getLogger(Permissions.class);
@@ -19,7 +21,8 @@ final class Permissions {
   private static final String PENDING = "its NATS permissions have not been checked yet";
 
   /**
-   * An empty message for testing publish permissions. Every release drops it, because it is too short for a header.
+   * An empty message for testing publish permissions. Every release drops it, because it is too
+   * short for a header.
    */
   private static final byte[] PROBE = new byte[0];
 
@@ -38,7 +41,8 @@ final class Permissions {
   }
 
   /**
-   * Returns the latest denial, or else the reason why this server has not been checked. Without a server, only a denial is returned: the node may have another transport and must not be held up.
+   * Returns the latest denial, or else the reason why this server has not been checked. Without a
+   * server, only a denial is returned: the node may have another transport and must not be held up.
    */
   synchronized Optional<String> problem(@Nullable Place server) {
     return denial.or(

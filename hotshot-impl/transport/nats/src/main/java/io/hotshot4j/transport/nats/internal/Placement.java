@@ -13,7 +13,9 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Decides when a node surveys the other NATS servers, and to which one it moves. A group is the members that are heard on one server. All nodes rank groups alike, so the best group stays and the others join it. Time is counted in ticks. Not thread-safe.
+ * Decides when a node surveys the other NATS servers, and to which one it moves. A group is the
+ * members that are heard on one server. All nodes rank groups alike, so the best group stays and
+ * the others join it. Time is counted in ticks. Not thread-safe.
  */
 final class Placement {
   /**
@@ -28,7 +30,8 @@ final class Placement {
   private static final int LONGEST_PAUSE = 12;
 
   /**
-   * The rank of a group of members: by the stake that cannot move, then total stake, then lowest member index. Nodes move to the highest-ranked group.
+   * The rank of a group of members: by the stake that cannot move, then total stake, then lowest
+   * member index. Nodes move to the highest-ranked group.
    */
   private record Rank(long fixedStake, long stake, int firstMember) {
     static final Comparator<Rank> ORDER =
@@ -110,7 +113,9 @@ final class Placement {
   }
 
   /**
-   * Updates the set of members that are considered unable to move, such as those that run an earlier release or reach only one server. Their group then outranks the others, provided that joining it could lead to a quorum.
+   * Updates the set of members that are considered unable to move, such as those that run an
+   * earlier release or reach only one server. Their group then outranks the others, provided that
+   * joining it could lead to a quorum.
    */
   private void learnWhoIsFixed(Committee committee, Set<PeerId> here, Set<PeerId> all) {
     fixed.removeIf(peer -> joined.contains(peer) && !here.contains(peer));

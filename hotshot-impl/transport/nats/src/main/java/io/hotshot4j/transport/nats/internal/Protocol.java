@@ -17,7 +17,8 @@ final class Protocol {
   private static final int MAX_CALLS_PER_TICK = 16;
 
   /**
-   * The transport, as the protocol uses it. Its methods may be called from any thread and never block.
+   * The transport, as the protocol uses it. Its methods may be called from any thread and never
+   * block.
    */
   interface Host {
     /** Queues an item, which is later passed to {@link Protocol#seal}. */

@@ -9,11 +9,13 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reassembles the fragmented frames of one sender on one lane. It holds only bytes that have arrived, and in total at most the maximum frame length.
+ * Reassembles the fragmented frames of one sender on one lane. It holds only bytes that have
+ * arrived, and in total at most the maximum frame length.
  */
 final class Reassembly {
   /**
-   * The maximum number of incomplete frames. Frames are sent in sequence, and overlap only while a node moves to another server.
+   * The maximum number of incomplete frames. Frames are sent in sequence, and overlap only while a
+   * node moves to another server.
    */
   private static final int MAX_FRAMES = 2;
 

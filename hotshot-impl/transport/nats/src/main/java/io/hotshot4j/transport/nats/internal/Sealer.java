@@ -7,7 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Cuts frames into fragments, and numbers and authenticates them. */
 final class Sealer {
   /**
-   * The maximum size of a NATS message. Larger ones gain nothing, and the garbage collector handles them worse.
+   * The maximum size of a NATS message. Larger ones gain nothing, and the garbage collector handles
+   * them worse.
    */
   private static final int MAX_MESSAGE = 256 << 10;
 
@@ -29,7 +30,8 @@ final class Sealer {
   }
 
   /**
-   * Returns a handshake's payload. It carries each lane's next sequence number, so that the peer rejects all earlier messages.
+   * Returns a handshake's payload. It carries each lane's next sequence number, so that the peer
+   * rejects all earlier messages.
    */
   Greeting greeting(long ask, long echo) {
     return new Greeting(identity.certificate(), ask, echo, control.get(), bulk.get());

@@ -9,7 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Surveys the other NATS servers while the node reaches no quorum, and moves the node to a better one. Runs on the client's thread.
+ * Surveys the other NATS servers while the node reaches no quorum, and moves the node to a better
+ * one. Runs on the client's thread.
  */
 final class Search {
   private static final Logger LOG = LoggerFactory.getLogger(Search.class);

@@ -3,14 +3,13 @@ package io.hotshot4j.transport.nats.internal;
 import java.util.concurrent.Semaphore;
 
 /**
- * The session with a remote process that has completed the handshake, and the state of the messages received from it.
+ * The session with a remote process that has completed the handshake, and the state of the messages
+ * received from it.
  */
 final class Session {
   final Contact contact;
 
-  /**
-   * The lock held during {@code onFrame}. Successive sessions of a peer share it.
-   */
+  /** The lock held during {@code onFrame}. Successive sessions of a peer share it. */
   private final Object delivery;
 
   /** The tick of the last authenticated message. */
@@ -49,7 +48,8 @@ final class Session {
   }
 
   /**
-   * Runs a task under the peer's delivery lock. Only such a task may call {@code pauseUntil} and {@code isPaused}.
+   * Runs a task under the peer's delivery lock. Only such a task may call {@code pauseUntil} and
+   * {@code isPaused}.
    */
   void inOrder(Runnable task) {
     synchronized (delivery) {

@@ -32,14 +32,16 @@ final class Subjects {
   }
 
   /**
-   * Returns the destination for a peer, made from the first 8 bytes of its id. Peers that share these bytes receive each other's messages, and drop them.
+   * Returns the destination for a peer, made from the first 8 bytes of its id. Peers that share
+   * these bytes receive each other's messages, and drop them.
    */
   static String of(PeerId peer) {
     return "peer." + abbreviated(peer.toByteArray());
   }
 
   /**
-   * Returns the destination for a topic. Dots become underscores, because a topic may have them where a subject must not.
+   * Returns the destination for a topic. Dots become underscores, because a topic may have them
+   * where a subject must not.
    */
   static String of(Topic topic) {
     return "topic." + topic.name().replace('.', '_');

@@ -19,14 +19,10 @@ import org.slf4j.LoggerFactory;
 final class Survey {
   private static final Logger LOG = LoggerFactory.getLogger(Survey.class);
 
-  /**
-   * How long to listen on each server. Every member sends two heartbeats in this time.
-   */
+  /** How long to listen on each server. Every member sends two heartbeats in this time. */
   private static final long LISTEN_NANOS = TimeUnit.MILLISECONDS.toNanos(1_200);
 
-  /**
-   * The time limit of a survey, so that an unresponsive server cannot delay the result.
-   */
+  /** The time limit of a survey, so that an unresponsive server cannot delay the result. */
   private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private static final int MAX_SERVERS = 8;
@@ -55,7 +51,8 @@ final class Survey {
   }
 
   /**
-   * Starts listening on a sample of the servers. The node's current address is dialed only if its server is clustered, since otherwise it cannot lead to another server.
+   * Starts listening on a sample of the servers. The node's current address is dialed only if its
+   * server is clustered, since otherwise it cannot lead to another server.
    */
   void start(boolean isClustered) {
     var targets = dialer.cluster.sample(MAX_SERVERS);
@@ -135,9 +132,7 @@ final class Survey {
     return copy;
   }
 
-  /**
-   * Returns the peers whose heartbeats the node's own server has delivered.
-   */
+  /** Returns the peers whose heartbeats the node's own server has delivered. */
   Set<PeerId> here() {
     return Set.copyOf(here);
   }

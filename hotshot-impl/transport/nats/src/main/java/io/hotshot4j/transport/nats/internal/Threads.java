@@ -91,9 +91,7 @@ final class Threads {
     pool.shutdownNow();
   }
 
-  /**
-   * Waits up to 10 seconds for all threads to end. Returns at once if called by one of them.
-   */
+  /** Waits up to 10 seconds for all threads to end. Returns at once if called by one of them. */
   void join() {
     if (!all.ownsCurrent()) {
       all.joinAll(JOIN_NANOS);

@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Limits connections and unfinished handshakes, in total and per address. An excess connection is rejected, never queued, so a flood uses no resources beyond the limits, and cannot keep an honest client out for longer than that client's handshake takes.
+ * Limits connections and unfinished handshakes, in total and per address. An excess connection is
+ * rejected, never queued, so a flood uses no resources beyond the limits, and cannot keep an honest
+ * client out for longer than that client's handshake takes.
  *
  * <p>Threads: any.
  */
 public final class Admissions {
   /** A connection, as far as this class needs to know it. */
   public interface Guest {
-    /**
-     * Rejects and closes the connection at once, without blocking.
-     */
+    /** Rejects and closes the connection at once, without blocking. */
     void turnAway(RefusedException reason);
   }
 
@@ -82,15 +82,15 @@ public final class Admissions {
         : Optional.empty();
   }
 
-  /**
-   * Records that a connection has completed its handshake.
-   */
+  /** Records that a connection has completed its handshake. */
   public synchronized void registered(Guest guest) {
     handshakes.remove(guest);
   }
 
   /**
-   * Counts a refused connection as a handshake while its peer reads the reason, so that refused connections cannot crowd out accepted ones. Returns false if the handshake limits leave no capacity for it.
+   * Counts a refused connection as a handshake while its peer reads the reason, so that refused
+   * connections cannot crowd out accepted ones. Returns false if the handshake limits leave no
+   * capacity for it.
    */
   public synchronized boolean refused(Guest guest) {
     ByteBuffer address = guests.get(guest);
@@ -102,9 +102,7 @@ public final class Admissions {
     return true;
   }
 
-  /**
-   * Removes a closed connection. Does nothing if it is unknown.
-   */
+  /** Removes a closed connection. Does nothing if it is unknown. */
   public synchronized void leave(Guest guest) {
     forget(guest);
   }

@@ -7,7 +7,9 @@ import io.netty.buffer.PooledByteBufAllocator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool of direct memory that limits what it allocates from the JVM, counted in whole chunks however little of them is in use. Frames consist of parts that are much smaller than a chunk, so the space that one frame frees can be reused by the next.
+ * A pool of direct memory that limits what it allocates from the JVM, counted in whole chunks
+ * however little of them is in use. Frames consist of parts that are much smaller than a chunk, so
+ * the space that one frame frees can be reused by the next.
  *
  * <p>Threads: any.
  */
@@ -24,9 +26,7 @@ public final class BoundedPool extends AbstractByteBufAllocator {
   private final PooledByteBufAllocator pool;
   private volatile long limit;
 
-  /**
-   * Creates a pool for this many threads, with a limit for frames in bytes.
-   */
+  /** Creates a pool for this many threads, with a limit for frames in bytes. */
   public BoundedPool(long limit, int threads) {
     super(true);
     // Threads share arenas where memory is scarce: each arena may hold a chunk that is hardly used,
@@ -38,15 +38,14 @@ public final class BoundedPool extends AbstractByteBufAllocator {
     this.limit = limit;
   }
 
-  /**
-   * Allocates a buffer for a part of a frame, or returns null if the pool is full.
-   */
+  /** Allocates a buffer for a part of a frame, or returns null if the pool is full. */
   public @Nullable ByteBuf part(int bytes) {
     return hasRoom(bytes, limit) ? pool.directBuffer(bytes, bytes) : null;
   }
 
   /**
-   * Returns whether {@code bytes} can be allocated without taking more than {@code max} bytes from the JVM.
+   * Returns whether {@code bytes} can be allocated without taking more than {@code max} bytes from
+   * the JVM.
    */
   private boolean hasRoom(int bytes, long max) {
     // Either another chunk fits, or an eighth of the memory is free, so that an existing chunk has
@@ -63,9 +62,7 @@ public final class BoundedPool extends AbstractByteBufAllocator {
     return chunks * CHUNK_BYTES;
   }
 
-  /**
-   * Returns the bytes in use beyond three quarters of the limit, which should be freed soon.
-   */
+  /** Returns the bytes in use beyond three quarters of the limit, which should be freed soon. */
   public long excess() {
     return Math.max(0, pool.pinnedDirectMemory() - limit / 4 * 3);
   }

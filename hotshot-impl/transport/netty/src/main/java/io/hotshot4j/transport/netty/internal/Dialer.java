@@ -33,15 +33,14 @@ public final class Dialer {
   private final ChannelFactory<Channel> sockets;
 
   /**
-   * Creates a dialer. {@code shortcutBytes} is the longest frame that a sender writes directly, bypassing the event loop.
+   * Creates a dialer. {@code shortcutBytes} is the longest frame that a sender writes directly,
+   * bypassing the event loop.
    */
   public Dialer(EventLoop loop, Resolver resolver, String host, int port, int shortcutBytes) {
     this(loop, resolver, host, port, () -> new SharedSocket(shortcutBytes));
   }
 
-  /**
-   * Creates a dialer that gets its sockets from the given factory.
-   */
+  /** Creates a dialer that gets its sockets from the given factory. */
   public Dialer(
       EventLoop loop, Resolver resolver, String host, int port, ChannelFactory<Channel> sockets) {
     this.loop = loop;
@@ -52,7 +51,9 @@ public final class Dialer {
   }
 
   /**
-   * Resolves the host and connects, with the handlers that the function creates for the channel. If every address fails, passes the reasons to {@code failed}. Resolving blocks the event loop, so use this only while the client has no connection.
+   * Resolves the host and connects, with the handlers that the function creates for the channel. If
+   * every address fails, passes the reasons to {@code failed}. Resolving blocks the event loop, so
+   * use this only while the client has no connection.
    */
   public void dial(Function<Channel, List<ChannelHandler>> handlers, Consumer<String> failed) {
     List<InetAddress> addresses;
@@ -65,9 +66,7 @@ public final class Dialer {
     dial(addresses, 0, "", handlers, failed);
   }
 
-  /**
-   * Connects to one address, known from another connection, without resolving the host.
-   */
+  /** Connects to one address, known from another connection, without resolving the host. */
   public void dial(
       InetAddress address,
       Function<Channel, List<ChannelHandler>> handlers,

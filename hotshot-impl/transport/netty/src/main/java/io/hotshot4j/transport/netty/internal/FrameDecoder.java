@@ -20,7 +20,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the stream into whole frames, length field included, each in its own memory: a small frame that waits for a slow receiver must not keep a large read buffer alive. A length beyond the limit is refused before anything is allocated for it. A frame's parts are allocated as its bytes arrive, so it takes at most twice the bytes received. A frame that arrives too slowly closes the connection, which limits how long its memory is held.
+ * Splits the stream into whole frames, length field included, each in its own memory: a small frame
+ * that waits for a slow receiver must not keep a large read buffer alive. A length beyond the limit
+ * is refused before anything is allocated for it. A frame's parts are allocated as its bytes
+ * arrive, so it takes at most twice the bytes received. A frame that arrives too slowly closes the
+ * connection, which limits how long its memory is held.
  */
 public final class FrameDecoder extends ChannelInboundHandlerAdapter
     implements UnfinishedFrames.Holder, Portions.Progress {
@@ -45,9 +49,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   private int missing;
   private long begun;
 
-  /**
-   * The number of frames completed in the current read loop.
-   */
+  /** The number of frames completed in the current read loop. */
   private int frames;
 
   /** The input that has arrived while decoding waits for memory or for its share of time. */
@@ -61,16 +63,12 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
     this.nanoClock = nanoClock;
   }
 
-  /**
-   * Sets the maximum frame length, once the peer is authenticated.
-   */
+  /** Sets the maximum frame length, once the peer is authenticated. */
   public void trust(IntSupplier longest) {
     limit = longest;
   }
 
-  /**
-   * Switches the memory source for frames that begin from now on. Thread-safe.
-   */
+  /** Switches the memory source for frames that begin from now on. Thread-safe. */
   public void moveTo(FrameRoom other) {
     nextRoom = other;
   }
@@ -85,9 +83,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
     return frames;
   }
 
-  /**
-   * Drops the partial frame and ignores all further input.
-   */
+  /** Drops the partial frame and ignores all further input. */
   public void discard() {
     discarding = true;
     drop();
@@ -129,7 +125,8 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Decodes the input. Returns false if the rest must wait for memory or for the connection's time share.
+   * Decodes the input. Returns false if the rest must wait for memory or for the connection's time
+   * share.
    */
   private boolean read(ChannelHandlerContext context, ByteBuf input) {
     while (input.isReadable() && !discarding) {
@@ -218,7 +215,8 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Copies input into the current frame, and passes the frame on once it is complete. Returns false if it must wait for memory.
+   * Copies input into the current frame, and passes the frame on once it is complete. Returns false
+   * if it must wait for memory.
    */
   private boolean fill(ChannelHandlerContext context, ByteBuf input) {
     while (missing > 0 && input.isReadable()) {
@@ -265,7 +263,8 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Returns the size of the frame's next part: about as much as has arrived or is already held, so that a large length field alone reserves almost no memory.
+   * Returns the size of the frame's next part: about as much as has arrived or is already held, so
+   * that a large length field alone reserves almost no memory.
    */
   private int partBytes(int readable) {
     int arrived = parts.isEmpty() ? LENGTH_BYTES + readable : readable;

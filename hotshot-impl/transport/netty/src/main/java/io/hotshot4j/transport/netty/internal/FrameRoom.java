@@ -19,22 +19,19 @@ public record FrameRoom(
     UnfinishedFrames unfinished,
     boolean isWaitedFor,
     TimeShare time) {
-  /**
-   * Allocates buffers of an exact size.
-   */
+  /** Allocates buffers of an exact size. */
   interface Parts {
     @Nullable ByteBuf take(int bytes);
   }
 
-  /**
-   * Returns an instance without a memory or time limit, for a single connection.
-   */
+  /** Returns an instance without a memory or time limit, for a single connection. */
   public static FrameRoom of(ByteBufAllocator allocator, int largestPart) {
     return of(allocator, largestPart, TimeShare.unlimited());
   }
 
   /**
-   * Returns an instance without a memory limit, for a bounded number of connections with a common time share.
+   * Returns an instance without a memory limit, for a bounded number of connections with a common
+   * time share.
    */
   public static FrameRoom of(ByteBufAllocator allocator, int largestPart, TimeShare time) {
     return new FrameRoom(
@@ -46,7 +43,8 @@ public record FrameRoom(
   }
 
   /**
-   * Returns an instance for connections that share a pool; partial frames may use at most half of it. If the wait is 0, a connection that gets no memory is closed.
+   * Returns an instance for connections that share a pool; partial frames may use at most half of
+   * it. If the wait is 0, a connection that gets no memory is closed.
    */
   public static FrameRoom of(BoundedPool pool, int largestPart, long waitNanos, TimeShare time) {
     UnfinishedFrames unfinished = new UnfinishedFrames(pool.limit() / 2, waitNanos);

@@ -9,9 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Pings at a fixed rate and times out a silent peer, to detect half-open connections.
- */
+/** Pings at a fixed rate and times out a silent peer, to detect half-open connections. */
 public final class Heartbeat extends ChannelInboundHandlerAdapter {
   private final long intervalNanos;
   private final long idleNanos;
@@ -59,7 +57,9 @@ public final class Heartbeat extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Times out the peer unless it sends something within {@code nanos}, ahead of the idle timeout. Call this on the event loop, which reads pending input before it runs timers, so a local pause does not count as silence.
+   * Times out the peer unless it sends something within {@code nanos}, ahead of the idle timeout.
+   * Call this on the event loop, which reads pending input before it runs timers, so a local pause
+   * does not count as silence.
    */
   public void question(ChannelHandlerContext context, long nanos) {
     if (!questioned) {

@@ -20,9 +20,7 @@ public final class LogBudget {
     this.begin = nanoClock.getAsLong();
   }
 
-  /**
-   * Returns whether another line may be logged in this second, and counts it.
-   */
+  /** Returns whether another line may be logged in this second, and counts it. */
   public synchronized boolean allowsLine() {
     long now = nanoClock.getAsLong();
     if (now - begin >= TimeUnit.SECONDS.toNanos(1)) {

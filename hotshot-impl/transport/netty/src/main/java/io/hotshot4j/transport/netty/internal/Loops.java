@@ -33,16 +33,12 @@ public final class Loops extends AbstractEventExecutorGroup implements EventLoop
   private final List<EventLoop> members;
   private final AtomicInteger turn = new AtomicInteger();
 
-  /**
-   * Creates {@code count} event loops on daemon threads whose names begin with {@code name}.
-   */
+  /** Creates {@code count} event loops on daemon threads whose names begin with {@code name}. */
   public Loops(int count, String name) {
     this(count, name, NioIoHandler.newFactory());
   }
 
-  /**
-   * Creates event loops that use the given I/O handlers.
-   */
+  /** Creates event loops that use the given I/O handlers. */
   Loops(int count, String name, IoHandlerFactory handlers) {
     DefaultThreadFactory factory =
         new DefaultThreadFactory(name, true) {
@@ -94,9 +90,7 @@ public final class Loops extends AbstractEventExecutorGroup implements EventLoop
     }
   }
 
-  /**
-   * Returns the next event loop, round-robin.
-   */
+  /** Returns the next event loop, round-robin. */
   @Override
   public EventLoop next() {
     return members.get(Math.floorMod(turn.getAndIncrement(), members.size()));
@@ -130,7 +124,8 @@ public final class Loops extends AbstractEventExecutorGroup implements EventLoop
   }
 
   /**
-   * Unsupported: returns a failed future, because listening for termination would start Netty's JVM-wide thread. Use {@link #awaitTermination}.
+   * Unsupported: returns a failed future, because listening for termination would start Netty's
+   * JVM-wide thread. Use {@link #awaitTermination}.
    */
   @Override
   public Future<?> terminationFuture() {

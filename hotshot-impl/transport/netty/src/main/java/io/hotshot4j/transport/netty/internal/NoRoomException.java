@@ -1,7 +1,8 @@
 package io.hotshot4j.transport.netty.internal;
 
 /**
- * Thrown when a connection gets no memory. It has no stack trace, because hostile input can cause it repeatedly.
+ * Thrown when a connection gets no memory. It has no stack trace, because hostile input can cause
+ * it repeatedly.
  */
 public final class NoRoomException extends RuntimeException {
   private static final long serialVersionUID = 1L;

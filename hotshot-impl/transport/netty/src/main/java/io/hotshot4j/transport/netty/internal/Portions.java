@@ -6,7 +6,8 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.util.UncheckedBooleanSupplier;
 
 /**
- * Limits how much is read from one connection before the event loop serves the others: many bytes, but few frames. Otherwise votes would wait behind thousands of tiny frames from one client.
+ * Limits how much is read from one connection before the event loop serves the others: many bytes,
+ * but few frames. Otherwise votes would wait behind thousands of tiny frames from one client.
  */
 public final class Portions extends AdaptiveRecvByteBufAllocator {
   /** The most that one read gives, unless the frames are long. */
@@ -24,9 +25,7 @@ public final class Portions extends AdaptiveRecvByteBufAllocator {
     /** Bytes of the frame under way that have not arrived. */
     int missing();
 
-    /**
-     * Returns the number of frames completed in the current read loop.
-     */
+    /** Returns the number of frames completed in the current read loop. */
     int frames();
   }
 

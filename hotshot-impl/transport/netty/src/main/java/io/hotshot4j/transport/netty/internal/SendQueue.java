@@ -23,19 +23,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SendQueue {
   /**
-   * The channel accepts frames until this many bytes wait for the socket, which one frame may exceed.
+   * The channel accepts frames until this many bytes wait for the socket, which one frame may
+   * exceed.
    */
   public static final int AHEAD_BYTES = 512 << 10;
 
   private static final int PIECE_BYTES = 64 << 10;
 
   /**
-   * Payloads up to this size are always copied, which is cheaper than another buffer in the channel's queue.
+   * Payloads up to this size are always copied, which is cheaper than another buffer in the
+   * channel's queue.
    */
   static final int COPIED_BYTES = 4 << 10;
 
   /**
-   * A frame offered within this time of the previous one is part of a burst, and is queued so that the event loop writes the burst together.
+   * A frame offered within this time of the previous one is part of a burst, and is queued so that
+   * the event loop writes the burst together.
    */
   static final long BURST_NANOS = 20_000;
 
@@ -43,7 +46,8 @@ public final class SendQueue {
   public interface Shortcut {
 
     /**
-     * Lets the consumer write a whole frame into a buffer and sends it, or does neither and returns false. Never blocks.
+     * Lets the consumer write a whole frame into a buffer and sends it, or does neither and returns
+     * false. Never blocks.
      */
     boolean tryWrite(Consumer<ByteBuf> frame);
   }
@@ -70,7 +74,8 @@ public final class SendQueue {
   private final AtomicBoolean scheduled = new AtomicBoolean();
 
   /**
-   * The number of frames queued but not yet flushed. While it is positive, a direct write would overtake them.
+   * The number of frames queued but not yet flushed. While it is positive, a direct write would
+   * overtake them.
    */
   private final AtomicInteger unflushed = new AtomicInteger();
 
@@ -93,9 +98,7 @@ public final class SendQueue {
     limit = Math.max(limit, bytes);
   }
 
-  /**
-   * Writes or queues a frame. Returns false if the queue is full or the event loop has stopped.
-   */
+  /** Writes or queues a frame. Returns false if the queue is full or the event loop has stopped. */
   public boolean offer(Frame frame) {
     boolean taken = writeAlone(frame) || enqueue(frame);
     lastOfferNanos = nanoClock.getAsLong();
@@ -188,9 +191,7 @@ public final class SendQueue {
     unflushed.addAndGet(-written);
   }
 
-  /**
-   * Writes one whole frame to the channel, so that nothing else is interleaved with it.
-   */
+  /** Writes one whole frame to the channel, so that nothing else is interleaved with it. */
   private void write(Frame frame) {
     ByteBuffer payload = frame.payload();
     boolean isShared = channel instanceof Copying && payload.remaining() > COPIED_BYTES;
@@ -213,7 +214,8 @@ public final class SendQueue {
   }
 
   /**
-   * Returns the current output buffer if {@code bytes} fit in it, or else writes it out and allocates a new one, sized to the queued data.
+   * Returns the current output buffer if {@code bytes} fit in it, or else writes it out and
+   * allocates a new one, sized to the queued data.
    */
   private ByteBuf pieceWith(int bytes, int max) {
     ByteBuf current = piece;

@@ -54,7 +54,8 @@ final class SharedSocket extends NioSocketChannel implements SendQueue.Shortcut 
   }
 
   /**
-   * Writes the rest of a sender's frame, and returns whether all of it was sent. This never blocks, so an interrupt does not close the socket.
+   * Writes the rest of a sender's frame, and returns whether all of it was sent. This never blocks,
+   * so an interrupt does not close the socket.
    */
   private boolean writeRest() throws IOException {
     if (rest.isReadable()) {

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SoftThreadLocal<T> {
   /**
-   * The per-thread values, which are not inherited. It is an {@code InheritableThreadLocal} only because the relocation would replace a plain {@code ThreadLocal} here too.
+   * The per-thread values, which are not inherited. It is an {@code InheritableThreadLocal} only
+   * because the relocation would replace a plain {@code ThreadLocal} here too.
    */
   private final InheritableThreadLocal<@Nullable SoftReference<T>> values =
       new InheritableThreadLocal<@Nullable SoftReference<T>>() {

@@ -8,9 +8,7 @@ package io.hotshot4j.transport.netty.internal;
  * <p>Threads: any.
  */
 public final class TimeShare {
-  /**
-   * The maximum credit that accumulates while the connections are idle.
-   */
+  /** The maximum credit that accumulates while the connections are idle. */
   static final long SAVED_NANOS = 2_000_000L;
 
   private final double share;
@@ -27,9 +25,7 @@ public final class TimeShare {
     this.at = now;
   }
 
-  /**
-   * Returns a share without a limit, for connections that need no throttling.
-   */
+  /** Returns a share without a limit, for connections that need no throttling. */
   public static TimeShare unlimited() {
     return new TimeShare(Double.POSITIVE_INFINITY, 0);
   }
@@ -43,9 +39,7 @@ public final class TimeShare {
     return left > 0;
   }
 
-  /**
-   * Subtracts used time from the credit.
-   */
+  /** Subtracts used time from the credit. */
   synchronized void take(long nanos) {
     left -= nanos;
   }

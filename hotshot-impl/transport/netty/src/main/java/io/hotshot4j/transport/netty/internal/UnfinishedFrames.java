@@ -14,9 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class UnfinishedFrames {
   /** The receiving end of a connection. */
   public interface Holder {
-    /**
-     * Drops the partial frame and frees its memory. May be called from any thread.
-     */
+    /** Drops the partial frame and frees its memory. May be called from any thread. */
     void letGo();
   }
 
@@ -30,7 +28,8 @@ public final class UnfinishedFrames {
   private long waitingSince;
 
   /**
-   * Creates a limit of {@code limit} bytes in total. Frames wait up to {@code timeoutNanos} for the oldest one before it is dropped.
+   * Creates a limit of {@code limit} bytes in total. Frames wait up to {@code timeoutNanos} for the
+   * oldest one before it is dropped.
    */
   public UnfinishedFrames(long limit, long timeoutNanos) {
     this.limit = limit;
@@ -38,7 +37,8 @@ public final class UnfinishedFrames {
   }
 
   /**
-   * Reserves more bytes for the holder's frame, or returns false if it must wait. Drops the oldest frame if that has blocked others for the whole timeout.
+   * Reserves more bytes for the holder's frame, or returns false if it must wait. Drops the oldest
+   * frame if that has blocked others for the whole timeout.
    */
   public boolean hold(Holder holder, int bytes, long now) {
     Holder leaving = null;
@@ -64,18 +64,14 @@ public final class UnfinishedFrames {
     return true;
   }
 
-  /**
-   * Releases the holder's bytes, when its frame is complete or dropped.
-   */
+  /** Releases the holder's bytes, when its frame is complete or dropped. */
   public synchronized void release(Holder holder) {
     Long bytes = held.remove(holder);
     total -= bytes == null ? 0 : bytes;
     waitedFor = waitedFor == holder ? null : waitedFor;
   }
 
-  /**
-   * Changes the limit on the total bytes held.
-   */
+  /** Changes the limit on the total bytes held. */
   public synchronized void limit(long bytes) {
     limit = bytes;
   }

@@ -7,7 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.function.Predicate;
 
 /**
- * The peer discovery of a transport that learns its peers' addresses through another transport. Thread-safe.
+ * The peer discovery of a transport that learns its peers' addresses through another transport.
+ * Thread-safe.
  */
 public interface Directory {
   /** The directory of a transport that finds its peers by itself. */
@@ -30,7 +31,8 @@ public interface Directory {
   default void useFallback(Predicate<PeerId> reaches) {}
 
   /**
-   * Sends a frame about epoch ends to a visitor: a peer that is not admitted, and is connected only to exchange epoch ends.
+   * Sends a frame about epoch ends to a visitor: a peer that is not admitted, and is connected only
+   * to exchange epoch ends.
    */
   default SendResult sendToVisitor(PeerId to, ByteBuffer frame) {
     return SendResult.UNREACHABLE;

@@ -8,9 +8,7 @@ import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
 import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import java.util.concurrent.CompletionStage;
 
-/**
- * The client's side of the challenge-response handshake that authenticates its key.
- */
+/** The client's side of the challenge-response handshake that authenticates its key. */
 final class ClientHandshake {
   private ClientHandshake() {}
 

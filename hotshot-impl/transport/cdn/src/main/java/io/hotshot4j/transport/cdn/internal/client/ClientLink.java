@@ -34,19 +34,16 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     /** The server accepted the key. */
     void onAccepted(ClientLink link, long session);
 
-    /**
-     * Returns the maximum length in bytes of a frame from the server.
-     */
+    /** Returns the maximum length in bytes of a frame from the server. */
     int longestFrame();
 
     /**
-     * Called for each frame after the handshake, except pings and the close message. The link owns the buffer and releases it afterwards.
+     * Called for each frame after the handshake, except pings and the close message. The link owns
+     * the buffer and releases it afterwards.
      */
     void onFrame(ClientLink link, int type, ByteBuf frame) throws DecodeException;
 
-    /**
-     * Called when the connection has closed. It is the last event of this link.
-     */
+    /** Called when the connection has closed. It is the last event of this link. */
     void onClosed(ClientLink link, Refusal reason);
   }
 
@@ -88,7 +85,8 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Returns the server's IP address. The first call must be made while the connection is open; the address stays available afterwards.
+   * Returns the server's IP address. The first call must be made while the connection is open; the
+   * address stays available afterwards.
    */
   InetAddress address() {
     return ((InetSocketAddress) channel.remoteAddress()).getAddress();
@@ -186,7 +184,8 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Sends the requested epoch ends. Throws if the previous answer is still unsent, because a server that asked without reading would make the answers pile up.
+   * Sends the requested epoch ends. Throws if the previous answer is still unsent, because a server
+   * that asked without reading would make the answers pile up.
    */
   void send(EpochMessages.Ends ends) throws DecodeException {
     if (lastAnswer != null && !lastAnswer.isDone()) {
@@ -196,7 +195,8 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Stops reading for the given time. Meanwhile, the server queues or drops the frames for this client.
+   * Stops reading for the given time. Meanwhile, the server queues or drops the frames for this
+   * client.
    */
   void pauseReading(long millis) {
     channel.config().setAutoRead(false);

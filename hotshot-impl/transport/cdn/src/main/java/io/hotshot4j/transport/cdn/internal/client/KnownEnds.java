@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** The ends of epochs that the node has given to its transport. Touched by the event loop only. */
 final class KnownEnds {
   /**
-   * The size up to which further ends are added to an answer. It is small because the server verifies a whole answer without yielding.
+   * The size up to which further ends are added to an answer. It is small because the server
+   * verifies a whole answer without yielding.
    */
   private static final int BATCH_BYTES = 64 << 10;
 
@@ -36,9 +37,7 @@ final class KnownEnds {
     return Optional.ofNullable(last).map(end -> end.next().committee());
   }
 
-  /**
-   * Returns the announcement of the latest epoch for the server, or empty in the first epoch.
-   */
+  /** Returns the announcement of the latest epoch for the server, or empty in the first epoch. */
   Optional<EpochMessages.Latest> latest() {
     return Optional.ofNullable(last)
         .map(

@@ -48,17 +48,17 @@ public final class RelayClient implements AutoCloseable {
   /** The cause of a notice. */
   public enum Notice {
     UNREACHABLE,
-    /**
-     * The server has permanently rejected the node, and the client has stopped retrying.
-     */
+    /** The server has permanently rejected the node, and the client has stopped retrying. */
     REFUSED,
     /**
-     * The server has rejected the node as for {@code REFUSED}, but after the transport was started. The client keeps retrying.
+     * The server has rejected the node as for {@code REFUSED}, but after the transport was started.
+     * The client keeps retrying.
      */
     REFUSED_LATE,
     KEY_IN_USE,
     /**
-     * A server of the first release has dropped this process in favour of another one with the same key.
+     * A server of the first release has dropped this process in favour of another one with the same
+     * key.
      */
     REPLACED,
     OTHER
@@ -97,7 +97,9 @@ public final class RelayClient implements AutoCloseable {
   private final Backoff bulkBackoff = new Backoff(100, 2_000);
 
   /**
-   * The long backoff after another process with the same key has replaced this one. A server of the first release keeps the newest connection of a key, so two processes that reconnected at once would displace each other constantly.
+   * The long backoff after another process with the same key has replaced this one. A server of the
+   * first release keeps the newest connection of a key, so two processes that reconnected at once
+   * would displace each other constantly.
    */
   private final Backoff replacedBackoff = new Backoff(5_000, 300_000);
 
@@ -151,14 +153,16 @@ public final class RelayClient implements AutoCloseable {
   }
 
   /**
-   * Sends the transport's subscription to the server. Called when the transport starts or changes its topics.
+   * Sends the transport's subscription to the server. Called when the transport starts or changes
+   * its topics.
    */
   void subscribe() {
     onLoop(this::sendSubscription);
   }
 
   /**
-   * Records the end of an epoch that the node has learned, and announces the new epoch to the server.
+   * Records the end of an epoch that the node has learned, and announces the new epoch to the
+   * server.
    */
   void onEpochEnd(EpochEnd end, Bytes encoded) {
     onLoop(

@@ -184,7 +184,8 @@ final class RelayTransport implements ReportingTransport {
   // Only the event loop calls the methods below, except close.
 
   /**
-   * Records why there is no connection, or empty if there is one, and reports a change to the listener.
+   * Records why there is no connection, or empty if there is one, and reports a change to the
+   * listener.
    */
   synchronized void problem(Optional<String> now) {
     if (!now.equals(problem) && !closed) {
@@ -196,7 +197,9 @@ final class RelayTransport implements ReportingTransport {
   }
 
   /**
-   * Sets the maximum payload length that the current server relays. The limit reported to the engine never decreases, so if an older server takes over, sending a longer frame returns {@code UNREACHABLE}.
+   * Sets the maximum payload length that the current server relays. The limit reported to the
+   * engine never decreases, so if an older server takes over, sending a longer frame returns {@code
+   * UNREACHABLE}.
    */
   void carry(int bytes) {
     carried = bytes;
@@ -231,7 +234,8 @@ final class RelayTransport implements ReportingTransport {
   }
 
   /**
-   * Replaces the set of present peers with the server's answer to a subscription, and completes the transport's start.
+   * Replaces the set of present peers with the server's answer to a subscription, and completes the
+   * transport's start.
    */
   void notePeers(List<PeerId> peers) {
     Set<PeerId> gone = new HashSet<>(present);
@@ -252,9 +256,7 @@ final class RelayTransport implements ReportingTransport {
     }
   }
 
-  /**
-   * Delivers a relayed frame to the engine and returns the engine's admission result.
-   */
+  /** Delivers a relayed frame to the engine and returns the engine's admission result. */
   Admission deliver(ByteBuf frame, RelayHeader header) {
     InboundHandler inbound = handler;
     PeerId sender = header.sender(frame);
@@ -280,9 +282,7 @@ final class RelayTransport implements ReportingTransport {
     }
   }
 
-  /**
-   * Marks the transport as closed, so that nothing more is sent or delivered.
-   */
+  /** Marks the transport as closed, so that nothing more is sent or delivered. */
   void end() {
     synchronized (this) {
       closed = true;

@@ -1,6 +1,4 @@
-/**
- * The CDN client. It runs on one event loop, except that any thread may send and close.
- */
+/** The CDN client. It runs on one event loop, except that any thread may send and close. */
 @NullMarked
 package io.hotshot4j.transport.cdn.internal.client;
 

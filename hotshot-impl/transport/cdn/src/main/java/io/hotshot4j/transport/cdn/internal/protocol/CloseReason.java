@@ -2,39 +2,30 @@ package io.hotshot4j.transport.cdn.internal.protocol;
 
 import io.hotshot4j.api.types.DecodeException;
 
-/**
- * The reason for closing a connection, as sent to the peer. Codes are never reused.
- */
+/** The reason for closing a connection, as sent to the peer. Codes are never reused. */
 public enum CloseReason {
   /** A frame that is malformed, too long, of unknown type or not expected now. */
   PROTOCOL(1, false),
-  /**
-   * The protocol versions are incompatible.
-   */
+  /** The protocol versions are incompatible. */
   VERSION(2, true),
-  /**
-   * The key is malformed, or the signature does not match it.
-   */
+  /** The key is malformed, or the signature does not match it. */
   AUTHENTICATION(3, true),
   /** The network has another chain id. */
   CHAIN_ID(4, true),
   /** The network has another genesis, or one of another size. */
   GENESIS(5, true),
   /**
-   * The same key has connected again. Sent by servers of the first release, which keep only the newest connection of a key.
+   * The same key has connected again. Sent by servers of the first release, which keep only the
+   * newest connection of a key.
    */
   REPLACED(6, false),
-  /**
-   * The server has reached a connection limit.
-   */
+  /** The server has reached a connection limit. */
   BUSY(7, false),
   /** Silence, or a handshake that takes too long. */
   TIMEOUT(8, false),
   /** The receiver does not keep up. */
   SLOW(9, false),
-  /**
-   * The peer is shutting down.
-   */
+  /** The peer is shutting down. */
   SHUTDOWN(10, false);
 
   private final int code;

@@ -46,7 +46,8 @@ public final class EpochMessages {
   }
 
   /**
-   * Requests the epoch ends from epoch {@code from} on, skipping the first {@code offset} bytes of the first one.
+   * Requests the epoch ends from epoch {@code from} on, skipping the first {@code offset} bytes of
+   * the first one.
    */
   public record EndsRequest(Epoch from, int offset) {
     public Bytes encoded() {
@@ -63,9 +64,11 @@ public final class EpochMessages {
   }
 
   /**
-   * The answer to a request: consecutive encoded epoch ends, of which the first starts at the requested offset.
+   * The answer to a request: consecutive encoded epoch ends, of which the first starts at the
+   * requested offset.
    *
-   * @param cut whether the last piece is truncated, so that the rest of that epoch end must be requested
+   * @param cut whether the last piece is truncated, so that the rest of that epoch end must be
+   *     requested
    */
   public record Ends(List<Bytes> pieces, boolean cut) {
     public Bytes encoded() {

@@ -21,27 +21,22 @@ import java.util.Optional;
 
 /** The messages other than relayed frames: one record per frame type, each with one encoding. */
 public final class Messages {
-  /**
-   * The maximum number of topics in a subscription.
-   */
+  /** The maximum number of topics in a subscription. */
   public static final int MAX_TOPICS = 16;
 
-  /**
-   * The maximum length in bytes of the text in a close message.
-   */
+  /** The maximum length in bytes of the text in a close message. */
   static final int MAX_TEXT = 1024;
 
   private static final int MAX_GENESIS_BYTES = 2 << 20;
 
-  /**
-   * The maximum number of peers that a server may report as present.
-   */
+  /** The maximum number of peers that a server may report as present. */
   public static final int MAX_PEERS = 16_384;
 
   private Messages() {}
 
   /**
-   * The server's first message, with its highest protocol version and a nonce for the client to sign.
+   * The server's first message, with its highest protocol version and a nonce for the client to
+   * sign.
    */
   public record Challenge(int version, Hash nonce) {
     public Bytes encoded() {
@@ -57,7 +52,8 @@ public final class Messages {
   }
 
   /**
-   * The client's signed answer to the challenge. {@code version} is the lower of the two sides' versions, which both use from then on; {@code session} is 0 on the control connection.
+   * The client's signed answer to the challenge. {@code version} is the lower of the two sides'
+   * versions, which both use from then on; {@code session} is 0 on the control connection.
    */
   public record Hello(
       int version,
@@ -123,7 +119,8 @@ public final class Messages {
   }
 
   /**
-   * The server's confirmation that the client has proved its key. The session ties the bulk connection to the control connection.
+   * The server's confirmation that the client has proved its key. The session ties the bulk
+   * connection to the control connection.
    */
   public record Accepted(long session) {
     public Bytes encoded() {
@@ -221,9 +218,7 @@ public final class Messages {
     }
   }
 
-  /**
-   * The server's answer to a subscription: all peers that are present.
-   */
+  /** The server's answer to a subscription: all peers that are present. */
   public record Peers(List<PeerId> present) {
     public Bytes encoded() {
       CanonicalWriter writer = new CanonicalWriter(256).i32(present.size());
@@ -243,9 +238,7 @@ public final class Messages {
     }
   }
 
-  /**
-   * Reports that a peer has connected or disconnected.
-   */
+  /** Reports that a peer has connected or disconnected. */
   public record Peer(PeerId peer, boolean present) {
     public Bytes encoded() {
       return new CanonicalWriter(64)
@@ -262,9 +255,7 @@ public final class Messages {
     }
   }
 
-  /**
-   * The last message on a connection, with the reason for closing it.
-   */
+  /** The last message on a connection, with the reason for closing it. */
   public record Close(CloseReason reason, String text) {
     public Bytes encoded() {
       Bytes utf8 = Bytes.ofUtf8(text);

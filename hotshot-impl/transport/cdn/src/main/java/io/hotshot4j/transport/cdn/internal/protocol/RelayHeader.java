@@ -27,7 +27,8 @@ public record RelayHeader(
   public static final int MAX_BYTES = Wire.LENGTH_BYTES + 1 + 2 * (1 + PeerId.MAX_LENGTH);
 
   /**
-   * Parses the header of a whole frame without moving its reader index. Rejects a payload longer than {@code maxPayload}.
+   * Parses the header of a whole frame without moving its reader index. Rejects a payload longer
+   * than {@code maxPayload}.
    */
   public static RelayHeader of(ByteBuf frame, int maxPayload) throws DecodeException {
     int senderAt = frame.readerIndex() + Wire.LENGTH_BYTES + 2;
@@ -73,9 +74,7 @@ public record RelayHeader(
     return PeerId.of(ByteBufUtil.getBytes(frame, targetAt, targetLength));
   }
 
-  /**
-   * Returns the length in bytes of a whole frame with this sender, target and payload length.
-   */
+  /** Returns the length in bytes of a whole frame with this sender, target and payload length. */
   public static int frameLength(byte[] sender, byte[] target, int payloadLength) {
     return Wire.LENGTH_BYTES + 1 + 1 + sender.length + 1 + target.length + payloadLength;
   }

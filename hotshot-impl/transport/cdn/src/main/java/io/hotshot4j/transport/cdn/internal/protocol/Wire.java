@@ -9,9 +9,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Optional;
 
-/**
- * The constants and framing of the wire format. A frame is {@code [u32 length][u8 type][body]}.
- */
+/** The constants and framing of the wire format. A frame is {@code [u32 length][u8 type][body]}. */
 public final class Wire {
   /**
    * The highest supported protocol version. A connection uses the lower of its two ends' versions.
@@ -21,9 +19,7 @@ public final class Wire {
   /** The first version with epochs, and with subscriptions that change. */
   public static final int EPOCHS_VERSION = 2;
 
-  /**
-   * The maximum number of bytes that a member may contribute to the application's genesis data.
-   */
+  /** The maximum number of bytes that a member may contribute to the application's genesis data. */
   public static final int MAX_MEMBER_DATA = 1024;
 
   /** Lowest version that is still spoken. */
@@ -32,9 +28,7 @@ public final class Wire {
   /** Longest payload unless a network needs more: a block and its envelope. */
   public static final int MAX_PAYLOAD = (4 << 20) + (64 << 10);
 
-  /**
-   * The maximum value of a frame's length field before authentication.
-   */
+  /** The maximum value of a frame's length field before authentication. */
   public static final int LIMIT_BEFORE = 4 << 10;
 
   /**
@@ -42,9 +36,7 @@ public final class Wire {
    */
   public static final int LIMIT_AFTER = limitAfter(MAX_PAYLOAD);
 
-  /**
-   * The size of the length field, which precedes the frame's type.
-   */
+  /** The size of the length field, which precedes the frame's type. */
   public static final int LENGTH_BYTES = FrameDecoder.LENGTH_BYTES;
 
   /** Longest payload that travels on the control connection. */
@@ -71,7 +63,10 @@ public final class Wire {
   private Wire() {}
 
   /**
-   * Returns the maximum payload length for a block size and a committee size. Certificates travel with a block and grow with the committee: from 159 members on, a full block needs more than {@link #MAX_PAYLOAD}. This is the engine's limit for 64-byte signatures: the block, four certificates, the groups of a timeout certificate and an application's header.
+   * Returns the maximum payload length for a block size and a committee size. Certificates travel
+   * with a block and grow with the committee: from 159 members on, a full block needs more than
+   * {@link #MAX_PAYLOAD}. This is the engine's limit for 64-byte signatures: the block, four
+   * certificates, the groups of a timeout certificate and an application's header.
    */
   public static int maxPayload(int blockBytes, int members) {
     int certificates = 4 * (64 * members + 128) + members * (members / 8 + 32);
@@ -99,15 +94,14 @@ public final class Wire {
   }
 
   /**
-   * Returns the limit of a frame's length field after authentication, for this maximum payload length.
+   * Returns the limit of a frame's length field after authentication, for this maximum payload
+   * length.
    */
   public static int limitAfter(int maxPayload) {
     return maxPayload + 256;
   }
 
-  /**
-   * Encodes a whole frame: length, type and body.
-   */
+  /** Encodes a whole frame: length, type and body. */
   public static ByteBuf frame(int type, Bytes body) {
     ByteBuf frame = Unpooled.buffer(LENGTH_BYTES + 1 + body.length());
     frame.writeInt(1 + body.length());

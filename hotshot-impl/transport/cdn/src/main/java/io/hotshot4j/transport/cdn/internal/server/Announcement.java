@@ -5,14 +5,13 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Sends the same frames to many clients, using one shared buffer for the members and one for the non-members.
+ * Sends the same frames to many clients, using one shared buffer for the members and one for the
+ * non-members.
  */
 final class Announcement {
   private Announcement() {}
 
-  /**
-   * Sends the frames to each client, after whatever was posted to it before, and releases them.
-   */
+  /** Sends the frames to each client, after whatever was posted to it before, and releases them. */
   static void send(Collection<Session> clients, ByteBuf frames) {
     send(clients.stream().filter(Session::isMember).toList(), frames.duplicate());
     send(clients.stream().filter(client -> !client.isMember()).toList(), frames.duplicate());

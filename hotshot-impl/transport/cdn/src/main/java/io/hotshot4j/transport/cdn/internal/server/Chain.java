@@ -13,7 +13,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Summarizes a verified chain of epoch ends: the latest epoch, and the hashes of the earlier epochs' roots. The ends themselves are not kept, because anyone can make up a genesis with any number of them. Immutable.
+ * Summarizes a verified chain of epoch ends: the latest epoch, and the hashes of the earlier
+ * epochs' roots. The ends themselves are not kept, because anyone can make up a genesis with any
+ * number of them. Immutable.
  */
 final class Chain {
   /** The last epoch that the server follows, which limits the hashes to about 20 MB. */
@@ -22,7 +24,8 @@ final class Chain {
   private static final int ROOT_BYTES = 80;
 
   /**
-   * A node in the linked list of epoch root hashes, newest first. Not a record, whose methods would recurse through the whole list.
+   * A node in the linked list of epoch root hashes, newest first. Not a record, whose methods would
+   * recurse through the whole list.
    */
   private static final class Root {
     final Hash hash;
@@ -34,9 +37,7 @@ final class Chain {
     }
   }
 
-  /**
-   * Used only to verify epoch ends; no epoch is ever added to it.
-   */
+  /** Used only to verify epoch ends; no epoch is ever added to it. */
   private final Epochs verifier;
 
   private final Membership latest;
@@ -127,9 +128,7 @@ final class Chain {
     return steps >= 0 && at != null && at.hash.equals(root);
   }
 
-  /**
-   * Returns an estimate of this chain's heap usage, in bytes.
-   */
+  /** Returns an estimate of this chain's heap usage, in bytes. */
   int weight() {
     return ClientAdmission.weight(genesis())
         + ClientAdmission.weight(latest.committee())

@@ -63,7 +63,8 @@ final class ClientAdmission {
   }
 
   /**
-   * Returns whether another observer can be admitted. At the limit, that requires an address with at least two more observers than this client's address, so that one of them can be evicted.
+   * Returns whether another observer can be admitted. At the limit, that requires an address with
+   * at least two more observers than this client's address, so that one of them can be evicted.
    */
   private boolean hasCapacityFor(Session session) {
     if (sessions.size() - founding.connected() < maxObservers()) {

@@ -14,13 +14,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Downloads from one client the epoch ends that the server lacks, one request at a time, and offers the resulting chain to the hub. A client whose ends are not valid keeps its connection: it may run a later release. Confined to the connection's event loop, except for {@link #letGo}.
+ * Downloads from one client the epoch ends that the server lacks, one request at a time, and offers
+ * the resulting chain to the hub. A client whose ends are not valid keeps its connection: it may
+ * run a later release. Confined to the connection's event loop, except for {@link #letGo}.
  */
 final class EndsDownload implements UnfinishedFrames.Holder {
   private static final NodeLog LOG = new NodeLog(EndsDownload.class);
 
   /**
-   * A download of up to this size does not count against the shared memory limit, so a small network's chain is never refused.
+   * A download of up to this size does not count against the shared memory limit, so a small
+   * network's chain is never refused.
    */
   private static final int FREE_BYTES = 16 << 10;
 
@@ -32,9 +35,7 @@ final class EndsDownload implements UnfinishedFrames.Holder {
 
   private EpochMessages.@Nullable Latest claimed;
 
-  /**
-   * The highest epoch already handled; the client's claims up to this epoch are ignored.
-   */
+  /** The highest epoch already handled; the client's claims up to this epoch are ignored. */
   private long settled = Epoch.FIRST.value();
 
   /** Whether the client's chain is known not to continue the server's. */
@@ -137,7 +138,8 @@ final class EndsDownload implements UnfinishedFrames.Holder {
   }
 
   /**
-   * Discards the download, because others have waited too long for its memory. The download starts again later.
+   * Discards the download, because others have waited too long for its memory. The download starts
+   * again later.
    */
   @Override
   public void letGo() {

@@ -59,9 +59,7 @@ final class Founding {
     return chain == null ? nodes : chain.latest().committee().size();
   }
 
-  /**
-   * Returns how many of the expected members are connected.
-   */
+  /** Returns how many of the expected members are connected. */
   int connected() {
     return chain == null ? Math.min(nodes, candidates().size()) : connected(chain);
   }
@@ -76,7 +74,9 @@ final class Founding {
   }
 
   /**
-   * Returns whether the genesis that this client presents becomes the network's when the client joins. A genesis with another committee size is adopted only with verified epoch ends that {@linkplain #fits fit}.
+   * Returns whether the genesis that this client presents becomes the network's when the client
+   * joins. A genesis with another committee size is adopted only with verified epoch ends that
+   * {@linkplain #fits fit}.
    */
   boolean wouldAdopt(Registrant registrant) {
     return chain == null
@@ -84,7 +84,9 @@ final class Founding {
   }
 
   /**
-   * Returns whether this client may start without the start signal. Such a client has run before and may be a member of a later epoch, but a node passes its stored epoch ends to its transport only when it starts.
+   * Returns whether this client may start without the start signal. Such a client has run before
+   * and may be a member of a later epoch, but a node passes its stored epoch ends to its transport
+   * only when it starts.
    */
   boolean mayResume(Registrant registrant) {
     return registrant.hasRun()
@@ -95,7 +97,8 @@ final class Founding {
   }
 
   /**
-   * Returns the reason to reject a client whose genesis, committee size or chain id conflicts with the network's, if any.
+   * Returns the reason to reject a client whose genesis, committee size or chain id conflicts with
+   * the network's, if any.
    */
   Optional<Refusal> objection(Registrant registrant) {
     Optional<Refusal> own = objectionToGenesis(registrant);
@@ -121,7 +124,8 @@ final class Founding {
   }
 
   /**
-   * Returns whether the chain's first or latest committee has the size that this server was started for.
+   * Returns whether the chain's first or latest committee has the size that this server was started
+   * for.
    */
   boolean fits(Chain offered) {
     return offered.genesis().committee().size() == nodes
@@ -129,7 +133,9 @@ final class Founding {
   }
 
   /**
-   * Rejects a client if neither its genesis nor its latest committee has the configured size, to catch operator mistakes. After a change of members, an operator may well configure their new number.
+   * Rejects a client if neither its genesis nor its latest committee has the configured size, to
+   * catch operator mistakes. After a change of members, an operator may well configure their new
+   * number.
    */
   private Optional<Refusal> objectionToSize(Registrant registrant) {
     int members = registrant.presented().map(one -> one.committee().size()).orElse(nodes);
@@ -166,7 +172,8 @@ final class Founding {
   }
 
   /**
-   * Adds a client that has passed the checks. If its genesis is adopted, returns the clients that conflict with it and must be evicted.
+   * Adds a client that has passed the checks. If its genesis is adopted, returns the clients that
+   * conflict with it and must be evicted.
    */
   Map<PublicKey, Refusal> join(Registrant registrant) {
     present.remove(registrant.key());
@@ -192,9 +199,7 @@ final class Founding {
     return evicted;
   }
 
-  /**
-   * Removes a client whose connection has closed.
-   */
+  /** Removes a client whose connection has closed. */
   void leave(PublicKey key) {
     present.remove(key);
   }
@@ -254,7 +259,8 @@ final class Founding {
   }
 
   /**
-   * Returns whether the client is a member that was connected, from the same process as now, when the network was bootstrapped.
+   * Returns whether the client is a member that was connected, from the same process as now, when
+   * the network was bootstrapped.
    */
   boolean isFounder(Registrant registrant) {
     return Objects.equals(founders.get(registrant.key()), registrant.instance());

@@ -12,27 +12,31 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
 /**
- * Limits the memory for the incoming and queued frames of all clients. Members and non-members have separate pools: anyone can generate keys, and non-members must not use up the memory for members' blocks. A frame is stored once, however many queues hold it, so usage is read from the pools and not summed over the queues.
+ * Limits the memory for the incoming and queued frames of all clients. Members and non-members have
+ * separate pools: anyone can generate keys, and non-members must not use up the memory for members'
+ * blocks. A frame is stored once, however many queues hold it, so usage is read from the pools and
+ * not summed over the queues.
  */
 public final class FrameMemory {
   /** The bytes that each member adds to the members' share. */
   public static final long BYTES_PER_MEMBER = 2L << 20;
 
   /**
-   * The number of full blocks that direct memory should hold. With less, the members' share is too small.
+   * The number of full blocks that direct memory should hold. With less, the members' share is too
+   * small.
    */
   private static final long MIN_BLOCKS = 8;
 
-  /**
-   * How long members wait for memory held by a stalled member before it is disconnected.
-   */
+  /** How long members wait for memory held by a stalled member before it is disconnected. */
   static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private static final int LARGEST_PART = 64 << 10;
   private static final long OTHERS_BYTES = 64L << 20;
 
   /**
-   * The frame memory of connections that have not authenticated yet. It is on the heap, so that other traffic cannot use up the memory for a member's handshake. These frames are short, and their number is limited.
+   * The frame memory of connections that have not authenticated yet. It is on the heap, so that
+   * other traffic cannot use up the memory for a member's handshake. These frames are short, and
+   * their number is limited.
    */
   static final FrameRoom HANDSHAKES =
       FrameRoom.of(new UnpooledByteBufAllocator(false), Wire.LIMIT_BEFORE);
@@ -75,7 +79,9 @@ public final class FrameMemory {
   }
 
   /**
-   * Creates pools that fit the JVM's memory. Members get {@code wanted} bytes, up to five eighths of the direct memory, and non-members up to one eighth; the rest is left to sockets and other users. Queue entries may take a quarter of the heap.
+   * Creates pools that fit the JVM's memory. Members get {@code wanted} bytes, up to five eighths
+   * of the direct memory, and non-members up to one eighth; the rest is left to sockets and other
+   * users. Queue entries may take a quarter of the heap.
    */
   static FrameMemory within(long directBytes, long heapBytes, long wanted, int threads) {
     return new FrameMemory(
@@ -99,9 +105,7 @@ public final class FrameMemory {
     return member ? memberPool : otherPool;
   }
 
-  /**
-   * Returns the memory for the incoming frames of members, or that for non-members.
-   */
+  /** Returns the memory for the incoming frames of members, or that for non-members. */
   FrameRoom room(boolean member) {
     return member ? memberRoom : otherRoom;
   }

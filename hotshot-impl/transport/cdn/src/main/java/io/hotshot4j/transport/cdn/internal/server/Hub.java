@@ -38,12 +38,14 @@ final class Hub {
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(2);
 
   /**
-   * With more clients than this, progress and presence updates are batched until the next periodic publish.
+   * With more clients than this, progress and presence updates are batched until the next periodic
+   * publish.
    */
   private static final int FEW = 100;
 
   /**
-   * The memory limit for all downloads of epoch ends together. At the limit, the oldest download is discarded after {@code HANDOVER_TIMEOUT}.
+   * The memory limit for all downloads of epoch ends together. At the limit, the oldest download is
+   * discarded after {@code HANDOVER_TIMEOUT}.
    */
   private static final long HANDOVER_BYTES = 16L << 20;
 
@@ -76,9 +78,7 @@ final class Hub {
   private boolean rerouted;
   private boolean delayOver;
 
-  /**
-   * Creates a hub. The executor completes the start signal's future outside the lock.
-   */
+  /** Creates a hub. The executor completes the start signal's future outside the lock. */
   Hub(ServerSettings options, Trust trust, FrameMemory memory, Executor executor) {
     this.options = options;
     this.trust = trust;
@@ -174,7 +174,8 @@ final class Hub {
   }
 
   /**
-   * Considers a chain of epochs that a client has proved, and follows it if it is chosen. {@code isComplete} is true if the client knows no later epoch.
+   * Considers a chain of epochs that a client has proved, and follows it if it is chosen. {@code
+   * isComplete} is true if the client knows no later epoch.
    */
   synchronized void offer(Chain offered, boolean isComplete, PublicKey from) {
     succession.offer(offered, isComplete, from);
@@ -265,7 +266,8 @@ final class Hub {
   }
 
   /**
-   * Refuses a second process that uses a connected key, and probes the first. If the first does not answer, it is disconnected, and the second is admitted when it retries.
+   * Refuses a second process that uses a connected key, and probes the first. If the first does not
+   * answer, it is disconnected, and the second is admitted when it retries.
    */
   private void refuseSecond(Session session, Session running) {
     Registrant registrant = session.registrant();
@@ -362,7 +364,8 @@ final class Hub {
   }
 
   /**
-   * Sends the start signal to a client. The frame is encoded once for the founders and once for all others, because a genesis can be large.
+   * Sends the start signal to a client. The frame is encoded once for the founders and once for all
+   * others, because a genesis can be large.
    */
   private void sendStart(Session session) {
     ByteBuf signal =
@@ -404,7 +407,8 @@ final class Hub {
   }
 
   /**
-   * Sends the batched progress and presence updates and refreshes the routes. Call this periodically.
+   * Sends the batched progress and presence updates and refreshes the routes. Call this
+   * periodically.
    */
   synchronized void publish() {
     if (progressed) {
@@ -416,9 +420,7 @@ final class Hub {
     }
   }
 
-  /**
-   * Removes a session whose control connection has closed.
-   */
+  /** Removes a session whose control connection has closed. */
   synchronized void unregister(Session session) {
     if (sessions.get(session.registrant().key()) == session) {
       remove(session);
@@ -465,7 +467,8 @@ final class Hub {
   }
 
   /**
-   * Sets a client's topics. Only the first call sends it the list of connected peers and announces it to them: repeated answers would pile up for a client that does not read them.
+   * Sets a client's topics. Only the first call sends it the list of connected peers and announces
+   * it to them: repeated answers would pile up for a client that does not read them.
    */
   synchronized void subscribe(Session session, List<Topic> topics) {
     if (sessions.get(session.registrant().key()) != session) {
@@ -479,9 +482,7 @@ final class Hub {
     tellPresence();
   }
 
-  /**
-   * Releases the cached start signal frames, once no client can connect any more.
-   */
+  /** Releases the cached start signal frames, once no client can connect any more. */
   synchronized void close() {
     startSignals.values().forEach(ByteBuf::release);
     startSignals.clear();

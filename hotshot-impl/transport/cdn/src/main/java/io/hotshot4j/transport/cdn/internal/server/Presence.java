@@ -21,17 +21,13 @@ final class Presence {
   private final Set<Session> newcomers = new LinkedHashSet<>();
   private final List<Messages.Peer> changes = new ArrayList<>();
 
-  /**
-   * Records the arrival of a client whose transport has started.
-   */
+  /** Records the arrival of a client whose transport has started. */
   void come(Session session) {
     newcomers.add(session);
     changes.add(new Messages.Peer(session.peer(), true));
   }
 
-  /**
-   * Records the departure of a client whose transport had started.
-   */
+  /** Records the departure of a client whose transport had started. */
   void leave(Session session) {
     newcomers.remove(session);
     changes.add(new Messages.Peer(session.peer(), false));
@@ -42,7 +38,8 @@ final class Presence {
   }
 
   /**
-   * Sends the recorded changes to the subscribed sessions. Newcomers get the full list of peers instead.
+   * Sends the recorded changes to the subscribed sessions. Newcomers get the full list of peers
+   * instead.
    */
   void tell(Collection<Session> sessions) {
     List<Session> present = sessions.stream().filter(one -> one.topics() != null).toList();

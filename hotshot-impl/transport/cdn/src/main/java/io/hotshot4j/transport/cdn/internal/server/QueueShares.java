@@ -26,16 +26,15 @@ final class QueueShares {
     waiting.merge(sender, (long) bytes, Long::sum);
   }
 
-  /**
-   * Subtracts a frame that has left the queue from its sender's share.
-   */
+  /** Subtracts a frame that has left the queue from its sender's share. */
   synchronized void remove(Session sender, int bytes, long now) {
     movedAt = now;
     waiting.computeIfPresent(sender, (key, sum) -> sum <= bytes ? null : sum - bytes);
   }
 
   /**
-   * Returns whether tracked frames are queued and none has left the queue for more than {@code nanos}.
+   * Returns whether tracked frames are queued and none has left the queue for more than {@code
+   * nanos}.
    */
   synchronized boolean isStill(long nanos, long now) {
     return !waiting.isEmpty() && now - movedAt > nanos;

@@ -12,10 +12,12 @@ import java.util.Optional;
  * @param key the key that its connection has authenticated
  * @param chainId the chain it was told to join
  * @param instance a random value per client object, which distinguishes a reconnect from a restart
- * @param hasRun whether it holds state of the genesis it presents; if it presents none, true means that it must not become a member of a newly bootstrapped network
+ * @param hasRun whether it holds state of the genesis it presents; if it presents none, true means
+ *     that it must not become a member of a newly bootstrapped network
  * @param presented the genesis it was given earlier or configured with
  * @param data its contribution to the application's genesis
- * @param latestMembers the size of the latest committee that it claims to know; 0 in the first epoch
+ * @param latestMembers the size of the latest committee that it claims to know; 0 in the first
+ *     epoch
  */
 record Registrant(
     PublicKey key,
@@ -26,9 +28,7 @@ record Registrant(
     Bytes data,
     int latestMembers) {
 
-  /**
-   * Returns whether the client only wants to observe a network that others bootstrap.
-   */
+  /** Returns whether the client only wants to observe a network that others bootstrap. */
   boolean onlyObserves() {
     return hasRun && presented.isEmpty();
   }

@@ -8,7 +8,8 @@ import io.netty.channel.ChannelPromise;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The outbound queue to one client. The queue is bounded: frames that do not fit are dropped, and a client whose queue stays full is disconnected, so that it never blocks others.
+ * The outbound queue to one client. The queue is bounded: frames that do not fit are dropped, and a
+ * client whose queue stays full is disconnected, so that it never blocks others.
  */
 final class RelayOutlet {
   /** How long a queue may stay full, with blocks of the default size. */
@@ -39,14 +40,17 @@ final class RelayOutlet {
   }
 
   /**
-   * Returns whether frames from observers may be queued, which is while less than an eighth of the queue is used. Anyone can generate observer keys, so their frames must neither crowd out the members' nor fill a queue and get its client disconnected.
+   * Returns whether frames from observers may be queued, which is while less than an eighth of the
+   * queue is used. Anyone can generate observer keys, so their frames must neither crowd out the
+   * members' nor fill a queue and get its client disconnected.
    */
   boolean hasRoomForObservers() {
     return queuedBytes() < channel.config().getWriteBufferHighWaterMark() / 8;
   }
 
   /**
-   * Queues a reference to the frame, or drops it if the queue or the sender's share is full. Returns whether the caller must flush, which it does once for many frames.
+   * Queues a reference to the frame, or drops it if the queue or the sender's share is full.
+   * Returns whether the caller must flush, which it does once for many frames.
    *
    * @param members the number of members, who share the last quarter of the queue
    */
@@ -86,7 +90,10 @@ final class RelayOutlet {
   }
 
   /**
-   * Returns whether the client should be disconnected because its queue has stayed full, or nearly full without progress, for too long. The timeout grows with the block size. On a slow link a block takes seconds to send, so a queue too short to drop members' frames never counts as stuck.
+   * Returns whether the client should be disconnected because its queue has stayed full, or nearly
+   * full without progress, for too long. The timeout grows with the block size. On a slow link a
+   * block takes seconds to send, so a queue too short to drop members' frames never counts as
+   * stuck.
    */
   boolean isStuck(int blockBytes) {
     long now = System.nanoTime();

@@ -27,9 +27,7 @@ public final class RelayServer implements AutoCloseable {
 
   private static final long ROUND_MILLIS = 100;
 
-  /**
-   * How long close waits for the shutdown notice to be sent to the clients.
-   */
+  /** How long close waits for the shutdown notice to be sent to the clients. */
   private static final long GOODBYE_MILLIS = 500;
 
   private final Loops loops;
@@ -124,9 +122,7 @@ public final class RelayServer implements AutoCloseable {
     return ((InetSocketAddress) listener.localAddress()).getPort();
   }
 
-  /**
-   * Returns the server's current state and counters.
-   */
+  /** Returns the server's current state and counters. */
   public ServerStatus status() {
     return hub.status();
   }

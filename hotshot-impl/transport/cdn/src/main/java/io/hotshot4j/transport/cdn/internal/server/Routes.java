@@ -18,9 +18,7 @@ final class Routes {
   private final Map<PeerId, Session> byPeer = new HashMap<>();
   private final Map<String, List<Session>> byTopic = new HashMap<>();
 
-  /**
-   * Builds the routes to those sessions that have subscribed.
-   */
+  /** Builds the routes to those sessions that have subscribed. */
   Routes(Collection<Session> sessions) {
     for (Session session : sessions) {
       var topics = session.topics();

@@ -37,16 +37,15 @@ import org.jspecify.annotations.Nullable;
 final class ServerConnection extends ChannelInboundHandlerAdapter implements Admissions.Guest {
   private static final NodeLog LOG = new NodeLog(ServerConnection.class);
 
-  /**
-   * How long a refused connection stays open so that the peer can read the reason.
-   */
+  /** How long a refused connection stays open so that the peer can read the reason. */
   private static final long LINGER_MILLIS = 1_000;
 
   private enum State {
     HELLO,
     REGISTER,
     /**
-     * Registration is pending: the client is admitted only if the epoch ends that it is sending qualify it.
+     * Registration is pending: the client is admitted only if the epoch ends that it is sending
+     * qualify it.
      */
     PROVING,
     READY,
@@ -108,7 +107,8 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   }
 
   /**
-   * Sends the refusal and closes at once. Unlike other refusals it does not linger, because a flood would pile up lingering connections.
+   * Sends the refusal and closes at once. Unlike other refusals it does not linger, because a flood
+   * would pile up lingering connections.
    */
   private void turnAwayNow(Refusal refusal) {
     if (state == State.CLOSING) {
@@ -228,7 +228,8 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   }
 
   /**
-   * Stores the member data that a ping carries before registration. Older servers ignore a ping's body, so this needs no new protocol version.
+   * Stores the member data that a ping carries before registration. Older servers ignore a ping's
+   * body, so this needs no new protocol version.
    */
   private void noteData(ByteBuf frame) throws DecodeException {
     if (frame.readableBytes() > Wire.MAX_MEMBER_DATA + Wire.LENGTH_BYTES + 1) {
@@ -325,7 +326,8 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   }
 
   /**
-   * Copies the frames into this connection's memory pool, or onto the heap if that is full. Other connections may share the copy.
+   * Copies the frames into this connection's memory pool, or onto the heap if that is full. Other
+   * connections may share the copy.
    */
   ByteBuf copy(ByteBuf frames) {
     int length = frames.readableBytes();
@@ -338,9 +340,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     }
   }
 
-  /**
-   * Switches this connection to the members' memory pool, or to the non-members'. Thread-safe.
-   */
+  /** Switches this connection to the members' memory pool, or to the non-members'. Thread-safe. */
   void serve(boolean member) {
     decoder.moveTo(hub.memory().room(member));
     channel.config().setAllocator(hub.memory().pool(member));
@@ -350,9 +350,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     return channel.isActive();
   }
 
-  /**
-   * Returns the client's IP address and port, for messages.
-   */
+  /** Returns the client's IP address and port, for messages. */
   String address() {
     InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
     return remote.getAddress().getHostAddress() + ":" + remote.getPort();
@@ -369,9 +367,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
         });
   }
 
-  /**
-   * Sends the refusal to the client and closes the connection. Thread-safe.
-   */
+  /** Sends the refusal to the client and closes the connection. Thread-safe. */
   void refuse(Refusal refusal) {
     onLoop(() -> refuseNow(refusal));
   }
@@ -399,16 +395,12 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     channel.eventLoop().schedule(this::close, linger, TimeUnit.MILLISECONDS);
   }
 
-  /**
-   * Closes the connection without sending a reason. Thread-safe.
-   */
+  /** Closes the connection without sending a reason. Thread-safe. */
   void close() {
     channel.close();
   }
 
-  /**
-   * Disconnects a client that does not keep up, and logs and counts it as slow.
-   */
+  /** Disconnects a client that does not keep up, and logs and counts it as slow. */
   void cutOff(String why) {
     hub.counters().slowClients.increment();
     LOG.get()
@@ -416,9 +408,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     close();
   }
 
-  /**
-   * Sends a shutdown notice and closes the connection.
-   */
+  /** Sends a shutdown notice and closes the connection. */
   void sayGoodbye() {
     onLoop(
         () -> {

@@ -35,7 +35,8 @@ public record ServerSettings(
     IntFunction<Admissions.Limits> connections,
     int threads) {
   /**
-   * Returns the maximum number of observers for a committee of this size. Every client needs two connections.
+   * Returns the maximum number of observers for a committee of this size. Every client needs two
+   * connections.
    */
   int maxObservers(int members) {
     Admissions.Limits limits = connections.apply(members);

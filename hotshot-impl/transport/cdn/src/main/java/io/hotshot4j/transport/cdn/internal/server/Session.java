@@ -52,7 +52,8 @@ final class Session {
   }
 
   /**
-   * Records that another process claims this key, and returns whether that is the first time. Call this under the hub's lock.
+   * Records that another process claims this key, and returns whether that is the first time. Call
+   * this under the hub's lock.
    */
   boolean contest() {
     boolean first = !contested;
@@ -64,9 +65,7 @@ final class Session {
     return peer;
   }
 
-  /**
-   * Returns the bytes of the client's key. The caller must not modify them.
-   */
+  /** Returns the bytes of the client's key. The caller must not modify them. */
   byte[] key() {
     return key;
   }
@@ -86,9 +85,7 @@ final class Session {
     }
   }
 
-  /**
-   * Returns the subscribed topics, or null until the client's transport has started.
-   */
+  /** Returns the subscribed topics, or null until the client's transport has started. */
   @Nullable List<Topic> topics() {
     return topics;
   }
@@ -103,9 +100,7 @@ final class Session {
     return control.outlet().queuedBytes() + (second == null ? 0 : second.outlet().queuedBytes());
   }
 
-  /**
-   * Returns the number of frames queued for the client on both connections.
-   */
+  /** Returns the number of frames queued for the client on both connections. */
   long queuedFrames() {
     ServerConnection second = bulk;
     return (long) control.outlet().queuedFrames()
@@ -131,7 +126,8 @@ final class Session {
   }
 
   /**
-   * Chooses the control or the bulk connection for a frame to this client, regardless of the lane that the sender used.
+   * Chooses the control or the bulk connection for a frame to this client, regardless of the lane
+   * that the sender used.
    */
   @Nullable ServerConnection connectionFor(ByteBuf frame, RelayHeader header, Session sender) {
     ServerConnection second = bulk;

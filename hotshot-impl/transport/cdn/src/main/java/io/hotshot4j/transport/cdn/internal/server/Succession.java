@@ -26,9 +26,7 @@ final class Succession {
   private final Founding founding;
   private final LogBudget lines;
 
-  /**
-   * The preferred chain, which was seen first; null until an epoch end has been accepted.
-   */
+  /** The preferred chain, which was seen first; null until an epoch end has been accepted. */
   private @Nullable Chain first;
 
   private @Nullable Chain second;

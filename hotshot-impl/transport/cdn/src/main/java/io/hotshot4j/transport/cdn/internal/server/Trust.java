@@ -21,7 +21,8 @@ import java.util.SortedMap;
  */
 public record Trust(Verifier verifier, QuorumScheme quorums, Optional<Hash> checkpoint) {
   /**
-   * Returns the settings for a network whose certificates are lists of signatures, without a checkpoint.
+   * Returns the settings for a network whose certificates are lists of signatures, without a
+   * checkpoint.
    */
   public static Trust of(Verifier verifier) {
     return new Trust(verifier, new Lists(verifier), Optional.empty());

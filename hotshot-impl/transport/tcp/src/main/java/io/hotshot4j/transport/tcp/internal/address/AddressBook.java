@@ -37,9 +37,7 @@ public final class AddressBook {
     return Optional.ofNullable(entries.get(member)).map(Entry::record);
   }
 
-  /**
-   * Removes the records of peers that do not match the predicate.
-   */
+  /** Removes the records of peers that do not match the predicate. */
   public void retain(Predicate<PeerId> isMember) {
     entries.keySet().removeIf(isMember.negate());
   }

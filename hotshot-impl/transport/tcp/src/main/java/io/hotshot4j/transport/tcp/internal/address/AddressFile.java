@@ -29,9 +29,7 @@ public final class AddressFile {
   private static final int FORMAT = 1;
   private static final int RECORD_BYTES = 4 << 10;
 
-  /**
-   * The maximum number of records in the file: enough for a committee and the next one.
-   */
+  /** The maximum number of records in the file: enough for a committee and the next one. */
   private static final int MAX_RECORDS = 2 * Committee.MAX_MEMBERS + 1;
 
   /** The file's content. The records are not verified. */

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Detects the frames that one peer has sent over both transports. A frame cancels only one equal frame from the other transport, so retransmissions still arrive. Whole frames are compared: with a checksum, a relay could cancel a frame by sending another. Not thread-safe.
+ * Detects the frames that one peer has sent over both transports. A frame cancels only one equal
+ * frame from the other transport, so retransmissions still arrive. Whole frames are compared: with
+ * a checksum, a relay could cancel a frame by sending another. Not thread-safe.
  */
 final class Duplicates {
   static final long WINDOW_NANOS = 2_000_000_000L;
@@ -21,7 +23,8 @@ final class Duplicates {
   private record Seen(ByteBuffer frame, long nanos) {}
 
   /**
-   * Creates a detector that draws on {@code freeBytes}, the memory budget of all peers. If that is used up, frames are not remembered and their duplicates are delivered.
+   * Creates a detector that draws on {@code freeBytes}, the memory budget of all peers. If that is
+   * used up, frames are not remembered and their duplicates are delivered.
    */
   Duplicates(AtomicLong freeBytes) {
     this.freeBytes = freeBytes;

@@ -43,7 +43,8 @@ final class Envelope {
   }
 
   /**
-   * Returns an engine frame ready to send: wrapped in an {@code ESCAPED} envelope if it looks like an envelope, otherwise unchanged.
+   * Returns an engine frame ready to send: wrapped in an {@code ESCAPED} envelope if it looks like
+   * an envelope, otherwise unchanged.
    */
   static ByteBuffer escape(ByteBuffer frame) {
     return isOne(frame) ? of(ESCAPED, frame) : frame;

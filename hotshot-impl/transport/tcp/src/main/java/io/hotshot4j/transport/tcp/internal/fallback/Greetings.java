@@ -22,7 +22,8 @@ final class Greetings {
   private static final long MIN_PAUSE_NANOS = 500_000_000L;
 
   /**
-   * The maximum interval between greetings. They may be lost, so they are repeated at intervals that double up to this.
+   * The maximum interval between greetings. They may be lost, so they are repeated at intervals
+   * that double up to this.
    */
   private static final long LONGEST_PAUSE_NANOS = 32_000_000_000L;
 
@@ -47,14 +48,16 @@ final class Greetings {
   }
 
   /**
-   * Makes the next greeting request the peers' greetings, which this node may have missed before the second transport connected. Thread-safe.
+   * Makes the next greeting request the peers' greetings, which this node may have missed before
+   * the second transport connected. Thread-safe.
    */
   void onConnected() {
     mustAsk.set(true);
   }
 
   /**
-   * Passes a peer's announcement to the directory, and notes whether the peer requests a greeting. Thread-safe.
+   * Passes a peer's announcement to the directory, and notes whether the peer requests a greeting.
+   * Thread-safe.
    */
   void onGreeting(PeerId from, ByteBuffer body) {
     if (body.hasRemaining() && body.remaining() <= LONGEST_ANNOUNCEMENT) {
@@ -66,7 +69,9 @@ final class Greetings {
   }
 
   /**
-   * Broadcasts a greeting if one is due. A node with no announcement and no direct peers only requests greetings, and neither answers nor repeats, so that many observers cause little traffic.
+   * Broadcasts a greeting if one is due. A node with no announcement and no direct peers only
+   * requests greetings, and neither answers nor repeats, so that many observers cause little
+   * traffic.
    */
   void tick(long now, boolean hasDirectPeers) {
     if (now - sentNanos < MIN_PAUSE_NANOS) {

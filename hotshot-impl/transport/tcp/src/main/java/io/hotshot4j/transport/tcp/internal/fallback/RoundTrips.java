@@ -1,7 +1,8 @@
 package io.hotshot4j.transport.tcp.internal.fallback;
 
 /**
- * Probes the first transport's path to one peer, and marks it as in doubt while an answer is overdue. The timeout follows the measured round trips, as TCP's does (RFC 6298). Thread-safe.
+ * Probes the first transport's path to one peer, and marks it as in doubt while an answer is
+ * overdue. The timeout follows the measured round trips, as TCP's does (RFC 6298). Thread-safe.
  */
 final class RoundTrips {
   private static final long MILLISECOND = 1_000_000L;
@@ -9,7 +10,8 @@ final class RoundTrips {
   static final long IDLE_INTERVAL = 1_000 * MILLISECOND;
 
   /**
-   * The minimum margin of the timeout over the smoothed round trip. Shorter process pauses are common, and sending over both transports would not help then.
+   * The minimum margin of the timeout over the smoothed round trip. Shorter process pauses are
+   * common, and sending over both transports would not help then.
    */
   static final long MIN_TIMEOUT = 150 * MILLISECOND;
 
@@ -62,7 +64,8 @@ final class RoundTrips {
   }
 
   /**
-   * Records the answer to a probe and updates the round-trip estimate. Only an answer within the timeout clears the doubt, not one that was delayed by an outage.
+   * Records the answer to a probe and updates the round-trip estimate. Only an answer within the
+   * timeout clears the doubt, not one that was delayed by an outage.
    */
   synchronized void onAnswer(long sentAt, long now) {
     long sample = now - sentAt;
@@ -79,7 +82,8 @@ final class RoundTrips {
   }
 
   /**
-   * Returns whether to answer the peer's probe. Answers are limited to an average of two per {@code BUSY_INTERVAL}.
+   * Returns whether to answer the peer's probe. Answers are limited to an average of two per {@code
+   * BUSY_INTERVAL}.
    */
   synchronized boolean mayAnswer(long now) {
     if (answeredAt - now > 0) {

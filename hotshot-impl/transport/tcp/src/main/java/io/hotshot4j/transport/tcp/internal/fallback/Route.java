@@ -5,15 +5,14 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** How one peer is reached. Written under the peer's lock; any thread reads the volatile fields. */
 final class Route {
-  /**
-   * The largest frame that counts as small. Larger frames normally take only one transport.
-   */
+  /** The largest frame that counts as small. Larger frames normally take only one transport. */
   static final int SMALL_BYTES = 16 << 10;
 
   private static final long SECOND_NANOS = 1_000_000_000L;
 
   /**
-   * Large frames are remembered for duplicate detection only this long after the last frame from the second transport.
+   * Large frames are remembered for duplicate detection only this long after the last frame from
+   * the second transport.
    */
   private static final long RECENT_NANOS = 5 * SECOND_NANOS;
 
@@ -30,7 +29,8 @@ final class Route {
   volatile boolean hasGreeted;
 
   /**
-   * Whether the peer has sent a fallback frame, such as a probe, over the first transport. A greeting alone proves nothing, because a relay can forge it.
+   * Whether the peer has sent a fallback frame, such as a probe, over the first transport. A
+   * greeting alone proves nothing, because a relay can forge it.
    */
   volatile boolean answersProbes;
 
@@ -80,7 +80,8 @@ final class Route {
   }
 
   /**
-   * Remembers a frame that the engine has accepted, if a duplicate may arrive over the other transport.
+   * Remembers a frame that the engine has accepted, if a duplicate may arrive over the other
+   * transport.
    */
   void onDelivered(boolean isFirst, ByteBuffer frame, long now) {
     boolean mayRecur = frame.remaining() <= SMALL_BYTES || now - secondNanos < RECENT_NANOS;

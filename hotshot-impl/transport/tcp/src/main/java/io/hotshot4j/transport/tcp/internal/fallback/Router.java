@@ -39,15 +39,14 @@ public final class Router {
   private final AtomicInteger secondPeers = new AtomicInteger();
 
   /**
-   * The routes of the few peers that the first transport reaches. {@code indirect} counts those that only the second reaches.
+   * The routes of the few peers that the first transport reaches. {@code indirect} counts those
+   * that only the second reaches.
    */
   private final Map<PeerId, Route> direct = new ConcurrentHashMap<>();
 
   private final AtomicInteger indirect = new AtomicInteger();
 
-  /**
-   * Striped locks that serialize the handler calls for each peer, as the engine expects.
-   */
+  /** Striped locks that serialize the handler calls for each peer, as the engine expects. */
   private final List<ReentrantLock> locks =
       Stream.generate(ReentrantLock::new).limit(LOCKS).toList();
 
@@ -107,7 +106,8 @@ public final class Router {
   }
 
   /**
-   * Acquires the peer's lock, or returns false once the router is closed. The holder may be a callback that closes the transport and waits for this thread.
+   * Acquires the peer's lock, or returns false once the router is closed. The holder may be a
+   * callback that closes the transport and waits for this thread.
    */
   private boolean lock(PeerId peer) {
     ReentrantLock lock = lockOf(peer);
@@ -178,7 +178,8 @@ public final class Router {
   }
 
   /**
-   * Handles a greeting, a probe or a probe's answer. Unknown kinds are ignored, because they may come from a later release.
+   * Handles a greeting, a probe or a probe's answer. Unknown kinds are ignored, because they may
+   * come from a later release.
    */
   private void onOwnFrame(boolean isFirst, PeerId from, byte kind, ByteBuffer body) {
     long now = nanoTime.getAsLong();
@@ -203,7 +204,8 @@ public final class Router {
   }
 
   /**
-   * Sends the greetings and probes that are due, and expires remembered frames. Must not be called concurrently.
+   * Sends the greetings and probes that are due, and expires remembered frames. Must not be called
+   * concurrently.
    */
   public void tick() {
     long now = nanoTime.getAsLong();
@@ -251,7 +253,8 @@ public final class Router {
   }
 
   /**
-   * Broadcasts over the first transport, and also over the second if that fails or any peer needs it. Directly reached peers therefore never depend on the second transport for a broadcast.
+   * Broadcasts over the first transport, and also over the second if that fails or any peer needs
+   * it. Directly reached peers therefore never depend on the second transport for a broadcast.
    */
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
     ByteBuffer escaped = Envelope.escape(frame);
@@ -271,7 +274,8 @@ public final class Router {
   }
 
   /**
-   * Maps {@code CLOSED} to {@code UNREACHABLE}: one transport that is closed, or not started yet, does not make the pair closed.
+   * Maps {@code CLOSED} to {@code UNREACHABLE}: one transport that is closed, or not started yet,
+   * does not make the pair closed.
    */
   private static SendResult running(SendResult result) {
     return result == SendResult.CLOSED ? SendResult.UNREACHABLE : result;
@@ -282,7 +286,8 @@ public final class Router {
   }
 
   /**
-   * Returns whether the observer may submit transactions. Only a transport on which it is present can grant that.
+   * Returns whether the observer may submit transactions. Only a transport on which it is present
+   * can grant that.
    */
   public boolean maySubmit(PeerId observer) {
     Route route = routes.get(observer);

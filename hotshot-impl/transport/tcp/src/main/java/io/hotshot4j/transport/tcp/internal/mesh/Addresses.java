@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Addresses {
   /**
-   * The minimum interval between writes of the address file, so that no member can keep the disk busy.
+   * The minimum interval between writes of the address file, so that no member can keep the disk
+   * busy.
    */
   private static final long STORE_NANOS = 500_000_000L;
 
@@ -34,7 +35,8 @@ final class Addresses {
   private final AddressBook book;
 
   /**
-   * The unverified records from another transport, in order of arrival so that no member is starved. Guarded by itself.
+   * The unverified records from another transport, in order of arrival so that no member is
+   * starved. Guarded by itself.
    */
   private final Map<PeerId, AddressRecord> offered = new LinkedHashMap<>();
 
@@ -93,7 +95,8 @@ final class Addresses {
   }
 
   /**
-   * Returns whether a record is worth verifying: it is newer than the known one, and belongs to a member or to this node.
+   * Returns whether a record is worth verifying: it is newer than the known one, and belongs to a
+   * member or to this node.
    */
   boolean isNews(AddressRecord record, Roster roster) {
     boolean isWanted =
@@ -102,7 +105,8 @@ final class Addresses {
   }
 
   /**
-   * Verifies and stores a record. If it is an outdated record of this node, signs a new one to replace it.
+   * Verifies and stores a record. If it is an outdated record of this node, signs a new one to
+   * replace it.
    */
   void learn(AddressRecord record) {
     if (book.add(record) && record.key().equals(identity.self)) {

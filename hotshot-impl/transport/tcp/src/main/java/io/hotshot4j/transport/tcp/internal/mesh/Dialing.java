@@ -35,7 +35,8 @@ final class Dialing {
   private static final NodeLog LOG = new NodeLog(Dialing.class);
 
   /**
-   * How long the node with the higher key waits before it dials, so that two members rarely dial each other at once.
+   * How long the node with the higher key waits before it dials, so that two members rarely dial
+   * each other at once.
    */
   private static final long YIELD_NANOS = 300_000_000L;
 
@@ -57,7 +58,8 @@ final class Dialing {
     final Backoff backoff = new Backoff(100, 2_000);
 
     /**
-     * The longer backoff after a refusal, which costs both ends a handshake and whose cause rarely goes away at once.
+     * The longer backoff after a refusal, which costs both ends a handshake and whose cause rarely
+     * goes away at once.
      */
     final Backoff afterRefusal = new Backoff(500, LONGEST_PAUSE.toMillis());
 
@@ -70,12 +72,14 @@ final class Dialing {
     @Nullable PeerId key;
 
     /**
-     * Counts failed attempts, to rotate through the endpoints and through the addresses of a host name.
+     * Counts failed attempts, to rotate through the endpoints and through the addresses of a host
+     * name.
      */
     int failures;
 
     /**
-     * The endpoint that last answered. Every second attempt uses it, so that useless endpoints do not prolong an outage.
+     * The endpoint that last answered. Every second attempt uses it, so that useless endpoints do
+     * not prolong an outage.
      */
     @Nullable Endpoint answered;
 
@@ -141,7 +145,8 @@ final class Dialing {
   }
 
   /**
-   * Returns the announced endpoints without the loopback ones, unless there are no others. Loopback works only on the member's own machine.
+   * Returns the announced endpoints without the loopback ones, unless there are no others. Loopback
+   * works only on the member's own machine.
    */
   static List<Endpoint> worthDialing(List<Endpoint> announced) {
     List<Endpoint> others =
@@ -186,7 +191,8 @@ final class Dialing {
   }
 
   /**
-   * Resolves the host and then connects. Each attempt looks a name up again, on its own thread, so that one slow name delays no other.
+   * Resolves the host and then connects. Each attempt looks a name up again, on its own thread, so
+   * that one slow name delays no other.
    */
   private void resolve(Target target, Link.Purpose purpose) {
     Routes.literal(purpose.at().host())
@@ -238,7 +244,8 @@ final class Dialing {
   }
 
   /**
-   * Records a link's successful handshake and dials what is still missing, so that the bulk connection follows at once to the same address.
+   * Records a link's successful handshake and dials what is still missing, so that the bulk
+   * connection follows at once to the same address.
    */
   void onIdentified(Link link) {
     failures.onAdmitted();

@@ -14,7 +14,8 @@ final class Failures {
   private static final int MAX_LINES = 3;
 
   /**
-   * How long a refused inbound connection is reported. A peer that keeps dialing is refused again within this time.
+   * How long a refused inbound connection is reported. A peer that keeps dialing is refused again
+   * within this time.
    */
   private static final long INBOUND_NANOS = 15_000_000_000L;
 
@@ -30,7 +31,8 @@ final class Failures {
   }
 
   /**
-   * Records a refused inbound connection, which is the only diagnostic for a node that dials nobody.
+   * Records a refused inbound connection, which is the only diagnostic for a node that dials
+   * nobody.
    */
   void onRefused(String remote, String why, long now) {
     String host = remote.replaceAll("^.*/|:\\d+$", "");
@@ -43,7 +45,8 @@ final class Failures {
   }
 
   /**
-   * Returns up to three lines that describe the failures. Refusals come first, because they show that the peer is running and say what to change.
+   * Returns up to three lines that describe the failures. Refusals come first, because they show
+   * that the peer is running and say what to change.
    */
   List<String> lines(Stream<Failure> dialed, long now) {
     List<String> refused = new ArrayList<>();
@@ -71,7 +74,8 @@ final class Failures {
   }
 
   /**
-   * Returns the advice to append to a refusal, or an empty string. It never advises discarding data, because a peer's claim does not prove which end is wrong.
+   * Returns the advice to append to a refusal, or an empty string. It never advises discarding
+   * data, because a peer's claim does not prove which end is wrong.
    */
   private static String ifRefused(String line) {
     if (line.endsWith(Refusals.OTHER_GENESIS)) {

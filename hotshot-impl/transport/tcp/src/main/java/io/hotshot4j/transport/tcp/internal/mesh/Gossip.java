@@ -2,9 +2,7 @@ package io.hotshot4j.transport.tcp.internal.mesh;
 
 /** Limits the work that the exchange of addresses with one peer causes. Event loop only. */
 final class Gossip {
-  /**
-   * The maximum number of the peer's address records that are verified per period.
-   */
+  /** The maximum number of the peer's address records that are verified per period. */
   static final int MAX_VERIFIED = 32;
 
   static final long PERIOD_NANOS = 1_000_000_000L;

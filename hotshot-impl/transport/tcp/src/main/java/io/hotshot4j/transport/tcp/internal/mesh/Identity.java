@@ -42,7 +42,8 @@ final class Identity {
   }
 
   /**
-   * Signs this process's TLS key and exchange key with the node's key. The signatures are reused for all peers, so outsiders cannot keep a hardware signer busy.
+   * Signs this process's TLS key and exchange key with the node's key. The signatures are reused
+   * for all peers, so outsiders cannot keep a hardware signer busy.
    */
   CompletionStage<Credentials> certify(Keys keys) {
     return sign(Hello.subject(keys.tls().fingerprint()))

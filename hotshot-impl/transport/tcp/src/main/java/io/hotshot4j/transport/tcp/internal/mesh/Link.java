@@ -59,9 +59,7 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
   private static final int BULK_QUEUE_FRAMES = 3;
   private static final int READS_PER_TURN = 4;
 
-  /**
-   * Allocates incoming frames as unpooled heap arrays, because they are handed to the engine.
-   */
+  /** Allocates incoming frames as unpooled heap arrays, because they are handed to the engine. */
   static final UnpooledByteBufAllocator HEAP = new UnpooledByteBufAllocator(false);
 
   /** The resources that all links of a node share. */
@@ -74,9 +72,7 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
       Owner owner) {}
 
   interface Owner {
-    /**
-     * Returns whether a key may not connect at all, not even just to exchange epoch ends.
-     */
+    /** Returns whether a key may not connect at all, not even just to exchange epoch ends. */
     boolean isDenied(PeerId key);
 
     /** Returns why a peer that claims this key must not connect, before its claim is verified. */
@@ -91,22 +87,22 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
     long epoch();
 
     /**
-     * Reports the epoch that a peer which is not admitted claims to know, or 0 if its release states none.
+     * Reports the epoch that a peer which is not admitted claims to know, or 0 if its release
+     * states none.
      */
     void onUnadmitted(long epoch);
 
     void onIdentified(Link link);
 
     /**
-     * Reports a visit: a link that serves only to exchange epoch ends with a peer that claims to know {@code epoch}.
+     * Reports a visit: a link that serves only to exchange epoch ends with a peer that claims to
+     * know {@code epoch}.
      */
     void onVisit(Link link, long epoch, String whyRefused);
 
     void onFrame(Link link, int type, ByteBuffer body) throws DecodeException;
 
-    /**
-     * Reports that the link has closed. This is the last callback for every link.
-     */
+    /** Reports that the link has closed. This is the last callback for every link. */
     void onClosed(Link link);
   }
 
@@ -133,7 +129,8 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
   private boolean isRefused;
 
   /**
-   * The state of a link whose peer is identified. Relayed pieces have their own queue, so that they never displace this node's frames.
+   * The state of a link whose peer is identified. Relayed pieces have their own queue, so that they
+   * never displace this node's frames.
    */
   private record Identified(
       PeerId peer, int version, Lane lane, SendQueue own, SendQueue relayed) {}
@@ -354,7 +351,8 @@ final class Link extends ChannelInboundHandlerAdapter implements Admissions.Gues
   }
 
   /**
-   * Queues a frame, dropping the oldest ones if the queue is full, and returns how many were dropped. Thread-safe.
+   * Queues a frame, dropping the oldest ones if the queue is full, and returns how many were
+   * dropped. Thread-safe.
    */
   int send(Outgoing frame) {
     return identified().own().offerNewest(frame);

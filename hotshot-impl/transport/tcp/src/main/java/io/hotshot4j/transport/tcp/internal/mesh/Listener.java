@@ -39,7 +39,8 @@ final class Listener {
   private static final long SETTLED_SECONDS = 10;
 
   /**
-   * How long the start waits for name lookups. If a name resolves later, the listener may have to rebind.
+   * How long the start waits for name lookups. If a name resolves later, the listener may have to
+   * rebind.
    */
   private static final long LOOKUP_NANOS = 250_000_000L;
 
@@ -48,7 +49,8 @@ final class Listener {
   private final int maxHandshakes = Math.min(MAX_HANDSHAKES, OpenFiles.ofProcess().forHandshakes());
 
   /**
-   * Limits only handshakes: identified peers are already limited by the committee and the number of observers.
+   * Limits only handshakes: identified peers are already limited by the committee and the number of
+   * observers.
    */
   final Admissions admissions =
       new Admissions(
@@ -211,7 +213,8 @@ final class Listener {
   }
 
   /**
-   * Looks up the routes and interfaces, and applies them on the event loop. Runs on its own thread because it blocks.
+   * Looks up the routes and interfaces, and applies them on the event loop. Runs on its own thread
+   * because it blocks.
    */
   private void look(Runnable onNewAddresses) {
     Routes routes = Routes.find(settings);
@@ -242,7 +245,8 @@ final class Listener {
   }
 
   /**
-   * Rebinds the listening port to another interface, and then runs {@code then}. Open connections stay open.
+   * Rebinds the listening port to another interface, and then runs {@code then}. Open connections
+   * stay open.
    */
   private void moveTo(InetAddress host, Runnable then) {
     ChannelFuture binding = bind(host, bound.getPort());

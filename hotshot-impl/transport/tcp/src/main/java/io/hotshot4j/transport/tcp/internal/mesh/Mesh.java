@@ -52,7 +52,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mesh transport of one node. Creates its components, and passes calls from other threads on to them.
+ * The mesh transport of one node. Creates its components, and passes calls from other threads on to
+ * them.
  */
 public final class Mesh implements ReportingTransport, Directory {
   /** The components that the event loop uses. */
@@ -304,7 +305,9 @@ public final class Mesh implements ReportingTransport, Directory {
   }
 
   /**
-   * Returns how long after the start a peer may still appear: forever until all known addresses have answered. After that, the longest dial backoff if this node's port or address is fixed, since only then can peers dial it first; otherwise zero.
+   * Returns how long after the start a peer may still appear: forever until all known addresses
+   * have answered. After that, the longest dial backoff if this node's port or address is fixed,
+   * since only then can peers dial it first; otherwise zero.
    */
   @Override
   public Duration discoveryTime() {

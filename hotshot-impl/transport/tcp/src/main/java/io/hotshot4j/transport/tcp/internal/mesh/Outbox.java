@@ -25,7 +25,8 @@ final class Outbox {
   private static final double OBSERVER_BYTES_PER_SECOND = 8 << 20;
 
   /**
-   * An immutable snapshot of the reachable peers. A broadcast reads it once, so it misses no peer that moves from one group to another.
+   * An immutable snapshot of the reachable peers. A broadcast reads it once, so it misses no peer
+   * that moves from one group to another.
    *
    * @param paths the members whose frames take a relay, even if they still have a connection
    */
@@ -105,7 +106,8 @@ final class Outbox {
   }
 
   /**
-   * Returns a frame's lane, moving small data frames to the bulk lane when the control lanes' data budget is used up. All peers share one budget, because they share the uplink.
+   * Returns a frame's lane, moving small data frames to the bulk lane when the control lanes' data
+   * budget is used up. All peers share one budget, because they share the uplink.
    */
   private Lane laneOf(Outgoing frame) {
     boolean isSmallData = frame.lane() == Lane.CONTROL && frame.type() == Wire.DATA;
@@ -113,7 +115,8 @@ final class Outbox {
   }
 
   /**
-   * Queues another member's frame on the peer's bulk link, and returns whether it was queued. Event loop only.
+   * Queues another member's frame on the peer's bulk link, and returns whether it was queued. Event
+   * loop only.
    */
   boolean relay(PeerId to, Outgoing frame) {
     Peer peer = peers.get(to);
@@ -147,7 +150,8 @@ final class Outbox {
   }
 
   /**
-   * Broadcasts to the members that are reached through a relay. They get whole frames, and take no part in the exchange of pieces.
+   * Broadcasts to the members that are reached through a relay. They get whole frames, and take no
+   * part in the exchange of pieces.
    */
   private void sendOnPaths(Map<PeerId, Path> paths, Topic topic, Outgoing frame) {
     Bytes payload = Bytes.wrap(frame.payload());
@@ -169,7 +173,8 @@ final class Outbox {
   }
 
   /**
-   * Returns the index of the non-member to serve first. It rotates, so that drops are spread evenly when their bandwidth runs out.
+   * Returns the index of the non-member to serve first. It rotates, so that drops are spread evenly
+   * when their bandwidth runs out.
    */
   private synchronized int nextTurn(int count) {
     turn = (turn + 1) % count;

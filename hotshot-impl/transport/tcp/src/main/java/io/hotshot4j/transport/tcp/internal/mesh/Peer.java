@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Peer {
   /**
-   * The ticks that a peer must be present before it is used for relaying. A peer that has just connected is probably still connecting to the other members.
+   * The ticks that a peer must be present before it is used for relaying. A peer that has just
+   * connected is probably still connecting to the other members.
    */
   private static final int SETTLED_TICKS = 10;
 
@@ -35,9 +36,7 @@ final class Peer {
   /** Whether the peer has said that this node may not submit. */
   boolean refusesTransactions;
 
-  /**
-   * Whether this peer's admission as a non-member has been logged.
-   */
+  /** Whether this peer's admission as a non-member has been logged. */
   boolean isLogged;
 
   /** Whether a ping was overdue at the last tick, on a connection that frames take. */
@@ -97,7 +96,8 @@ final class Peer {
   }
 
   /**
-   * Sends {@link #maySubmit} to the peer if it has changed. It travels in the body of a ping, which earlier releases ignore.
+   * Sends {@link #maySubmit} to the peer if it has changed. It travels in the body of a ping, which
+   * earlier releases ignore.
    */
   void tellRights() {
     Link link = control;
@@ -108,7 +108,8 @@ final class Peer {
   }
 
   /**
-   * Reads from a ping's body whether this node may submit transactions to the peer, and returns whether that has changed.
+   * Reads from a ping's body whether this node may submit transactions to the peer, and returns
+   * whether that has changed.
    */
   boolean takeRights(ByteBuffer ping) {
     boolean before = refusesTransactions;

@@ -141,7 +141,8 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   /**
-   * Disconnects the non-members with the largest queues when their total exceeds the memory limit. Each queue is bounded, but a thousand non-members may stop reading.
+   * Disconnects the non-members with the largest queues when their total exceeds the memory limit.
+   * Each queue is bounded, but a thousand non-members may stop reading.
    */
   private void dropSlowestObservers() {
     List<Peer> others = peers.values().stream().filter(peer -> !peer.isMember).toList();
@@ -181,7 +182,8 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   /**
-   * Applies a new roster. Also asks the peers for their address records again, because those of new members were ignored until now.
+   * Applies a new roster. Also asks the peers for their address records again, because those of new
+   * members were ignored until now.
    */
   void setRoster(Roster next) {
     roster = next;
@@ -211,7 +213,9 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   /**
-   * Decides which peers may submit transactions, and notifies them. A non-member that is admitted only for its configured address may follow the chain, but may submit only while an observer slot is free.
+   * Decides which peers may submit transactions, and notifies them. A non-member that is admitted
+   * only for its configured address may follow the chain, but may submit only while an observer
+   * slot is free.
    */
   private void assignRights() {
     boolean hasFreePlace = observers() < parts.settings().observers();
@@ -238,7 +242,8 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   /**
-   * Returns whether a peer occupies an observer slot. A node at a configured address does not: it may be a member of an epoch that this node does not know yet.
+   * Returns whether a peer occupies an observer slot. A node at a configured address does not: it
+   * may be a member of an epoch that this node does not know yet.
    */
   private boolean isObserver(Peer peer) {
     return !roster.isKnown(peer.id) && dialing.configuredAddressOf(peer.id).isEmpty();
@@ -309,7 +314,8 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   /**
-   * Records the highest epoch that a rejected peer claims. A node of release 3 states no epoch, so it is assumed to be one epoch ahead.
+   * Records the highest epoch that a rejected peer claims. A node of release 3 states no epoch, so
+   * it is assumed to be one epoch ahead.
    */
   @Override
   public void onUnadmitted(long epoch) {
@@ -318,7 +324,8 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   /**
-   * Starts an exchange of epoch ends with a peer that is not admitted. The link still counts as a handshake, which limits the number of such visits.
+   * Starts an exchange of epoch ends with a peer that is not admitted. The link still counts as a
+   * handshake, which limits the number of such visits.
    */
   @Override
   public void onVisit(Link link, long epoch, String whyRefused) {
@@ -440,7 +447,8 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   /**
-   * Updates the reported failures and problems. A problem is reported while the reachable members do not make up a quorum.
+   * Updates the reported failures and problems. A problem is reported while the reachable members
+   * do not make up a quorum.
    */
   private void report() {
     failures = dialing.failures();
@@ -540,7 +548,8 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   /**
-   * Hands a relayed frame to the engine, and bans its origin if the engine says so. The relay's connection is never paused or closed for what another member has sent.
+   * Hands a relayed frame to the engine, and bans its origin if the engine says so. The relay's
+   * connection is never paused or closed for what another member has sent.
    */
   @Override
   public void deliverRelayed(PeerId origin, Bytes frame) {

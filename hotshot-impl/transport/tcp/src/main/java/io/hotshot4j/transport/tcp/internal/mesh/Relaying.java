@@ -22,7 +22,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Connects the relay logic to the mesh: decides which peers take part in relaying, and writes to their links. Event loop only.
+ * Connects the relay logic to the mesh: decides which peers take part in relaying, and writes to
+ * their links. Event loop only.
  */
 final class Relaying implements Neighbours, RelayQueues.Links {
   interface Owner {
@@ -65,7 +66,8 @@ final class Relaying implements Neighbours, RelayQueues.Links {
   }
 
   /**
-   * Forwards an envelope to its target if both ends may use this node as a relay. Otherwise drops it without blame, because members may disagree about the membership.
+   * Forwards an envelope to its target if both ends may use this node as a relay. Otherwise drops
+   * it without blame, because members may disagree about the membership.
    */
   void onRelay(Peer origin, Lane lane, Addressed frame) throws DecodeException {
     if (isRelay(origin.id) && isSettled(frame.peer()) && !frame.peer().equals(origin.id)) {

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  * @param committee the committee of the latest epoch
  * @param current the members of that committee
  * @param named the members of a pending membership change, and the seats of a stake table
- * @param previous the members of the previous epoch, or from before the last removal, which may still have data to hand over
+ * @param previous the members of the previous epoch, or from before the last removal, which may
+ *     still have data to hand over
  * @param denied the keys that may not connect, even if they are members
  */
 record Roster(
@@ -31,7 +32,8 @@ record Roster(
   }
 
   /**
-   * Returns the roster of the next epoch. If payloads are handed over and no member leaves, {@code previous} is kept: a handover may outlast an epoch while stakes keep changing.
+   * Returns the roster of the next epoch. If payloads are handed over and no member leaves, {@code
+   * previous} is kept: a handover may outlast an epoch while stakes keep changing.
    */
   Roster followedBy(Committee next, boolean handsOverPayloads) {
     boolean keeps = handsOverPayloads && peers(next).containsAll(current);

@@ -21,9 +21,11 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * A snapshot of the local addresses from which this machine reaches the CDN server, or else the peers. If the host to listen on is a name, holds that name's address instead.
+ * A snapshot of the local addresses from which this machine reaches the CDN server, or else the
+ * peers. If the host to listen on is a name, holds that name's address instead.
  *
- * @param local the local addresses; loopback comes last, because the list of peers may name this node as localhost
+ * @param local the local addresses; loopback comes last, because the list of peers may name this
+ *     node as localhost
  * @param unreached the hosts without an address or a route
  */
 record Routes(List<InetAddress> local, List<String> unreached) {
@@ -34,9 +36,7 @@ record Routes(List<InetAddress> local, List<String> unreached) {
     return find(settings, Long.MAX_VALUE);
   }
 
-  /**
-   * Resolves the hosts, counting a name that is not resolved within {@code nanos} as unreached.
-   */
+  /** Resolves the hosts, counting a name that is not resolved within {@code nanos} as unreached. */
   static Routes find(Settings settings, long nanos) {
     long begun = System.nanoTime();
     LongSupplier left = () -> nanos - (System.nanoTime() - begun);
@@ -75,7 +75,8 @@ record Routes(List<InetAddress> local, List<String> unreached) {
   }
 
   /**
-   * Resolves a host asynchronously. Each name has its own thread, so that one slow name delays no other.
+   * Resolves a host asynchronously. Each name has its own thread, so that one slow name delays no
+   * other.
    */
   private static CompletableFuture<List<InetAddress>> lookUp(Settings settings, String host) {
     return literal(host)
@@ -111,7 +112,8 @@ record Routes(List<InetAddress> local, List<String> unreached) {
   }
 
   /**
-   * Parses a host that is an IP address literal, without DNS. Returns empty for a name or a scoped IPv6 address.
+   * Parses a host that is an IP address literal, without DNS. Returns empty for a name or a scoped
+   * IPv6 address.
    */
   static Optional<InetAddress> literal(String host) {
     return Optional.ofNullable(
@@ -119,7 +121,8 @@ record Routes(List<InetAddress> local, List<String> unreached) {
   }
 
   /**
-   * Returns the address to listen on at the start. While some hosts are unreached, the previous address is preferred to loopback.
+   * Returns the address to listen on at the start. While some hosts are unreached, the previous
+   * address is preferred to loopback.
    *
    * @param before where the node listened in its last run, if the machine still has that address
    */

@@ -4,7 +4,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
- * Detects that a peer's ping is overdue, long before the connection times out. It counts ticks, so a pause of this process is not mistaken for the peer's silence. Event loop only.
+ * Detects that a peer's ping is overdue, long before the connection times out. It counts ticks, so
+ * a pause of this process is not mistaken for the peer's silence. Event loop only.
  */
 final class Silence extends ChannelInboundHandlerAdapter {
   private static final int OVERDUE_TICKS = 15;

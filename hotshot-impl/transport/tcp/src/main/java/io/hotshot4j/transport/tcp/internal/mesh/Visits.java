@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tracks visits: connections that are about to be refused, between nodes that know different epochs. Either node may be out of date, so the engines first exchange epoch ends, which carry their own proofs. No other frame passes, and the engine never sees the peer as present. Event loop only, except for {@link #send}.
+ * Tracks visits: connections that are about to be refused, between nodes that know different
+ * epochs. Either node may be out of date, so the engines first exchange epoch ends, which carry
+ * their own proofs. No other frame passes, and the engine never sees the peer as present. Event
+ * loop only, except for {@link #send}.
  */
 final class Visits {
   private static final long LONGEST_MILLIS = 3_000;
@@ -42,7 +45,8 @@ final class Visits {
   }
 
   /**
-   * Closes the visits of peers that were ahead, once this node has caught up with them. The next connection attempt may be admitted.
+   * Closes the visits of peers that were ahead, once this node has caught up with them. The next
+   * connection attempt may be admitted.
    */
   void onEpoch(long ownEpoch) {
     for (Visit visit : visits.values()) {

@@ -21,7 +21,9 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
 /**
- * The recipients' side of a large broadcast: forwards this node's erasure-coded piece and restores the frame. The manifest comes from the origin itself, so no other member can alter the frame. All limits are per member, so none can use up another's capacity. Event loop only.
+ * The recipients' side of a large broadcast: forwards this node's erasure-coded piece and restores
+ * the frame. The manifest comes from the origin itself, so no other member can alter the frame. All
+ * limits are per member, so none can use up another's capacity. Event loop only.
  */
 public final class Assembler {
   /** So many broadcasts of an origin are remembered, so that late pieces are recognized. */
@@ -67,7 +69,8 @@ public final class Assembler {
     boolean isCollecting = true;
 
     /**
-     * Whether the whole frame may be requested: true from the arrival of this node's own piece until that request.
+     * Whether the whole frame may be requested: true from the arrival of this node's own piece
+     * until that request.
      */
     boolean mayAsk;
 
@@ -77,7 +80,9 @@ public final class Assembler {
     }
 
     /**
-     * Returns whether pieces have stopped arriving, so that the whole frame should be requested. The timeout is longer if pieces came slowly, because whole frames would make slow links worse.
+     * Returns whether pieces have stopped arriving, so that the whole frame should be requested.
+     * The timeout is longer if pieces came slowly, because whole frames would make slow links
+     * worse.
      */
     boolean isStalled(long now) {
       long timeout = Math.max(STALL_TIMEOUT_NANOS, 2 * (grownNanos - begunNanos));
@@ -153,7 +158,8 @@ public final class Assembler {
   }
 
   /**
-   * Adds an assembly, and stops collecting an origin's older frames once their total exceeds twice the longest frame.
+   * Adds an assembly, and stops collecting an origin's older frames once their total exceeds twice
+   * the longest frame.
    */
   private void add(Deque<Assembly> assemblies, Assembly newest) {
     assemblies.addFirst(newest);
@@ -214,7 +220,8 @@ public final class Assembler {
   }
 
   /**
-   * Forwards this node's piece to the other recipients. Starts with the next one in the list, so that the members do not all serve the same one first.
+   * Forwards this node's piece to the other recipients. Starts with the next one in the list, so
+   * that the members do not all serve the same one first.
    */
   private void passOn(Manifest manifest, int own, Piece piece) {
     Map<PeerId, List<ByteBuffer>> relayed =

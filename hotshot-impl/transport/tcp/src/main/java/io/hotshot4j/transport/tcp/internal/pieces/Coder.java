@@ -22,7 +22,8 @@ public final class Coder {
   }
 
   /**
-   * Queues a task that uses the erasure code for this number of recipients. Returns false if the backlog is full.
+   * Queues a task that uses the erasure code for this number of recipients. Returns false if the
+   * backlog is full.
    */
   boolean offer(int recipients, Consumer<ReedSolomon> work) {
     if (waiting.incrementAndGet() > MAX_WAITING) {

@@ -9,7 +9,8 @@ import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
 import io.hotshot4j.transport.tcp.internal.wire.Wire;
 
 /**
- * One erasure-coded piece of a large broadcast. It is the recipient's own piece if it comes from the origin, and otherwise its sender's piece.
+ * One erasure-coded piece of a large broadcast. It is the recipient's own piece if it comes from
+ * the origin, and otherwise its sender's piece.
  */
 record Piece(PeerId origin, long id, Bytes data) {
   Outgoing outgoing() {

@@ -18,7 +18,9 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The origin's side of a large broadcast: splits the frame into erasure-coded pieces. The origin uploads 1.5 times the frame's size, however many recipients there are, and each recipient then uploads as much. Thread-safe.
+ * The origin's side of a large broadcast: splits the frame into erasure-coded pieces. The origin
+ * uploads 1.5 times the frame's size, however many recipients there are, and each recipient then
+ * uploads as much. Thread-safe.
  */
 public final class Splitter {
   /** So many frames are kept for recipients that cannot reach enough of the others. */
@@ -36,7 +38,8 @@ public final class Splitter {
   private record Kept(long id, ByteBuffer frame, Set<PeerId> mayAsk) {}
 
   /**
-   * Creates a splitter that uses pieces only where they save at least {@code minSaving} bytes of transfer.
+   * Creates a splitter that uses pieces only where they save at least {@code minSaving} bytes of
+   * transfer.
    */
   public Splitter(PeerId self, Members members, Coder coder, long minSaving) {
     this.self = self;
@@ -46,7 +49,8 @@ public final class Splitter {
   }
 
   /**
-   * Returns whether sending a frame in pieces is quicker than sending it whole to each recipient. The two hops of the pieces take as long as three whole copies.
+   * Returns whether sending a frame in pieces is quicker than sending it whole to each recipient.
+   * The two hops of the pieces take as long as three whole copies.
    */
   public boolean pays(int length, int recipients) {
     long manifests = (long) Manifest.ENTRY_BYTES * recipients * recipients;

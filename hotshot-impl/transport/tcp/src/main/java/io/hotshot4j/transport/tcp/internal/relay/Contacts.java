@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Caches the last verified certificate for each pair of member and relay. An entry outlives its path, because a verification may be queued for longer than a path lives. A relay can replace only its own entries.
+ * Caches the last verified certificate for each pair of member and relay. An entry outlives its
+ * path, because a verification may be queued for longer than a path lives. A relay can replace only
+ * its own entries.
  */
 final class Contacts {
   private final Map<PeerId, Map<PeerId, Contact>> byMember = new HashMap<>();

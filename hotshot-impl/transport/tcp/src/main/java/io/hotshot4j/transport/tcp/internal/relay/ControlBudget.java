@@ -5,7 +5,10 @@ import io.hotshot4j.support.internal.transport.DataBudget;
 import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
 
 /**
- * Rate-limits the control envelopes of one origin through one relay, for all targets together, because they share connections with the relay's own votes. Origin and relay each keep a budget: the relay delays the excess, and the origin stays below that limit by using the bulk lane. Guarded by its owner.
+ * Rate-limits the control envelopes of one origin through one relay, for all targets together,
+ * because they share connections with the relay's own votes. Origin and relay each keep a budget:
+ * the relay delays the excess, and the origin stays below that limit by using the bulk lane.
+ * Guarded by its owner.
  */
 final class ControlBudget {
   private static final int RELAY_BYTES_PER_TICK = 25 << 10;
@@ -50,7 +53,8 @@ final class ControlBudget {
   }
 
   /**
-   * Charges a frame to the budget. The debt is capped, because an origin sends its reports even when over budget.
+   * Charges a frame to the budget. The debt is capped, because an origin sends its reports even
+   * when over budget.
    */
   void spend(Outgoing frame) {
     int bytes = frame.headerBytes() + frame.payload().remaining() + OVERHEAD;

@@ -17,14 +17,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The relayed paths to one member, and the choice among them. Frames take the responsive relay whose last failure is the oldest, so a faulty relay cannot displace one that works.
+ * The relayed paths to one member, and the choice among them. Frames take the responsive relay
+ * whose last failure is the oldest, so a faulty relay cannot displace one that works.
  */
 final class Detour {
   private static final int REPORT_TICKS = 3;
 
-  /**
-   * How long a member's report that it needs a relay stays in effect.
-   */
+  /** How long a member's report that it needs a relay stays in effect. */
   private static final int NEED_TICKS = 15;
 
   /** The search goes on for so long after the relay in use has failed. */
@@ -53,7 +52,8 @@ final class Detour {
   private long nextRound;
 
   /**
-   * Creates a detour whose search for a relay begins at index {@code turn}, so that not all members choose the same relay.
+   * Creates a detour whose search for a relay begins at index {@code turn}, so that not all members
+   * choose the same relay.
    */
   Detour(PeerId member, Neighbours mesh, Function<PeerId, Path> newPath, int turn) {
     this.member = member;

@@ -14,12 +14,11 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Manages this node's relayed paths: opens them to the members that it cannot reach directly, and answers those that other members open.
+ * Manages this node's relayed paths: opens them to the members that it cannot reach directly, and
+ * answers those that other members open.
  */
 public final class Detours {
-  /**
-   * The interval at which the contacts of former members are removed.
-   */
+  /** The interval at which the contacts of former members are removed. */
   private static final int SWEEP_TICKS = 100;
 
   private final PeerId self;

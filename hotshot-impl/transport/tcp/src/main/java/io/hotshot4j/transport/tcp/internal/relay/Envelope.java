@@ -6,9 +6,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 
-/**
- * A message from one end of a relayed path to the other. The relay does not read it.
- */
+/** A message from one end of a relayed path to the other. The relay does not read it. */
 public sealed interface Envelope {
   /** The most that an envelope adds to a frame of the engine. */
   int HEADER_BYTES = 1 + Long.BYTES + Hash.LENGTH;
@@ -37,9 +35,7 @@ public sealed interface Envelope {
     }
   }
 
-  /**
-   * The kind of an authenticated envelope. Each kind has its own sequence numbers.
-   */
+  /** The kind of an authenticated envelope. Each kind has its own sequence numbers. */
   enum Kind {
     REPORT,
     CONTROL,

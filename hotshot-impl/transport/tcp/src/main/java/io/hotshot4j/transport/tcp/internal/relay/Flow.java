@@ -4,17 +4,17 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Tracks the sequence numbers and delivery deadlines of one kind of envelope on a path, in both directions. Guarded by the path.
+ * Tracks the sequence numbers and delivery deadlines of one kind of envelope on a path, in both
+ * directions. Guarded by the path.
  */
 final class Flow {
   /**
-   * The ticks after which an unconfirmed frame is overdue, in addition to its transmission time on a slow link.
+   * The ticks after which an unconfirmed frame is overdue, in addition to its transmission time on
+   * a slow link.
    */
   static final int OVERDUE_TICKS = 15;
 
-  /**
-   * The speed of the slow link that deadlines allow for.
-   */
+  /** The speed of the slow link that deadlines allow for. */
   private static final int BYTES_PER_TICK = 100 << 10;
 
   /** The frames up to this sequence number must be confirmed by this tick. */
@@ -28,17 +28,13 @@ final class Flow {
   private final Deque<Deadline> deadlines = new ArrayDeque<>();
   private long timed;
 
-  /**
-   * The bytes that would still be queued on a link with a speed of {@code BYTES_PER_TICK}.
-   */
+  /** The bytes that would still be queued on a link with a speed of {@code BYTES_PER_TICK}. */
   private long queuedBytes;
 
   private long highest;
   private long accepted;
 
-  /**
-   * Creates a flow whose deadlines allow at most {@code extraTicks} for transmission time.
-   */
+  /** Creates a flow whose deadlines allow at most {@code extraTicks} for transmission time. */
   Flow(int extraTicks) {
     this.mostQueuedBytes = (long) extraTicks * BYTES_PER_TICK;
   }
@@ -72,7 +68,8 @@ final class Flow {
   }
 
   /**
-   * Returns whether a sequence number is above all accepted ones. A lane keeps its frames in order, so no replay window is needed.
+   * Returns whether a sequence number is above all accepted ones. A lane keeps its frames in order,
+   * so no replay window is needed.
    */
   boolean isNew(long sequence) {
     return sequence > highest;

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The mesh, as the two ends of a relayed path use it.
- */
+/** The mesh, as the two ends of a relayed path use it. */
 public interface Neighbours {
   /** Returns the members that have neither a working direct connection nor another transport. */
   Collection<PeerId> missing();

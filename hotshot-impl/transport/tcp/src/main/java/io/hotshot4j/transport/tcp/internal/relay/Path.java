@@ -15,7 +15,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's session with one member through one relay. Each relay has its own session, so it cannot disturb the others. The keys depend on a nonce that no other path has, and are fixed by the first accepted envelope. So no envelope is accepted twice, by any path or process.
+ * This node's session with one member through one relay. Each relay has its own session, so it
+ * cannot disturb the others. The keys depend on a nonce that no other path has, and are fixed by
+ * the first accepted envelope. So no envelope is accepted twice, by any path or process.
  */
 public final class Path {
   /** A path ends unless a round trip has begun and ended within this time. */
@@ -115,7 +117,8 @@ public final class Path {
   }
 
   /**
-   * Authenticates and records an envelope, and returns whether it is new and from the member. A rejected envelope changes nothing.
+   * Authenticates and records an envelope, and returns whether it is new and from the member. A
+   * rejected envelope changes nothing.
    */
   boolean accept(Sealed sealed) {
     // Hash outside the lock, so that senders do not wait while a large frame is hashed.
@@ -144,7 +147,8 @@ public final class Path {
   }
 
   /**
-   * Applies the member's report. Only the tick that it echoes counts as proof that the member is alive, because a relay can delay reports.
+   * Applies the member's report. Only the tick that it echoes counts as proof that the member is
+   * alive, because a relay can delay reports.
    */
   synchronized void onReport(Report report, long now) {
     echo = report.tick();

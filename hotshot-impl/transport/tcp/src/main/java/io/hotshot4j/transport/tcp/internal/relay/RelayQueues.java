@@ -35,7 +35,8 @@ public final class RelayQueues {
   private static final int OWN_SHARES = 4;
 
   /**
-   * No more envelopes are written to a connection while this many of their bytes are unsent, so that its own votes do not wait.
+   * No more envelopes are written to a connection while this many of their bytes are unsent, so
+   * that its own votes do not wait.
    */
   private static final int AHEAD_BYTES = 16 << 10;
 
@@ -43,7 +44,8 @@ public final class RelayQueues {
   private static final int BULK_BYTES_PER_TICK = 4 << 20;
 
   /**
-   * Orders the backlogs for dropping: the longest stalled first, then the largest. So a target that does not read loses its own frames, not those for the others.
+   * Orders the backlogs for dropping: the longest stalled first, then the largest. So a target that
+   * does not read loses its own frames, not those for the others.
    */
   private static final Comparator<Backlog> FIRST_TO_LOSE =
       Comparator.comparingLong(Backlog::waitingSince).thenComparingLong(each -> -each.bytes);
@@ -53,9 +55,7 @@ public final class RelayQueues {
     /** Writes a frame, and runs a task later, when it is written or lost. False if it cannot. */
     boolean write(PeerId to, Lane lane, Outgoing frame, Runnable then);
 
-    /**
-     * Reports that a frame was dropped to free queue space. May be called from any thread.
-     */
+    /** Reports that a frame was dropped to free queue space. May be called from any thread. */
     void onDropped();
   }
 
@@ -63,9 +63,7 @@ public final class RelayQueues {
 
   private record Ends(PeerId origin, PeerId target) {}
 
-  /**
-   * A queued envelope, with its number in the order of arrival.
-   */
+  /** A queued envelope, with its number in the order of arrival. */
   private record Waiting(Outgoing frame, long arrival) {}
 
   /** The envelopes that wait for one connection. */
@@ -76,9 +74,7 @@ public final class RelayQueues {
     long spentBytes;
     boolean isScheduled;
 
-    /**
-     * The arrival number of the envelope that was last written to the connection.
-     */
+    /** The arrival number of the envelope that was last written to the connection. */
     long lastArrival;
 
     Exit(Lane lane) {
@@ -114,7 +110,8 @@ public final class RelayQueues {
     }
 
     /**
-     * Returns the arrival number since which the connection has been stalled, or {@code Long.MAX_VALUE} if it can accept more, even if the event loop has yet to drain it.
+     * Returns the arrival number since which the connection has been stalled, or {@code
+     * Long.MAX_VALUE} if it can accept more, even if the event loop has yet to drain it.
      */
     long waitingSince() {
       return exit.isFull() ? Math.min(exit.lastArrival, firstArrival()) : Long.MAX_VALUE;

@@ -10,9 +10,7 @@ import java.security.MessageDigest;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * Computes and verifies the HMAC tags of one direction of a relayed path. Not thread-safe.
- */
+/** Computes and verifies the HMAC tags of one direction of a relayed path. Not thread-safe. */
 final class Seal {
   private static final String HMAC = "HmacSHA256";
 

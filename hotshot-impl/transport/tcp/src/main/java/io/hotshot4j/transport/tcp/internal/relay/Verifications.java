@@ -5,7 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Rate-limits the verification of certificates. Relays are served round-robin, and so are the members behind each, so neither a faulty relay nor a faulty member can starve another's greeting.
+ * Rate-limits the verification of certificates. Relays are served round-robin, and so are the
+ * members behind each, so neither a faulty relay nor a faulty member can starve another's greeting.
  */
 final class Verifications {
   static final int PER_TICK = 4;

@@ -15,7 +15,8 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class CipherWarmUp {
   /**
-   * The number of warm-up rounds. Calls count towards optimization only after the first-tier JIT compiler has run, so the rounds are separated by pauses.
+   * The number of warm-up rounds. Calls count towards optimization only after the first-tier JIT
+   * compiler has run, so the rounds are separated by pauses.
    */
   private static final int ROUNDS = 20;
 

@@ -63,7 +63,8 @@ final class SelfSigned {
   }
 
   /**
-   * Returns the DER encoding of the concatenated parts under this tag. Their total length must be less than 64 KiB.
+   * Returns the DER encoding of the concatenated parts under this tag. Their total length must be
+   * less than 64 KiB.
    */
   private static byte[] der(int tag, byte[]... parts) {
     ByteArrayOutputStream content = new ByteArrayOutputStream();

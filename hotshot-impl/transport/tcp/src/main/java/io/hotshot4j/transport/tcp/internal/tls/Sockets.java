@@ -15,7 +15,8 @@ import java.util.List;
 /** Creates the sockets of one event loop, which share its buffers. */
 public final class Sockets {
   /**
-   * The most bytes that a socket reads at once, or writes before the event loop serves other sockets.
+   * The most bytes that a socket reads at once, or writes before the event loop serves other
+   * sockets.
    */
   private static final int TURN_BYTES = 160 << 10;
 
@@ -26,7 +27,8 @@ public final class Sockets {
   final byte[] decrypted = new byte[TlsReader.RECORD_BYTES + TURN_BYTES];
 
   /**
-   * Returns the shared array for socket reads, and unpooled buffers otherwise: those are small, and cheaper to allocate than to pool.
+   * Returns the shared array for socket reads, and unpooled buffers otherwise: those are small, and
+   * cheaper to allocate than to pool.
    */
   private final ByteBufAllocator allocator =
       new AbstractByteBufAllocator(false) {

@@ -22,7 +22,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TLS key of one process. TLS proves only that the peer holds the key in its certificate; the peer's first frame proves which node that key belongs to. Thread-safe.
+ * The TLS key of one process. TLS proves only that the peer holds the key in its certificate; the
+ * peer's first frame proves which node that key belongs to. Thread-safe.
  */
 public final class TlsContext {
   private final SSLContext context;
@@ -134,7 +135,8 @@ public final class TlsContext {
   }
 
   /**
-   * Accepts every certificate. Instead of a certificate authority, the peer's node key signs the certificate's fingerprint.
+   * Accepts every certificate. Instead of a certificate authority, the peer's node key signs the
+   * certificate's fingerprint.
    */
   private static final class AnyCertificate extends X509ExtendedTrustManager {
     @Override

@@ -25,13 +25,12 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
   /** Fired once, when the handshake is complete, with the hash of the peer's TLS key. */
   public record Established(Hash fingerprint) {}
 
-  /**
-   * The most bytes that may be buffered during a handshake. An honest peer sends about 1 KiB.
-   */
+  /** The most bytes that may be buffered during a handshake. An honest peer sends about 1 KiB. */
   private static final int HANDSHAKE_BYTES = 32 << 10;
 
   /**
-   * The number of records without application data that a peer may send, plus one per second of the connection's age. Key updates and session tickets cost time that no other limit covers.
+   * The number of records without application data that a peer may send, plus one per second of the
+   * connection's age. Key updates and session tickets cost time that no other limit covers.
    */
   private static final int EMPTY_RECORDS = 16;
 
@@ -53,7 +52,8 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
   private @Nullable SSLEngine engine;
 
   /**
-   * Received bytes that are not processed yet: an incomplete record, or whatever has arrived while a handshake task runs.
+   * Received bytes that are not processed yet: an incomplete record, or whatever has arrived while
+   * a handshake task runs.
    */
   private ByteBuf waiting = Unpooled.EMPTY_BUFFER;
 
@@ -62,9 +62,7 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
   private boolean isComputing;
   private boolean isEstablished;
 
-  /**
-   * Creates a reader for the socket. The decoder must be the next handler in the pipeline.
-   */
+  /** Creates a reader for the socket. The decoder must be the next handler in the pipeline. */
   public TlsReader(
       Sockets sockets,
       TlsSocket socket,
@@ -206,7 +204,9 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Decrypts complete records directly from the input, and copies only a record that spans two reads. The plain text goes straight into the decoder's partially received frame while that has space, and the rest is passed down the pipeline.
+   * Decrypts complete records directly from the input, and copies only a record that spans two
+   * reads. The plain text goes straight into the decoder's partially received frame while that has
+   * space, and the rest is passed down the pipeline.
    */
   private void decrypt(ChannelHandlerContext context, ByteBuf input) throws IOException {
     while (waiting.isReadable() && missing(waiting) > 0 && input.isReadable()) {
@@ -244,7 +244,8 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Returns how many bytes are missing from the next record, or from its header if that is incomplete. The result is at most 0 if the record is complete.
+   * Returns how many bytes are missing from the next record, or from its header if that is
+   * incomplete. The result is at most 0 if the record is complete.
    */
   private static int missing(ByteBuf records) {
     int held = records.readableBytes();
@@ -267,9 +268,7 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /**
-   * Passes one record to the TLS engine. Returns false if the record is incomplete.
-   */
+  /** Passes one record to the TLS engine. Returns false if the record is incomplete. */
   private boolean unwrap(ByteBuf input, ByteBuffer output) throws IOException {
     SSLEngineResult result = engine().unwrap(input.nioBuffer(), output);
     input.skipBytes(result.bytesConsumed());

@@ -18,17 +18,19 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A socket that encrypts what is written to it. Encryption happens at the moment of the socket write and under one lock, so records stay in order although a sender's own thread may write a small frame, and nothing is encrypted for a peer that does not read. {@link TlsReader} decrypts incoming data.
+ * A socket that encrypts what is written to it. Encryption happens at the moment of the socket
+ * write and under one lock, so records stay in order although a sender's own thread may write a
+ * small frame, and nothing is encrypted for a peer that does not read. {@link TlsReader} decrypts
+ * incoming data.
  */
 public final class TlsSocket extends NioSocketChannel
     implements SendQueue.Shortcut, SendQueue.Copying {
-  /**
-   * Buffer space for a TLS KeyUpdate message, which the engine may put in front of a record.
-   */
+  /** Buffer space for a TLS KeyUpdate message, which the engine may put in front of a record. */
   private static final int KEY_UPDATE_BYTES = 512;
 
   /**
-   * The limit on encrypted bytes that wait to be written. Without it, a peer that requests key updates and does not read would exhaust the memory.
+   * The limit on encrypted bytes that wait to be written. Without it, a peer that requests key
+   * updates and does not read would exhaust the memory.
    */
   private static final int MAX_UNWRITTEN_BYTES = 512 << 10;
 
@@ -43,7 +45,8 @@ public final class TlsSocket extends NioSocketChannel
   private ByteBuffer unwritten = ByteBuffer.allocate(0);
 
   /**
-   * The number of plain-text bytes of Netty's outbound queue whose ciphertext is in {@link #unwritten}. They stay in the queue until the ciphertext is written.
+   * The number of plain-text bytes of Netty's outbound queue whose ciphertext is in {@link
+   * #unwritten}. They stay in the queue until the ciphertext is written.
    */
   private long encryptedBytes;
 
@@ -75,7 +78,8 @@ public final class TlsSocket extends NioSocketChannel
   }
 
   /**
-   * Lets senders write frames of up to {@code longestFrame} bytes on their own threads, bypassing the event loop. Such a frame must fit into one TLS record.
+   * Lets senders write frames of up to {@code longestFrame} bytes on their own threads, bypassing
+   * the event loop. Such a frame must fit into one TLS record.
    */
   public void openShortcut(int longestFrame) {
     writing.lock();
@@ -121,7 +125,8 @@ public final class TlsSocket extends NioSocketChannel
   }
 
   /**
-   * Sends the engine's pending TLS protocol messages (handshake or key update), if any. Runs on the event loop.
+   * Sends the engine's pending TLS protocol messages (handshake or key update), if any. Runs on the
+   * event loop.
    */
   void writeProtocolMessages() throws IOException {
     boolean isWritten;
@@ -172,7 +177,8 @@ public final class TlsSocket extends NioSocketChannel
   }
 
   /**
-   * Encrypts queued data into the scratch buffer, and returns the number of plain-text bytes consumed.
+   * Encrypts queued data into the scratch buffer, and returns the number of plain-text bytes
+   * consumed.
    */
   private long encrypt(ChannelOutboundBuffer flushed) throws SSLException {
     ByteBuffer[] plain = flushed.nioBuffers(MAX_BUFFERS, Integer.MAX_VALUE);
@@ -196,7 +202,8 @@ public final class TlsSocket extends NioSocketChannel
   }
 
   /**
-   * Writes as much as the socket accepts, and appends the rest to {@code unwritten}. Returns whether nothing is left to write.
+   * Writes as much as the socket accepts, and appends the rest to {@code unwritten}. Returns
+   * whether nothing is left to write.
    */
   private boolean send(ByteBuffer encrypted) throws IOException {
     if (!unwritten.hasRemaining() && encrypted.hasRemaining()) {

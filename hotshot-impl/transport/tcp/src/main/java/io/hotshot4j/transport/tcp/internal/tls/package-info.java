@@ -1,5 +1,6 @@
 /**
- * TLS 1.3 over Netty sockets, using the JDK's engine and a certificate that is generated for each process.
+ * TLS 1.3 over Netty sockets, using the JDK's engine and a certificate that is generated for each
+ * process.
  */
 @NullMarked
 package io.hotshot4j.transport.tcp.internal.tls;

@@ -7,9 +7,7 @@ import java.nio.ByteBuffer;
 
 /** A frame on its way to one peer. Its body is the prefix followed by the payload. */
 public record Outgoing(int type, Bytes prefix, ByteBuffer payload) implements SendQueue.Frame {
-  /**
-   * Returns a DATA frame that carries a message of the consensus engine.
-   */
+  /** Returns a DATA frame that carries a message of the consensus engine. */
   public static Outgoing data(ByteBuffer frame) {
     return new Outgoing(Wire.DATA, Bytes.EMPTY, frame.duplicate());
   }

@@ -29,9 +29,7 @@ public final class Wire {
   public static final int RELAY = 11;
   public static final int RELAYED = 12;
 
-  /**
-   * The size of a frame's header: the length field and the type.
-   */
+  /** The size of a frame's header: the length field and the type. */
   public static final int HEADER_BYTES = 5;
 
   /** The limit of the length field before the peer is identified. */
@@ -44,7 +42,8 @@ public final class Wire {
   public static final int PREFIX_BYTES = 128;
 
   /**
-   * The bytes that a payload may have in addition to a block's content: enough for the header and the certificates of the largest committee.
+   * The bytes that a payload may have in addition to a block's content: enough for the header and
+   * the certificates of the largest committee.
    */
   private static final int ENVELOPE_BYTES = 4 << 20;
 
