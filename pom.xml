@@ -217,6 +217,15 @@
         </includes>
         <targetPath>META-INF</targetPath>
       </resource>
+      <resource>
+        <!-- Scanners identify a jar by this file. -->
+        <directory>${maven.multiModuleProjectDirectory}/.mvn</directory>
+        <includes>
+          <include>pom.properties</include>
+        </includes>
+        <filtering>true</filtering>
+        <targetPath>META-INF/maven/${project.groupId}/${project.artifactId}</targetPath>
+      </resource>
     </resources>
     <pluginManagement>
       <plugins>
@@ -232,6 +241,10 @@
           <configuration>
             <!-- Maven must find a module's test jar even if no test is compiled, as for the demo. -->
             <skip>${skip.test.jars}</skip>
+            <archive>
+              <!-- The published pom differs from this one, and the jar must be the same in every build. -->
+              <addMavenDescriptor>false</addMavenDescriptor>
+            </archive>
           </configuration>
         </plugin>
         <plugin>
