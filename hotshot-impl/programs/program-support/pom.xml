@@ -105,6 +105,12 @@
         <includes><include>LICENSE</include></includes>
         <targetPath>META-INF</targetPath>
       </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}/.mvn</directory>
+        <includes><include>pom.properties</include></includes>
+        <filtering>true</filtering>
+        <targetPath>META-INF/maven/${project.groupId}/${project.artifactId}</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>
