@@ -61,7 +61,6 @@ final class Certifier {
     if (formed.isPresent()) {
       state.emit(new InternalEffect.TrustQc(formed.get()));
       state.trace(new TraceEvent.QcFormed(formed.get()));
-      collected = routing.collects(vote.view()) && !state.votesGoToEveryone();
       learn(formed.get());
     }
   }
@@ -80,8 +79,9 @@ final class Certifier {
   }
 
   /**
-   * Returns whether this replica, as the vote collector, has formed a certificate since the last
-   * call that the other members still need. Clears that flag.
+   * Returns whether this replica, as the vote collector, has obtained a certificate since the last
+   * call, and clears that flag. A received certificate counts like a formed one, because its sender
+   * may have shown it to nobody else.
    */
   boolean takeCollected() {
     boolean taken = collected;
@@ -99,6 +99,9 @@ final class Certifier {
       return;
     }
     state.witness(qc);
+    if (qc.view().isAfter(state.record.highQc().view())) {
+      collected = !state.votesGoToEveryone() && routing.collects(qc.view());
+    }
     state.record = state.record.learning(qc);
     state.tree.certify(qc);
     synchronizer.expect(qc);

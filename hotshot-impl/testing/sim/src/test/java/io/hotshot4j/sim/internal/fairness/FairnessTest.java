@@ -60,6 +60,13 @@ class FairnessTest {
     runAndCheck(1542242355001L);
   }
 
+  /** A faulty leader shows the certificate only to the second collector, before that forms it. */
+  @Test
+  @Tag("slow")
+  void aCollectorBroadcastsACertificateThatItHasReceived() {
+    runAndCheck(1618223322039L);
+  }
+
   @Test
   @Tag("slow")
   void freshSeedsDecideHonestBlocksAndTransactionsInTime() {
