@@ -42,17 +42,28 @@ import java.util.function.Predicate;
  * <p>Not thread-safe.
  */
 public final class Replica implements Input.Visitor {
-  // Internal inputs. Input is sealed and released, so it cannot get more subtypes.
-  // See doc/design/packaging.md#internal-effects.
-  private record EndReceived(EpochEnd end, Committee latest, Set<PeerId> present) {}
+  /**
+   * Any input of a step. {@link Input} is sealed and released, so it cannot get more subtypes. See
+   * doc/design/packaging.md#internal-effects.
+   */
+  private sealed interface StepInput {}
 
-  private record MembersNamed(Set<PeerId> peers) {}
+  private record PublicInput(Input input) implements StepInput {}
 
-  private record EpochBegun(ViewSchedule previous) {}
+  private record EndReceived(EpochEnd end, Committee latest, Set<PeerId> present)
+      implements StepInput {}
 
-  private record Released() {}
+  private record MembersNamed(Set<PeerId> peers) implements StepInput {}
 
-  private record RoundTrip(long nanos) {}
+  private record EpochBegun(ViewSchedule previous) implements StepInput {}
+
+  private record HoldReleased() implements StepInput {}
+
+  private record RoundTrip(long nanos) implements StepInput {}
+
+  private record RecordAdopted(SafetyRecord record) implements StepInput {}
+
+  private record SkippedTo(View view) implements StepInput {}
 
   private final ReplicaState state;
   private final CatchUp catchUp;
@@ -197,7 +208,7 @@ public final class Replica implements Input.Visitor {
    * @param nowNanos the time on a monotonic clock; only differences matter
    */
   public List<Effect> step(long nowNanos, Input input) {
-    return step(nowNanos, (Object) input);
+    return step(nowNanos, new PublicInput(input));
   }
 
   /**
@@ -237,7 +248,7 @@ public final class Replica implements Input.Visitor {
    * does.
    */
   public List<Effect> release(long nowNanos) {
-    return step(nowNanos, new Released());
+    return step(nowNanos, new HoldReleased());
   }
 
   /** Returns the undecided blocks from the highest certificate down, or none if one is missing. */
@@ -251,7 +262,7 @@ public final class Replica implements Input.Visitor {
    * Input.Returned} if the member had none.
    */
   public List<Effect> adopt(long nowNanos, SafetyRecord record) {
-    return step(nowNanos, record);
+    return step(nowNanos, new RecordAdopted(record));
   }
 
   /**
@@ -259,7 +270,7 @@ public final class Replica implements Input.Visitor {
    * safe only during a joint recovery (R6).
    */
   public List<Effect> skipTo(long nowNanos, View view) {
-    return step(nowNanos, view);
+    return step(nowNanos, new SkippedTo(view));
   }
 
   /** Returns the epoch's end once it is known. The caller must pass it to {@link #onEnd} too. */
@@ -270,29 +281,29 @@ public final class Replica implements Input.Visitor {
   /**
    * The single entry point: handles an input, and then takes every protocol step that it allows.
    */
-  private List<Effect> step(long nowNanos, Object input) {
+  private List<Effect> step(long nowNanos, StepInput input) {
     if (state.ending.isComplete()) {
       return state.takeEffects();
     }
     state.now = nowNanos;
-    if (input instanceof Input released) {
-      released.accept(this);
+    if (input instanceof PublicInput wrapped) {
+      wrapped.input().accept(this);
     } else if (input instanceof EndReceived received) {
       state.ending.learn(received.end());
       catchUp.alsoAsk(received.latest(), received.present());
     } else if (input instanceof MembersNamed named) {
       safetyRecovery.onNamed(named.peers());
-    } else if (input instanceof Released) {
+    } else if (input instanceof HoldReleased) {
       if (state.endHold()) {
         onReturned(new Input.Returned());
         timeouts.afterHold();
       }
     } else if (input instanceof RoundTrip measured) {
       schedule.onRoundTrip(measured.nanos());
-    } else if (input instanceof SafetyRecord adopted) {
-      safetyRecovery.adopt(adopted);
-    } else if (input instanceof View skippedTo) {
-      timeouts.join(skippedTo);
+    } else if (input instanceof RecordAdopted adopted) {
+      safetyRecovery.adopt(adopted.record());
+    } else if (input instanceof SkippedTo skipped) {
+      timeouts.join(skipped.view());
     } else {
       schedule.inherit(((EpochBegun) input).previous());
     }
