@@ -10,6 +10,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.node.internal.NodeSetting;
 import io.hotshot4j.node.internal.Ownership;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.GenesisFile;
@@ -19,7 +20,6 @@ import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.file.Mounts;
 import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -236,7 +236,7 @@ public final class NodeHome implements AutoCloseable {
           ("an import with %s into %s has not succeeded, so the blocks there may be"
                   + " forged: import again with that checkpoint or a later one, or use a new"
                   + " directory")
-              .formatted(Setting.IMPORT_CHECKPOINT.with(mark), directory));
+              .formatted(NodeSetting.IMPORT_CHECKPOINT.with(mark), directory));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {

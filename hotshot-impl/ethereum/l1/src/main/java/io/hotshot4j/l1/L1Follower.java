@@ -9,11 +9,11 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
+import io.hotshot4j.ethereum.internal.l1.L1Setting;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.genesis.Ed25519Only;
 import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.support.internal.time.WaitLog;
@@ -366,6 +366,6 @@ public final class L1Follower implements L1Source {
 
   private static String needsVersion() {
     return "a network with a DA committee follows L1 only from protocol version 3 on; restart the members with "
-        + Setting.PROTOCOL_VERSION.with(3);
+        + L1Setting.PROTOCOL_VERSION.with(3);
   }
 }

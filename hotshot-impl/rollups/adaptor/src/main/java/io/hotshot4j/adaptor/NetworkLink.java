@@ -3,8 +3,8 @@ package io.hotshot4j.adaptor;
 import io.hotshot4j.adaptor.internal.AdaptorClients;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
+import io.hotshot4j.ethereum.internal.l1.L1Setting;
 import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
@@ -66,7 +66,7 @@ final class NetworkLink implements AutoCloseable {
       String reason = (isOutage ? "waiting for" : "cannot use") + " HotShot: " + Problems.text(e);
       if (!closed && !reason.equals(problem)) {
         LOG.warn(
-            "not ready: {}. If the sequencers are running, check {}", reason, Setting.NODE_URLS);
+            "not ready: {}. If the sequencers are running, check {}", reason, L1Setting.NODE_URLS);
       }
       problem = reason;
       firstAttempt.complete(isOutage ? Optional.empty() : Optional.of(e));

@@ -3,6 +3,7 @@ package io.hotshot4j.engine;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.engine.internal.relay.Relay;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.ethereum.internal.http.RpcException;
@@ -20,6 +21,9 @@ import java.util.function.Supplier;
 
 /** The connection to one execution client. It connects on demand, and again after a failure. */
 public final class EngineClient implements AutoCloseable {
+  static final Setting ENGINE_URL = new Setting("ENGINE_URL", "the URL in EngineClient.builder");
+  static final Setting JWT_SECRET = new Setting("JWT_SECRET", "the secret in EngineClient.builder");
+
   /** Holds the largest block in hexadecimal, and 16 MiB for its blobs, which is about 60. */
   private static final int MAX_RESPONSE_BYTES = 2 * Genesis.MOST_BLOCK_BYTES + (16 << 20);
 
@@ -32,14 +36,14 @@ public final class EngineClient implements AutoCloseable {
     JsonRpc.Access engine =
         access(
             Optional.of(() -> secret.token(Instant.now().getEpochSecond())),
-            Setting.ENGINE_URL,
+            ENGINE_URL,
             "both sides have the same JWT secret (%s), that their clocks agree"
-                .formatted(Setting.JWT_SECRET));
+                .formatted(JWT_SECRET));
     JsonRpc.Access open =
         access(
             Optional.empty(),
-            Setting.ETH_URL,
-            "this URL (" + Setting.ETH_URL + ") is not the Engine API's port");
+            Relay.ETH_URL,
+            "this URL (" + Relay.ETH_URL + ") is not the Engine API's port");
     this.api = new EngineApi(new JsonRpc(http, builder.engineUrl, builder.timeout, engine));
     this.eth = builder.ethUrl.map(url -> new JsonRpc(http, url, builder.timeout, open));
   }

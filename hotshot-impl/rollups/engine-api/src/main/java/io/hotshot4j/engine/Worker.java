@@ -3,7 +3,6 @@ package io.hotshot4j.engine;
 import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.support.internal.json.JsonException;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.support.internal.time.WaitLog;
 import java.io.UncheckedIOException;
@@ -161,7 +160,7 @@ final class Worker {
       retry(
           "the execution client is unavailable: " + e.getMessage(),
           ". The node tries again; check the client, %s and %s"
-              .formatted(Setting.ENGINE_URL, Setting.JWT_SECRET));
+              .formatted(EngineClient.ENGINE_URL, EngineClient.JWT_SECRET));
     } catch (RuntimeException e) {
       // Failure policy: a defect stops the member. Otherwise it would wait for ever in silence.
       stop(e);

@@ -45,7 +45,6 @@ import io.hotshot4j.settlement.types.SettlementTree;
 import io.hotshot4j.support.internal.chain.HomeNames;
 import io.hotshot4j.support.internal.genesis.Ed25519Only;
 import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
@@ -388,7 +387,7 @@ public final class Settlement implements NodeExtension {
         "epoch {} may end even if too few members can sign for L1, which would freeze a"
             + " bridge; remove {} unless you accept that",
         epoch,
-        Setting.UNCERTIFIED_END);
+        KeyCheck.UNCERTIFIED_END);
   }
 
   /** Returns false while this node must sign nothing for contracts, as after a forced rejoin. */

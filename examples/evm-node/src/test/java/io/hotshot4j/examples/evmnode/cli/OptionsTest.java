@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.support.internal.text.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -191,8 +191,10 @@ class OptionsTest {
     Set<String> known =
         new HashSet<>(EvmNodeProgram.commandLine(Map.of()).getCommandSpec().optionsMap().keySet());
     known.addAll(List.of(Command.run("backup", "--help").output().split("\\s+")));
-    for (Setting setting : EnumSet.complementOf(EnumSet.of(Setting.ROLLUP_TRUSTED_EPOCH))) {
-      String name = setting.toString();
+    Set<String> ids = new HashSet<>(ProgramNames.SEQUENCER.allSettings().keySet());
+    ids.remove("ROLLUP_TRUSTED_EPOCH");
+    for (String id : ids) {
+      String name = new Setting(id, id).toString();
       assertTrue(known.contains(name) || name.matches("'.*'|the variable .*"), name);
     }
   }

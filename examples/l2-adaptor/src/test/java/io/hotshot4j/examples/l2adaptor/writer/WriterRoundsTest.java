@@ -20,6 +20,7 @@ import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.l1.BatchWriter;
 import io.hotshot4j.ethereum.internal.l1.Batches;
 import io.hotshot4j.ethereum.internal.l1.ConfirmCalls;
+import io.hotshot4j.ethereum.internal.l1.L1Setting;
 import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
@@ -34,7 +35,6 @@ import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.examples.l2adaptor.chain.Terms;
 import io.hotshot4j.settlement.types.FinalizedState;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -281,7 +281,7 @@ class WriterRoundsTest {
   void attemptsThatSendNothingCostNothing() throws Exception {
     decideTransfer();
     l1.baseFee = 100 * GWEI;
-    assertProblemAfterRound(Setting.MAX_GAS_PRICE.toString());
+    assertProblemAfterRound(L1Setting.MAX_GAS_PRICE.toString());
     l1.baseFee = GWEI;
     l1.balance = 1;
     assertProblemAfterRound("fund it");
@@ -309,7 +309,7 @@ class WriterRoundsTest {
     writer.round();
     assertEquals(GAS_LIMIT + GAS_USED, writer.gasUsedToday());
     l1.reverts = false;
-    assertProblemAfterRound(Setting.GAS_PER_DAY.toString());
+    assertProblemAfterRound(L1Setting.GAS_PER_DAY.toString());
     assertEquals(2, l1.mined.size());
     nanos += Duration.ofDays(1).toNanos();
     assertBatchesAfterRound(1);

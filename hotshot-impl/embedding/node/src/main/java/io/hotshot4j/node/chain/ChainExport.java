@@ -7,8 +7,8 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.internal.NodeSetting;
 import io.hotshot4j.runtime.StoredRecords;
-import io.hotshot4j.support.internal.text.Setting;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -73,7 +73,7 @@ final class ChainExport {
     if (withKey && !copy(ChainFile.KEY, state.home.keyFile())) {
       throw new NodeException(
           "%s does not exist: if the key is elsewhere, omit it (no %s) and back up that file separately"
-              .formatted(state.home.keyFile(), Setting.BACKUP_WITH_KEY));
+              .formatted(state.home.keyFile(), NodeSetting.BACKUP_WITH_KEY));
     }
     HomeTable.forEachCopied(state.home.path(), file::file);
     for (Bytes block : CertifiedBlocks.toBackUp(state)) {
@@ -98,7 +98,7 @@ final class ChainExport {
       throw new NodeException(
           ("%s holds the key %s, which is not this node's: move it out of the directory, omit the"
                   + " key (no %s), and back up the node's key separately")
-              .formatted(state.home.keyFile(), stray.get(), Setting.BACKUP_WITH_KEY));
+              .formatted(state.home.keyFile(), stray.get(), NodeSetting.BACKUP_WITH_KEY));
     }
   }
 

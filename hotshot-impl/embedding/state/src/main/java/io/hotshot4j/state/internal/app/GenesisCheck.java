@@ -7,7 +7,6 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.genesis.GenesisRules;
-import io.hotshot4j.support.internal.text.Setting;
 import java.util.Optional;
 
 /** Finds out whether this node's initial state is that of the other members. Any thread. */
@@ -35,7 +34,7 @@ public final class GenesisCheck {
             ("this node cannot begin a new chain: it has version %d of the machine, but the genesis names"
                     + " none, so the initial state would be migrated from version 1. For a new chain, create"
                     + " the genesis with %s")
-                .formatted(machineVersion, Setting.ROLLUP_GENESIS))
+                .formatted(machineVersion, StateSetting.ROLLUP_GENESIS))
         : Optional.empty();
   }
 

@@ -15,7 +15,6 @@ import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.EntryForm;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.List;
 import java.util.NavigableSet;
@@ -268,13 +267,13 @@ public final class L1Entries {
   private String remedy(String index) {
     return "a quorum of operators calls %s%s, which refunds that message"
         .formatted(
-            hasThirdRules ? "" : Setting.APPROVE_RULES.with(3) + " and then ",
-            Setting.APPROVE_REFUND.with(index));
+            hasThirdRules ? "" : StateSetting.APPROVE_RULES.with(3) + " and then ",
+            StateSetting.APPROVE_REFUND.with(index));
   }
 
   private static String needsSecondRules() {
     return "following L1 needs the second state rules or later; create the genesis with %s, or call %s on the members"
-        .formatted(Setting.ROLLUP_GENESIS, Setting.APPROVE_RULES.with(3));
+        .formatted(StateSetting.ROLLUP_GENESIS, StateSetting.APPROVE_RULES.with(3));
   }
 
   /** Notes that this node cannot put the next entry into a block. */

@@ -10,7 +10,6 @@ import io.hotshot4j.state.internal.exec.Layer;
 import io.hotshot4j.state.internal.exec.Refusal;
 import io.hotshot4j.state.internal.exec.Slot;
 import io.hotshot4j.state.internal.trie.Trie;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.EnumMap;
 import java.util.Map;
@@ -142,7 +141,7 @@ public final class Switches {
               what,
               height,
               count,
-              Setting.APPROVE_RULES.with(3));
+              StateSetting.APPROVE_RULES.with(3));
     }
   }
 }

@@ -2,11 +2,11 @@ package io.hotshot4j.state.internal.front;
 
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.state.internal.app.StateSetting;
 import io.hotshot4j.state.internal.exec.Declaration;
 import io.hotshot4j.state.internal.exec.Regime;
 import io.hotshot4j.state.internal.wire.Envelope;
 import io.hotshot4j.support.internal.genesis.GenesisRules;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,7 +83,7 @@ public final class Declarations {
       throw new IllegalStateException(
           ("failing a message needs state rules version 3; call %s on the members, and wait until"
                   + " summary().rules() or /v0/info shows the switch")
-              .formatted(Setting.APPROVE_RULES.with(3)));
+              .formatted(StateSetting.APPROVE_RULES.with(3)));
     }
     node.application().l1().consentToFail(index, members());
   }

@@ -9,7 +9,6 @@ import io.hotshot4j.ethereum.internal.l1.L1Fault.Kind;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -444,7 +443,7 @@ public final class BatchWriter implements AutoCloseable {
   private static String advice(Kind kind) {
     return switch (kind) {
       case OVER_BUDGET -> "Wait for the budget to recover, or raise the limit";
-      case PROVIDER -> "The writer tries again; check the provider (" + Setting.L1_PROVIDER + ")";
+      case PROVIDER -> "The writer tries again; check the provider (" + L1Setting.L1_PROVIDER + ")";
       case CONFIRM ->
           "The writer tries again; check the inbox's address, and that a quorum of members reads L1";
       case PRICE_ABOVE_LIMIT -> "Wait for the price to fall, or raise the limit";

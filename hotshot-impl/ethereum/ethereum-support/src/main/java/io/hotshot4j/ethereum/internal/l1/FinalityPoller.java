@@ -3,7 +3,6 @@ package io.hotshot4j.ethereum.internal.l1;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -147,7 +146,7 @@ public final class FinalityPoller implements AutoCloseable {
             "{}. The rollup's finalized block does not advance meanwhile; check that the"
                 + " provider ({}) is reachable and has finished syncing",
             now,
-            Setting.L1_PROVIDER);
+            L1Setting.L1_PROVIDER);
       }
       fault = Optional.of(new L1Fault(L1Fault.of(failure).kind(), now));
     }

@@ -9,7 +9,6 @@ import io.hotshot4j.ethereum.internal.l1.NonceSearch.Use;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -200,7 +199,7 @@ public final class Sender {
       throw new L1Fault(
           Kind.OVER_BUDGET,
           "the daily limit of %s gas is reached (%s)"
-              .formatted(budget.limit(), Setting.GAS_PER_DAY));
+              .formatted(budget.limit(), L1Setting.GAS_PER_DAY));
     }
     Optional<Fees> pooled = posted.filter(it -> it.nonce == nonce).flatMap(Attempt::pooled);
     Attempt attempt = new Attempt(call, nonce, gas, origin("", head), pooled);
@@ -502,7 +501,7 @@ public final class Sender {
                   baseFee,
                   l1.server(),
                   maxGasPrice,
-                  ownsAccount ? Setting.MAX_GAS_PRICE : Setting.PAYMENT_GAS_PRICE));
+                  ownsAccount ? L1Setting.MAX_GAS_PRICE : L1Setting.PAYMENT_GAS_PRICE));
     }
     BigInteger funds = readBalance();
     BigInteger gas = BigInteger.valueOf(attempt.gas);

@@ -1,6 +1,5 @@
 package io.hotshot4j.program.internal.cli;
 
-import io.hotshot4j.support.internal.text.Setting;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -10,7 +9,7 @@ import java.util.Map;
  *
  * @param keys the command that creates a key
  * @param stakes the command that manages a stake table
- * @param settings the names of the settings for which this program lacks the usual option
+ * @param settings the names of the settings for which this program lacks the usual option, by ID
  */
 public record ProgramNames(
     String program,
@@ -19,7 +18,7 @@ public record ProgramNames(
     String keysPrefix,
     String stakes,
     String stakesPrefix,
-    Map<Setting, String> settings) {
+    Map<String, String> settings) {
   /** The names of the sequencer and its tools. */
   public static final ProgramNames SEQUENCER = likeSequencer("sequencer");
 
@@ -36,9 +35,9 @@ public record ProgramNames(
   }
 
   /** Returns a copy for a command that has its own name for a setting. */
-  public ProgramNames with(Setting setting, String name) {
-    Map<Setting, String> all = new HashMap<>(settings);
-    all.put(setting, name);
+  public ProgramNames with(String settingId, String name) {
+    Map<String, String> all = new HashMap<>(settings);
+    all.put(settingId, name);
     return new ProgramNames(program, prefix, keys, keysPrefix, stakes, stakesPrefix, all);
   }
 
@@ -47,56 +46,56 @@ public record ProgramNames(
     return "'" + program + " " + words + "'";
   }
 
-  /** Returns the program's option or command for a setting that the library advises. */
-  public String nameOf(Setting setting) {
-    return settings.getOrDefault(setting, usualName(setting));
-  }
-
-  private String usualName(Setting setting) {
-    return switch (setting) {
-      case FIRST_START -> "--first-start";
-      case EXISTING_NETWORK -> "--existing-network";
-      case REJOIN -> "--rejoin";
-      case FORCE_REJOIN -> "--force-rejoin";
-      case RECOVER_FROM -> "--recover-from";
-      case RECOVER_FROM_BACKUPS -> "--recover-from-backups";
-      case RECOVER_WITHOUT -> "--recover-without";
-      case CHECKPOINT, IMPORT_CHECKPOINT -> "--checkpoint";
-      case PROTOCOL_VERSION -> "--protocol-version";
-      case VIEW_TIMEOUT -> "--next-view-timeout";
-      case RETENTION -> "--retain";
-      case GENESIS -> "--genesis";
-      case KEY -> "--key";
-      case STORAGE -> "--storage";
-      case PEERS -> "--peers";
-      case PEER_HOST -> "--peer-host";
-      case PEER_PORT -> "--peer-port";
-      case PEER_ADDRESS -> "--peer-address";
-      case PEER_OBSERVERS -> "--peer-observers";
-      case MEMBER_ENTRY -> "'" + keys + " --member'";
-      case CHANGE_FILE -> "'members propose'";
-      case CHECK -> command("check");
-      case BACKUP_WITH_KEY -> "--with-key";
-      case QUERY_DATABASE -> "--query-db";
-      case QUERY_PASSWORD -> "the variable " + prefix + "QUERY_DB_PASSWORD";
-      case L1_PROVIDER -> "--l1-provider";
-      case L1_INBOX -> "--l1-inbox";
-      case STAKE_TABLE -> "--stake-table";
-      case NODE_URLS -> "--sequencer-url";
-      case GAS_PER_DAY -> "--gas-per-day";
-      case MAX_GAS_PRICE, PAYMENT_GAS_PRICE -> "--max-gas-price";
-      case UNCERTIFIED_END -> "--allow-uncertified-end";
-      case EVM_BRIDGE -> "'evm-node deploy --bridge'";
-      case EVM_BRIDGE_EPOCH, EVM_TRUSTED_EPOCH -> "--bridge-epoch";
-      case ROLLUP_GENESIS -> command("genesis");
-      case ROLLUP_BRIDGE -> command("deploy");
-      case ROLLUP_TRUSTED_EPOCH -> "--l1-trusted-epoch";
-      case APPROVE_RULES -> command("approve rules");
-      case APPROVE_REFUND -> command("approve refund");
-      case ENGINE_URL -> "--engine-url";
-      case JWT_SECRET -> "--jwt-secret";
-      case ETH_URL -> "--eth-url";
-    };
+  /** Returns the program's option or command for each setting that the library advises, by ID. */
+  public Map<String, String> allSettings() {
+    Map<String, String> all = new HashMap<>();
+    all.put("FIRST_START", "--first-start");
+    all.put("EXISTING_NETWORK", "--existing-network");
+    all.put("REJOIN", "--rejoin");
+    all.put("FORCE_REJOIN", "--force-rejoin");
+    all.put("RECOVER_FROM", "--recover-from");
+    all.put("RECOVER_FROM_BACKUPS", "--recover-from-backups");
+    all.put("RECOVER_WITHOUT", "--recover-without");
+    all.put("CHECKPOINT", "--checkpoint");
+    all.put("IMPORT_CHECKPOINT", "--checkpoint");
+    all.put("PROTOCOL_VERSION", "--protocol-version");
+    all.put("VIEW_TIMEOUT", "--next-view-timeout");
+    all.put("RETENTION", "--retain");
+    all.put("GENESIS", "--genesis");
+    all.put("KEY", "--key");
+    all.put("STORAGE", "--storage");
+    all.put("PEERS", "--peers");
+    all.put("PEER_HOST", "--peer-host");
+    all.put("PEER_PORT", "--peer-port");
+    all.put("PEER_ADDRESS", "--peer-address");
+    all.put("PEER_OBSERVERS", "--peer-observers");
+    all.put("MEMBER_ENTRY", "'" + keys + " --member'");
+    all.put("CHANGE_FILE", "'members propose'");
+    all.put("CHECK", command("check"));
+    all.put("BACKUP_WITH_KEY", "--with-key");
+    all.put("QUERY_DATABASE", "--query-db");
+    all.put("QUERY_PASSWORD", "the variable " + prefix + "QUERY_DB_PASSWORD");
+    all.put("L1_PROVIDER", "--l1-provider");
+    all.put("L1_INBOX", "--l1-inbox");
+    all.put("STAKE_TABLE", "--stake-table");
+    all.put("NODE_URLS", "--sequencer-url");
+    all.put("GAS_PER_DAY", "--gas-per-day");
+    all.put("MAX_GAS_PRICE", "--max-gas-price");
+    all.put("PAYMENT_GAS_PRICE", "--max-gas-price");
+    all.put("UNCERTIFIED_END", "--allow-uncertified-end");
+    all.put("EVM_BRIDGE", "'evm-node deploy --bridge'");
+    all.put("EVM_BRIDGE_EPOCH", "--bridge-epoch");
+    all.put("EVM_TRUSTED_EPOCH", "--bridge-epoch");
+    all.put("ROLLUP_GENESIS", command("genesis"));
+    all.put("ROLLUP_BRIDGE", command("deploy"));
+    all.put("ROLLUP_TRUSTED_EPOCH", "--l1-trusted-epoch");
+    all.put("APPROVE_RULES", command("approve rules"));
+    all.put("APPROVE_REFUND", command("approve refund"));
+    all.put("ENGINE_URL", "--engine-url");
+    all.put("JWT_SECRET", "--jwt-secret");
+    all.put("ETH_URL", "--eth-url");
+    all.putAll(settings);
+    return all;
   }
 
   Map<String, String> placeholders() {

@@ -82,9 +82,7 @@ public final class Programs {
 
   /** Makes the library's messages advise a program's options, in the whole process. */
   public static void nameSettings(ProgramNames names) {
-    for (Setting setting : Setting.values()) {
-      System.setProperty(setting.property(), names.nameOf(setting));
-    }
+    names.allSettings().forEach((id, name) -> System.setProperty(Setting.property(id), name));
   }
 
   /**

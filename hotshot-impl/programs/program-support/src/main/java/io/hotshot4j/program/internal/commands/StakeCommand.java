@@ -12,7 +12,6 @@ import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.program.internal.cli.Subcommand;
 import io.hotshot4j.settlement.StakeTable;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -51,8 +50,7 @@ abstract class StakeCommand extends Subcommand {
     variables.put("--l1-provider", names.prefix() + "L1_PROVIDER");
     variables.put("--stake-table", names.prefix() + "STAKE_TABLE");
     variables.put("--payer-file", names.stakesPrefix() + "PAYER_FILE");
-    return Programs.commandLine(
-        this, names.with(Setting.NODE_URLS, "--node"), variables, environment);
+    return Programs.commandLine(this, names.with("NODE_URLS", "--node"), variables, environment);
   }
 
   final L1Client providers() {

@@ -2,9 +2,9 @@ package io.hotshot4j.program.internal.seats;
 
 import io.hotshot4j.ethereum.internal.http.ClientThreads;
 import io.hotshot4j.ethereum.internal.http.Http;
+import io.hotshot4j.ethereum.internal.l1.L1Setting;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -141,8 +141,8 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
           "cannot read the URLs in the stake table: {}. The earlier URLs stay in use; check"
               + " {} and {}",
           now,
-          Setting.L1_PROVIDER,
-          Setting.STAKE_TABLE);
+          L1Setting.L1_PROVIDER,
+          L1Setting.STAKE_TABLE);
     }
     problem = now;
   }

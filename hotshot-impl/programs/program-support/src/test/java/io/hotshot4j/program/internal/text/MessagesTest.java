@@ -3,6 +3,7 @@ package io.hotshot4j.program.internal.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.program.internal.cli.ProgramNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,6 +85,9 @@ class MessagesTest {
   private static final Pattern FOREIGN_OPTION =
       Pattern.compile("--(engine\\.|omit=|ignore-scripts|no-audit|no-fund|prefer-offline)");
 
+  /** The start of a setting's declaration, with its ID. The Java name follows. */
+  private static final String SETTING_ID = "new Setting\\(\\s*\"\\w+\",\\s*";
+
   private static final Pattern JOINT = Pattern.compile("(?<!\")\"\\s*\\+\\s*\"");
   private static final Pattern COMMENT_OR_LITERAL =
       Pattern.compile(
@@ -116,6 +120,28 @@ class MessagesTest {
   @Test
   @Tag("slow")
   void noMessageOfTheLibraryNamesAnOptionOrCommand() throws IOException {
+    List<String> found = new ArrayList<>();
+    for (Path file : librarySources()) {
+      withOptions(Files.readString(file)).forEach(it -> found.add(file.getFileName() + ": " + it));
+    }
+    assertEquals(List.of(), found, "use a Setting");
+  }
+
+  @Test
+  @Tag("slow")
+  void programsNameExactlyTheSettingsThatTheLibraryDeclares() throws IOException {
+    Pattern declaration = Pattern.compile("new Setting\\(\\s*\"?(\\w*)");
+    List<String> ids = new ArrayList<>();
+    for (Path file : librarySources()) {
+      declaration.matcher(Files.readString(file)).results().forEach(it -> ids.add(it.group(1)));
+    }
+    assertEquals(
+        ids.stream().sorted().toList(),
+        ProgramNames.SEQUENCER.allSettings().keySet().stream().sorted().toList(),
+        "declare each ID once, as a literal, and name it in ProgramNames");
+  }
+
+  private static List<Path> librarySources() throws IOException {
     List<Path> files = new ArrayList<>();
     for (String part :
         List.of(
@@ -129,11 +155,7 @@ class MessagesTest {
       files.addAll(mainSources(ROOT.resolve(part)));
     }
     assertTrue(files.size() > 500, "the sources were not found");
-    List<String> found = new ArrayList<>();
-    for (Path file : files) {
-      withOptions(Files.readString(file)).forEach(it -> found.add(file.getFileName() + ": " + it));
-    }
-    assertEquals(List.of(), found, "use a constant of Setting");
+    return files;
   }
 
   @ParameterizedTest
@@ -161,7 +183,7 @@ class MessagesTest {
   }
 
   private static List<String> withOptions(String source) {
-    return literals(source)
+    return literals(source.replaceAll(SETTING_ID, ""))
         .filter(it -> OPTION_OR_COMMAND.matcher(FOREIGN_OPTION.matcher(it).replaceAll("")).find())
         .toList();
   }
@@ -174,7 +196,7 @@ class MessagesTest {
   }
 
   private static List<String> withJavaNames(String source) {
-    return literals(source)
+    return literals(source.replaceAll(SETTING_ID + "(\"[^\"]*\",?\\s*)+", ""))
         .filter(text -> text.strip().contains(" "))
         .filter(text -> FOR_EMBEDDERS.stream().noneMatch(text::contains))
         .filter(text -> JAVA_NAME.matcher(FOREIGN.matcher(text).replaceAll("")).find())

@@ -3,7 +3,6 @@ package io.hotshot4j.server.internal.program;
 import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.server.internal.api.MachineTypes;
 import io.hotshot4j.state.machine.StateMachine;
-import io.hotshot4j.support.internal.text.Setting;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Map;
@@ -18,12 +17,12 @@ public record Definition(
     String name, StateMachine<?> machine, MachineTypes types, Optional<Path> page) {
   static final String PREFIX = "ROLLUP_";
 
-  private static final Map<Setting, String> SETTINGS =
+  private static final Map<String, String> SETTINGS =
       Map.of(
-          Setting.EXISTING_NETWORK, "the default start mode, without --first-start",
-          Setting.STORAGE, "--home",
-          Setting.L1_INBOX, "--bridge",
-          Setting.NODE_URLS, "--node");
+          "EXISTING_NETWORK", "the default start mode, without --first-start",
+          "STORAGE", "--home",
+          "L1_INBOX", "--bridge",
+          "NODE_URLS", "--node");
 
   /** Returns the page's directory on the machine's class path, if it has an index. */
   Optional<String> packagedPage() {

@@ -20,10 +20,13 @@ import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.ChangeFile;
+import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.server.RollupProgram;
 import io.hotshot4j.server.internal.api.MachineTypes;
+import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.state.StateSummary;
+import io.hotshot4j.state.internal.app.StateSetting;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.typed.Counters;
@@ -54,7 +57,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -150,20 +153,29 @@ class CommandsTest {
     assertTrue(warning.startsWith("bank keys: the password"), warning);
   }
 
+  static Stream<Setting> settings() {
+    return ProgramNames.SEQUENCER.allSettings().keySet().stream()
+        .filter(id -> !id.matches("(QUERY|EVM|ENGINE|JWT|ETH)_.*"))
+        .map(id -> new Setting(id, id));
+  }
+
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "(QUERY|EVM|ENGINE|JWT|ETH)_.*")
+  @MethodSource("settings")
   @Tag("slow")
   void theLibraryAdvisesOnlyOptionsOfThisProgram(Setting setting) {
-    assertNull(System.getProperty(setting.property()), "an earlier test has left its names");
+    assertNull(
+        System.getProperty(Setting.property(setting.id())), "an earlier test has left its names");
+    assertEquals(
+        ProgramNames.SEQUENCER.allSettings().keySet(), BANK.names().allSettings().keySet());
     String command =
-        switch (setting) {
-          case MEMBER_ENTRY -> "keys";
-          case BACKUP_WITH_KEY -> "backup";
-          case NODE_URLS -> "stakes register";
+        switch (setting.id()) {
+          case "MEMBER_ENTRY" -> "keys";
+          case "BACKUP_WITH_KEY" -> "backup";
+          case "NODE_URLS" -> "stakes register";
           default -> "run";
         };
     List<String> offered = List.of(succeed(command + " --help").split("[^\\w-]+"));
-    assertEquals(BANK.names().nameOf(setting), setting.toString());
+    assertEquals(BANK.names().allSettings().get(setting.id()), setting.toString());
     Pattern.compile("--[\\w-]+")
         .matcher(setting.toString())
         .results()
@@ -172,11 +184,11 @@ class CommandsTest {
 
   @Test
   void adviceWithAnArgumentCanBeTyped() {
-    assertEquals("failL1Message(7)", Setting.APPROVE_REFUND.with(7));
+    assertEquals("failL1Message(7)", StateSetting.APPROVE_REFUND.with(7));
     succeed("run --help");
-    assertEquals("'bank approve refund 7'", Setting.APPROVE_REFUND.with(7));
-    assertEquals("'bank approve rules 3'", Setting.APPROVE_RULES.with(3));
-    assertEquals("--l1-trusted-epoch 1", Setting.ROLLUP_TRUSTED_EPOCH.with(1));
+    assertEquals("'bank approve refund 7'", StateSetting.APPROVE_REFUND.with(7));
+    assertEquals("'bank approve rules 3'", StateSetting.APPROVE_RULES.with(3));
+    assertEquals("--l1-trusted-epoch 1", BridgeKind.ROLLUP_TRUSTED_EPOCH.with(1));
   }
 
   @Test

@@ -29,6 +29,8 @@ import org.slf4j.LoggerFactory;
  * client's pool.
  */
 public final class Relay {
+  public static final Setting ETH_URL = new Setting("ETH_URL", "EngineClient.Builder.ethUrl");
+
   private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
   private static final long POLL_MILLIS = 40;
   private static final long RESCAN_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -248,7 +250,7 @@ public final class Relay {
                 + e.getMessage()
                 + (". They wait until this node leads; check %s, and that the client's eth API is"
                         + " enabled")
-                    .formatted(Setting.ETH_URL));
+                    .formatted(ETH_URL));
       }
       failing = true;
       failedNanos = nanoTime.getAsLong();

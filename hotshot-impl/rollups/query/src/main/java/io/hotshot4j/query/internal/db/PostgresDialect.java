@@ -75,6 +75,6 @@ final class PostgresDialect implements Dialect {
 
   @Override
   public String elsewhere() {
-    return "another database or schema in " + Setting.QUERY_DATABASE;
+    return "another database or schema in " + new Setting("QUERY_DATABASE", "QueryStore.onServer");
   }
 }

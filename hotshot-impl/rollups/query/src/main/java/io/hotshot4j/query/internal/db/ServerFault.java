@@ -33,7 +33,7 @@ final class ServerFault {
         switch (state) {
           case "28P01", "28000", "08004" ->
               "set the role with ?user=NAME in the URL and its password with "
-                  + Setting.QUERY_PASSWORD;
+                  + new Setting("QUERY_PASSWORD", "QueryServer.parse");
           case "3D000" -> "create it: CREATE DATABASE " + address.database() + " OWNER " + user;
           case "42501" -> "GRANT CONNECT ON DATABASE " + address.database() + " TO " + user;
           case NO_SEARCH_PATH ->

@@ -56,6 +56,6 @@ final class SqliteDialect implements Dialect {
 
   @Override
   public String elsewhere() {
-    return "another " + Setting.STORAGE + " directory";
+    return "another " + new Setting("STORAGE", "storage") + " directory";
   }
 }

@@ -5,11 +5,11 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.L1Bridge;
+import io.hotshot4j.node.internal.NodeSetting;
 import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
-import io.hotshot4j.support.internal.text.Setting;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -121,6 +121,6 @@ public record BridgeCheck(
   public static String noAddress() {
     return "a member has no Ethereum address, so less than a third of the stake could freeze a bridge;"
         + " first change the members, with entries from "
-        + Setting.MEMBER_ENTRY;
+        + NodeSetting.MEMBER_ENTRY;
   }
 }

@@ -21,6 +21,9 @@ import java.util.function.LongSupplier;
 
 /** Chooses the bridge of an EVM chain that members would accept. It may exist already. */
 public final class BridgeDeployment {
+  private static final Setting EVM_BRIDGE_EPOCH =
+      new Setting("EVM_BRIDGE_EPOCH", "L1Contracts.planBridge's first epoch");
+
   /** The funding costs less than this much code. */
   private static final int FUNDING_BYTES = 400;
 
@@ -40,7 +43,7 @@ public final class BridgeDeployment {
     if (first > epochs.size()) {
       throw new IOException(
           "%s is %d, but the chain is in epoch %d"
-              .formatted(Setting.EVM_BRIDGE_EPOCH, first, epochs.size()));
+              .formatted(EVM_BRIDGE_EPOCH, first, epochs.size()));
     }
     if (chosen.isEmpty()) {
       requireUnfunded(l1, epochs, step, window);
@@ -117,7 +120,7 @@ public final class BridgeDeployment {
         throw new IOException(
             ("the bridge %s of epoch %s has funds; pass %4$s %2$s to use it, or"
                     + " %4$s %3$d to give them up and fund a new bridge")
-                .formatted(bridge, earlier.epoch(), epochs.size(), Setting.EVM_BRIDGE_EPOCH));
+                .formatted(bridge, earlier.epoch(), epochs.size(), EVM_BRIDGE_EPOCH));
       }
     }
   }

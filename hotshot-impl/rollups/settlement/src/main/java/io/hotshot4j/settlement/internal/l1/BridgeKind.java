@@ -3,6 +3,7 @@ package io.hotshot4j.settlement.internal.l1;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.ethereum.internal.l1.L1Setting;
 import io.hotshot4j.ethereum.internal.l1.Payment;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
@@ -21,17 +22,21 @@ import java.util.OptionalLong;
  */
 public record BridgeKind(
     String contract, OptionalLong chainId, Setting deployer, Setting trustSetting) {
+  public static final Setting ROLLUP_TRUSTED_EPOCH =
+      new Setting("ROLLUP_TRUSTED_EPOCH", "Rollup.Builder.trustedEpoch", "(new Epoch(%s))");
+
   /** The bridge of an EVM chain. */
   public static final BridgeKind EVM =
-      new BridgeKind("Bridge", OptionalLong.empty(), Setting.EVM_BRIDGE, Setting.EVM_TRUSTED_EPOCH);
+      new BridgeKind(
+          "Bridge",
+          OptionalLong.empty(),
+          new Setting("EVM_BRIDGE", "L1Contracts.deployBridge"),
+          new Setting("EVM_TRUSTED_EPOCH", "Ethereum.Builder.trustedEpoch", "(new Epoch(%s))"));
 
   /** Returns the bridge of a state machine, on the L1 with this chain ID. */
   public static BridgeKind state(long chainId) {
     return new BridgeKind(
-        "StateBridge",
-        OptionalLong.of(chainId),
-        Setting.ROLLUP_BRIDGE,
-        Setting.ROLLUP_TRUSTED_EPOCH);
+        "StateBridge", OptionalLong.of(chainId), L1Setting.ROLLUP_BRIDGE, ROLLUP_TRUSTED_EPOCH);
   }
 
   /** Returns the contract's creation code with its arguments. */

@@ -5,13 +5,13 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
+import io.hotshot4j.ethereum.internal.l1.L1Setting;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.settlement.internal.l1.LightClientContract.Newest;
 import io.hotshot4j.support.internal.chain.HomeNames;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +98,7 @@ public final class ChainGuard implements SigningHold {
             file ->
                 ("it has signed states for a writer such as an adaptor, so start it with its L1 options (%s and that writer's light client)."
                         + " If no contract has this chain's states, stop it and delete %s")
-                    .formatted(Setting.L1_PROVIDER, file));
+                    .formatted(L1Setting.L1_PROVIDER, file));
   }
 
   private NodeException unusable(IOException cause) {
@@ -124,7 +124,7 @@ public final class ChainGuard implements SigningHold {
                 .filter(any -> known.matched().isEmpty())
                 .orElse(
                     "it has settled before, so start it with its L1 options (%s and the contracts)"
-                        .formatted(Setting.L1_PROVIDER)));
+                        .formatted(L1Setting.L1_PROVIDER)));
       } else if (reason.isEmpty()) {
         explain("it is asking its providers");
       }

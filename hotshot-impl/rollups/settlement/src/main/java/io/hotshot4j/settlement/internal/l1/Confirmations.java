@@ -112,7 +112,9 @@ public final class Confirmations implements ConfirmCalls {
     if (position.isPresent() && !position.get().inbox().equals(address.bytes())) {
       throw new IOException(
           "the chain follows the inbox %s; set %s to that address"
-              .formatted(new EthereumAddress(position.get().inbox()), Setting.L1_INBOX));
+              .formatted(
+                  new EthereumAddress(position.get().inbox()),
+                  new Setting("L1_INBOX", "the builder's inbox")));
     }
     if (position.isEmpty() || position.get().next() <= next) {
       return Optional.empty();

@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
  * and a member can discredit only itself. One thread calls {@link #tick}, and any may read.
  */
 public final class KeyCheck {
+  public static final Setting UNCERTIFIED_END =
+      new Setting("UNCERTIFIED_END", "Settlement.allowUncertifiedEnd");
+
   private static final Logger LOG = LoggerFactory.getLogger(KeyCheck.class);
   private static final int REPEAT_TICKS = 8;
   private static final int EXPIRY_TICKS = 4 * REPEAT_TICKS;
@@ -103,7 +106,7 @@ public final class KeyCheck {
             why
                 + ". Start any member that is down. To go ahead although contracts may then never"
                 + " follow the chain again, allow an uncertified end ("
-                + Setting.UNCERTIFIED_END
+                + UNCERTIFIED_END
                 + ") on all current and next members");
     return addressed < roster.committee().quorum() ? Map.of() : unable;
   }

@@ -7,7 +7,6 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.warmup.NodeLog;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,7 +49,7 @@ public final class AddressFile {
                   + " peer, give it a running member's address ({})",
               file,
               Problems.describe(e),
-              Setting.PEERS);
+              MeshSetting.PEERS);
       return Optional.empty();
     }
   }

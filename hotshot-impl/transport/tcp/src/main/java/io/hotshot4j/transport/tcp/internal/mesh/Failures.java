@@ -2,6 +2,7 @@ package io.hotshot4j.transport.tcp.internal.mesh;
 
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
+import io.hotshot4j.transport.tcp.internal.address.MeshSetting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +71,11 @@ final class Failures {
 
   private static String ifUnreachable() {
     return " (start that node, or check %s, the firewall and its %s, %s and %s)"
-        .formatted(Setting.PEERS, Setting.PEER_HOST, Setting.PEER_PORT, Setting.PEER_ADDRESS);
+        .formatted(
+            MeshSetting.PEERS,
+            MeshSetting.PEER_HOST,
+            MeshSetting.PEER_PORT,
+            MeshSetting.PEER_ADDRESS);
   }
 
   /**
@@ -79,11 +84,11 @@ final class Failures {
    */
   private static String ifRefused(String line) {
     if (line.endsWith(Refusals.OTHER_GENESIS)) {
-      return " (check the address, and compare %s on both nodes)".formatted(Setting.GENESIS);
+      return " (check the address, and compare %s on both nodes)".formatted(MeshSetting.GENESIS);
     }
     return line.endsWith(Refusals.ONLY_MEMBERS) || line.endsWith(Refusals.NO_PLACE)
         ? " (check %s of the node that dials: a non-member needs %s on the other node, until a change names it)"
-            .formatted(Setting.KEY, Setting.PEER_OBSERVERS)
+            .formatted(MeshSetting.KEY, Setting.PEER_OBSERVERS)
         : "";
   }
 }

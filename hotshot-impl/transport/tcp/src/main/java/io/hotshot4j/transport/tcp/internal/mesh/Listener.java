@@ -1,7 +1,6 @@
 package io.hotshot4j.transport.tcp.internal.mesh;
 
 import io.hotshot4j.support.internal.file.OpenFiles;
-import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.support.internal.transport.Interfaces;
@@ -10,6 +9,7 @@ import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.netty.internal.Admissions;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
+import io.hotshot4j.transport.tcp.internal.address.MeshSetting;
 import io.hotshot4j.transport.tcp.internal.tls.Sockets;
 import io.hotshot4j.transport.tcp.internal.tls.TlsSocket;
 import io.netty.bootstrap.ServerBootstrap;
@@ -113,7 +113,8 @@ final class Listener {
       waiting.warn(
           "the mesh uses only loopback until it has a route to "
               + routes.unreached().get(0)
-              + "; check the name, or set the host to listen on (%s)".formatted(Setting.PEER_HOST));
+              + "; check the name, or set the host to listen on (%s)"
+                  .formatted(MeshSetting.PEER_HOST));
     } else {
       waiting.end();
     }
@@ -266,8 +267,8 @@ final class Listener {
                         + " {}: {}. The node tries again; free the port, or set {} and {}",
                     endpoint(host),
                     done.cause().getMessage(),
-                    Setting.PEER_HOST,
-                    Setting.PEER_PORT);
+                    MeshSetting.PEER_HOST,
+                    MeshSetting.PEER_PORT);
           }
           then.run();
         });
