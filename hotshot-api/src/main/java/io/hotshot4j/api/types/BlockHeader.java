@@ -4,10 +4,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Describes the content of a block. The header of an epoch's last block also carries the next
- * epoch's committee and protocol version, which are not a record component: read them with {@link
- * #end}. The constructor drops them, so copy a header with {@link #withStateCommitment} or {@link
- * #ending}.
+ * Describes the content of a block and, in an epoch's last block, the next epoch's committee and
+ * protocol version, which are not a record component. Read them with {@link #end}. The constructor
+ * drops them, so copy a header with {@link #withStateCommitment} or {@link #ending}.
  *
  * @param payloadCommitment the application's commitment to the payload
  * @param payloadLength the size of the encoded payload in bytes; 0 for the empty payload

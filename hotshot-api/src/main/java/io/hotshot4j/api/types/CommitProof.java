@@ -20,8 +20,9 @@ import java.util.Optional;
  * @param path the chain from the proven leaf to the directly decided one; usually a single leaf
  * @param child the leaf that the certificate is for: the child, or in the second form the directly
  *     decided leaf itself
- * @param childQc the child's certificate. In the second form it holds the fields of the commit
- *     certificate, and does not verify as a quorum certificate
+ * @param childQc not always a quorum certificate, so use {@link #quorumCertificate} or {@link
+ *     #commitCertificate}. In the first form it is the child's certificate. In the second it holds
+ *     the fields of the commit certificate, and does not verify as a quorum certificate
  */
 public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc) {
   /**

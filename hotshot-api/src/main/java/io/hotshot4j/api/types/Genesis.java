@@ -26,9 +26,9 @@ public record Genesis(
     Hash initialState) {
 
   /**
-   * How the leader of a view is chosen. The constants also encode the first epoch's protocol
-   * version, and differ in nothing else. Use {@link Genesis#protocolVersion} to read the version,
-   * and {@link Genesis#withProtocolVersion} to set it.
+   * Encodes the first epoch's protocol version, despite its name: use {@link
+   * Genesis#protocolVersion} to read the version, and {@link Genesis#withProtocolVersion} to set
+   * it. All constants choose the leader of a view in the same way.
    */
   public enum Leaders {
     /** Members take turns, each in proportion to its stake. */
