@@ -48,9 +48,6 @@ import java.util.stream.IntStream;
  * </ul>
  */
 public final class Succession {
-  /** No succession goes beyond this protocol version. */
-  public static final int HIGHEST_VERSION = 7;
-
   /** How a step differs from the one before. */
   public enum Kind {
     GENESIS,
