@@ -24,8 +24,11 @@ final class OwnTurns {
   /** The number of attempts that are left for a requested turn. */
   private int attempts;
 
-  /** When this member last requested a turn, or was not slow. */
-  private long ledNanos;
+  /**
+   * When this member began to stand back. The wait for its next turn starts after the last one has
+   * ended, because that turn may itself take a view timeout.
+   */
+  private long sinceNanos;
 
   OwnTurns(ReplicaState state, TimeoutRule rule) {
     this.state = state;
@@ -42,7 +45,6 @@ final class OwnTurns {
    */
   void requestTurn() {
     attempts = 2;
-    ledNanos = state.now;
     state.standsBack = false;
   }
 
@@ -64,9 +66,9 @@ final class OwnTurns {
     if (attempts == 1 && self >= 0 && !rule.hasFailed(self)) {
       attempts = 0;
     }
-    if (!isSlow) {
-      ledNanos = state.now;
-    } else if (state.now - ledNanos >= state.config.timing().viewTimeout().toNanos()) {
+    if (!isSlow || !state.standsBack) {
+      sinceNanos = state.now;
+    } else if (state.now - sinceNanos >= state.config.timing().viewTimeout().toNanos()) {
       requestTurn(); // The application may have transactions that the engine does not know of.
     }
     state.standsBack = isSlow && attempts == 0;

@@ -7,6 +7,7 @@ import io.hotshot4j.api.Timing;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -102,6 +103,28 @@ class OwnTurnsTest {
 
     cluster.run(Timing.defaults().viewTimeout().toMillis());
     assertEquals(1, blocksOf(3, 20));
+  }
+
+  @Test
+  void turnsThatTakeAWholeViewTimeoutDoNotKeepItFromStandingBack() {
+    Timing timing =
+        Timing.defaults()
+            .withProposeTimes(Duration.ZERO, Duration.ofMillis(500))
+            .withViewTimeout(Duration.ofSeconds(1));
+    cluster = new Cluster(4, 0, timing);
+    cluster.start();
+    setDelay(3, SLOW_NANOS);
+    decide(20);
+    cluster.buildMillis =
+        payload ->
+            cluster.node(3).view().value() % 4 == 3 && cluster.node(0).view().value() % 4 != 0
+                ? 2_000
+                : 0;
+
+    cluster.node(3).replica.setOwnDelay(SLOW_NANOS, true, true);
+
+    long millis = decide(20);
+    assertTrue(millis < 2_500, "two attempts should fail, but the wait was " + millis + " ms");
   }
 
   /** Leader 1 sends heartbeats and proposes late, in the hope of a longer timeout in each turn. */

@@ -184,7 +184,8 @@ class AlertsTest {
   void aDiskIsSlow() {
     Assumptions.assumeTrue(SlowDisk.obstacle().isEmpty(), () -> "" + SlowDisk.obstacle());
     Path log = directory.resolve("strace.log");
-    var slow = new SlowDisk(network.sequencer(4), Duration.ofMillis(400), log);
+    // The delay must be 4 times the other leaders' views, which take 300 ms on a busy host.
+    var slow = new SlowDisk(network.sequencer(4), Duration.ofMillis(1500), log);
     try (slow) {
       await("HotShotMemberStandsBack", isAbout("instance", "127.0.0.1:" + network.api(4).port()));
       assertTrue(network.sequencer(4).log().contains("stands back as leader because its disk"));
