@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
  * rssMegabytes} is the resident memory of the largest replica, in millions of bytes. {@code
  * bytesOnWirePerDecidedByte} counts the frames that each replica sent and received, and a broadcast
  * once at its sender. {@code full} counts submissions that a full pool rejected, and {@code errors}
- * all other failures.
+ * all other failures. {@code jitPercent} is the {@link CompilerShare}.
  *
  * <p>A closed loop keeps at least {@code --warmup-window} transactions in flight while it warms up.
  * The counters of every system are read each second in the first half of the warm-up, because the
@@ -65,7 +65,9 @@ final class Bench extends Program {
   private void measure(Measurement measurement) throws InterruptedException {
     List<Figures> windows = new ArrayList<>();
     for (int i = 1; i <= settings.repeat; i++) {
+      CompilerShare compilers = new CompilerShare();
       Figures figures = measurement.window("window " + i, settings.seconds);
+      figures.put("jitPercent", settings.isSeparate() ? compilers.percent() : null);
       windows.add(figures);
       publish(figures);
     }

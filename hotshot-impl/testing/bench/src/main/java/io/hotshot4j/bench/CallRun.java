@@ -23,7 +23,8 @@ final class CallRun implements AutoCloseable {
   private static final String DISK = "disk KB";
 
   /** The figures that {@code headline} publishes. */
-  static final List<String> HEADLINE = List.of(RATE, "calls, p50 ms", "reads, p99 ms", CPU, DISK);
+  static final List<String> HEADLINE =
+      List.of(RATE, "calls, p50 ms", "reads, p99 ms", CPU, DISK, CompilerShare.FIGURE);
 
   /** Just below what the members allow one client. */
   private static final int WINDOW = 1_000;
@@ -83,6 +84,7 @@ final class CallRun implements AutoCloseable {
     pass("warm-up", warmup / 3, readsPerSecond);
     generator.closedLoop(WINDOW - COLD_WINDOW);
     pass("warm-up", warmup - warmup / 3, readsPerSecond);
+    CompilerShare compilers = new CompilerShare();
     generator.takeLatencies();
     long done = generator.decidedCount();
     long failed = generator.failedCount();
@@ -93,6 +95,7 @@ final class CallRun implements AutoCloseable {
     figures.record(RATE, calls * 1e9 / (System.nanoTime() - began));
     figures.recordPerCall(before, costs(), calls);
     figures.record("calls", generator.takeLatencies());
+    figures.record(CompilerShare.FIGURE, compilers.percent());
     figures.record("failed calls", generator.failedCount() - failed);
     figures.record("RSS MB", network.average(Child::rssMegabytes));
     generator.drain();

@@ -14,7 +14,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.transport.cdn.CdnClient;
 import java.nio.file.Path;
 
-/** A node as an embedder starts it, with default settings. It also runs on release 5's jars. */
+/** A node as an embedder starts it, with default settings. */
 record EmbeddedMember(Node node) implements Loaded {
   static final int PAYLOAD = 1024;
 
@@ -29,19 +29,11 @@ record EmbeddedMember(Node node) implements Loaded {
             .transport(run -> CdnClient.connect(run, "tcp://127.0.0.1:" + arguments[1]))
             .application(run -> new LoadApplication(index, PAYLOAD, outbox::decided));
     try (LoadServer server = new LoadServer();
-        Node node = withWarmUp(builder).start()) {
+        Node node = builder.warmUp().start()) {
       while (!node.readiness().isReady()) {
         Thread.sleep(20);
       }
       server.serve(new EmbeddedMember(node), outbox, LoadTransaction.ID_BYTES + PAYLOAD);
-    }
-  }
-
-  private static Node.Builder withWarmUp(Node.Builder builder) {
-    try {
-      return builder.warmUp();
-    } catch (NoSuchMethodError e) {
-      return builder; // Release 5 has none.
     }
   }
 

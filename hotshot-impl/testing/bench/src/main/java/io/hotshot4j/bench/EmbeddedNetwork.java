@@ -69,6 +69,10 @@ final class EmbeddedNetwork implements Trips.Trip, Outcomes, AutoCloseable {
     }
   }
 
+  Workspace workspace() {
+    return workspace;
+  }
+
   double cpuSeconds() {
     return processes.stream().mapToDouble(Child::cpuSeconds).sum();
   }

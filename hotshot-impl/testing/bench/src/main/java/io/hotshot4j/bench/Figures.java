@@ -146,6 +146,11 @@ final class Figures {
     return new Figures(medians);
   }
 
+  /** Adds a figure. */
+  void put(String name, @Nullable Double value) {
+    values.put(name, value);
+  }
+
   /** A figure by its name; not a number if it has none. */
   double number(String name) {
     return values.get(name) instanceof Number number ? number.doubleValue() : Double.NaN;

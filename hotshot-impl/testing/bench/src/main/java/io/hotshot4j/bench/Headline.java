@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "headline",
     description = {
-      "Measures the engine, a rollup program and the sequencers beside Aeron Cluster, SOFAJRaft,"
-          + " Ratis and etcd, in interleaved rounds. Then rewrites the figures in README.md and"
+      "Measures the engine, a rollup program and the sequencers beside Aeron Cluster, SOFAJRaft"
+          + " and etcd, in interleaved rounds. Then rewrites the figures in README.md and"
           + " doc/reference/performance.md. Needs etcd and anvil on the PATH.",
       "Each sample is saved at once. If a start fails, the other figures are still written, and"
           + " the exit code is 1."
@@ -44,8 +44,8 @@ final class Headline extends Series {
       names = "--http-warmup",
       paramLabel = "S",
       description =
-          "Warm-up of the sequencers before the window of batches, which is twice --seconds. Each"
-              + " later load adds a short warm-up. --warmup is for the engine and its peers.")
+          "Warm-up of the sequencers under each load, whose window is at least twice --seconds."
+              + " --warmup is for the engine and its peers.")
   int httpWarmup = 40;
 
   @Option(
@@ -57,7 +57,8 @@ final class Headline extends Series {
   @Option(
       names = "--quiet",
       paramLabel = "S",
-      description = "Quiet time before the light loads, whose windows are 8 times --seconds.")
+      description =
+          "Longest wait for the nodes' own warm-up. Light loads then run for 4 times --seconds.")
   int quiet = LatencyRun.QUIET_SECONDS;
 
   @Option(
@@ -222,10 +223,9 @@ final class Headline extends Series {
 
   private long guessSeconds(Start start) {
     return switch (start) {
-      case etcd -> 2L * seconds + 5;
-      case defaults, noWait -> httpWarmup * 11L / 10 + 5L * seconds + 16;
-      case quiet -> quiet + 16L * seconds + 20;
-      case embedded -> quiet + 16L * seconds + 150;
+      case etcd -> 10L * seconds + 8;
+      case defaults, fastFinality -> quiet / 2 + 3L * httpWarmup + 12L * seconds + 20;
+      case embedded -> quiet / 2 + 8L * seconds + 100;
       case state -> stateWarmup + 10L * seconds + 30;
       default -> warmup + (long) windows * seconds + 9;
     };
@@ -244,10 +244,9 @@ final class Headline extends Series {
             BYTES, HttpParts.WINDOW, new Recorder((name, value) -> save(start.key(name), value)));
     switch (start) {
       case etcd -> etcd(http);
-      case defaults, noWait -> sequencers(start, http);
+      case defaults, fastFinality -> sequencers(start, http);
       case state ->
           rollup(keptHomes == null ? workspace.directory(0) : keptHomes.toAbsolutePath(), http);
-      case quiet -> lightLoads(http).sequencers(root.resolve("examples/bin"));
       case embedded -> lightLoads(http).engine(List.of(), List.of(), LatencyRun.MORE);
       default -> engine(start);
     }
@@ -270,7 +269,7 @@ final class Headline extends Series {
   }
 
   private LatencyRun lightLoads(HttpParts http) {
-    return new LatencyRun(quiet, 8 * seconds, http.figures());
+    return new LatencyRun(quiet, 4 * seconds, http.figures());
   }
 
   /** The network has the defaults of {@link Calls}. Its first start fills the homes. */
@@ -295,29 +294,31 @@ final class Headline extends Series {
     try (Etcd etcd = new Etcd()) {
       Trips.Trip trip = number -> etcd.trip(number, BYTES);
       Trips.oneAtATime(trip, 1, 0);
-      http.idle(trip, seconds, HttpParts.PAUSE_MILLIS);
-      http.puts(etcd, "single", Math.min(httpWarmup, 2), seconds);
+      http.figures().record("lone", Trips.oneAtATime(trip, 4 * seconds, HttpParts.PAUSE_MILLIS));
+      http.figures().record("100 a second", Trips.steady(trip, 4 * seconds, HttpParts.STEADY_RATE));
+      http.puts(etcd, "single", Math.min(httpWarmup, 2), 2 * seconds);
     }
   }
 
   /** Both networks get the same loads in the same order, so they are equally warm. */
   private void sequencers(Start start, HttpParts http) throws IOException, InterruptedException {
-    boolean hasDefaults = start == Start.defaults;
-    try (Sequencers network =
-        new Sequencers(root.resolve("examples/bin"), hasDefaults ? null : "0s")) {
+    LatencyRun light = lightLoads(http);
+    try (var network =
+        new Sequencers(root.resolve("examples/bin"), null, start == Start.fastFinality)) {
       save(start.key(HeadlineReport.PROGRAM), Environment.jvm(network.jvm()));
-      // Batches make few views, which would leave the code that runs once per view cold.
-      int light = httpWarmup / 4;
-      Trips.warmUp(http.trip(network), light, HttpParts.STEADY_RATE);
-      http.figures()
-          .record("batches", http.batches(network).measure(httpWarmup - light, 2 * seconds));
-      int settling = 1 + httpWarmup / 20;
-      Trips.warmUp(http.trip(network), settling, HttpParts.STEADY_RATE);
-      http.steady(network, seconds, HttpParts.STEADY_RATE);
-      http.idle(http.trip(network), seconds, HttpParts.PAUSE_MILLIS);
-      if (hasDefaults) {
-        http.figures().record("single", http.singles(network).measure(settling + 1, seconds));
-      }
+      light.sequencers(network, httpWarmup);
+      throughput("batches", http.batches(network), http.figures());
+      throughput("single", http.singles(network), http.figures());
+    }
+  }
+
+  private void throughput(String name, HttpRun run, Recorder figures)
+      throws IOException, InterruptedException {
+    try (run) {
+      run.pass(httpWarmup);
+      CompilerShare compilers = new CompilerShare();
+      figures.record(name, run.pass(2 * seconds));
+      figures.record(name + ", " + CompilerShare.FIGURE, compilers.percent());
     }
   }
 

@@ -7,14 +7,12 @@ import static io.hotshot4j.bench.Start.defaults;
 import static io.hotshot4j.bench.Start.durable;
 import static io.hotshot4j.bench.Start.embedded;
 import static io.hotshot4j.bench.Start.etcd;
+import static io.hotshot4j.bench.Start.fastFinality;
 import static io.hotshot4j.bench.Start.jraft;
 import static io.hotshot4j.bench.Start.jraftAlone;
 import static io.hotshot4j.bench.Start.memory;
 import static io.hotshot4j.bench.Start.mesh;
 import static io.hotshot4j.bench.Start.noFlags;
-import static io.hotshot4j.bench.Start.noWait;
-import static io.hotshot4j.bench.Start.quiet;
-import static io.hotshot4j.bench.Start.ratis;
 import static io.hotshot4j.bench.Start.state;
 
 import java.io.IOException;
@@ -25,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The documents that {@code headline} writes from its samples. */
 record HeadlineReport(Samples samples) {
@@ -42,10 +41,12 @@ record HeadlineReport(Samples samples) {
   private static final String RATE = "tx/s";
   private static final String BATCHES = "batches, tx/s";
   private static final String SINGLE = "single, tx/s";
-  private static final String IDLE = "idle, p50 ms";
+  private static final String STEADY = "100 a second, p50 ms";
   private static final String LONE = "lone, p50 ms";
   private static final String ALONE = "one in flight, p50 ms";
-  private static final String NONE = "";
+
+  /** JVMs count as warm up to this median {@link CompilerShare}. */
+  private static final int WARM_PERCENT = 10;
 
   /** Headings, and the names of their figures in the output of {@code run}. */
   static final List<Map.Entry<String, String>> ENGINE_COLUMNS =
@@ -56,29 +57,23 @@ record HeadlineReport(Samples samples) {
           Map.entry("p50 ms", "latencyP50Millis"),
           Map.entry("p99 ms", "latencyP99Millis"),
           Map.entry("GC ms", "gcMillis"),
-          Map.entry("RSS MB", "rssMegabytes"));
+          Map.entry("RSS MB", "rssMegabytes"),
+          Map.entry(CompilerShare.FIGURE, "jitPercent"));
 
-  private static final List<Map.Entry<String, String>> HTTP_ROWS =
-      List.of(
-          Map.entry("Batches, tx/s", BATCHES),
-          Map.entry("Batches, CPU s/10k", "batches, CPU s/10k"),
-          Map.entry("Single requests, tx/s", SINGLE),
-          Map.entry("Single requests, CPU s/10k", "single, CPU s/10k"),
-          Map.entry("A lone transaction on an idle network, p50 ms", IDLE),
-          Map.entry("Steady 100 tx/s, p50 ms", "steady, p50 ms"),
-          Map.entry("Steady 100 tx/s, p99 ms", "steady, p99 ms"),
-          Map.entry("Steady 100 tx/s, blocks per minute", "steady, blocks per minute"));
-
-  private static final List<Map.Entry<String, String>> LIGHT_ROWS =
+  /** The loads that follow each other in one start, with the figures of each. */
+  private static final List<Map.Entry<String, String>> LOAD_ROWS =
       List.of(
           Map.entry("Until ready, s", "until ready, s"),
-          Map.entry("The first fifth of the quiet time, p50 ms", "cold, p50 ms"),
-          Map.entry("A lone transaction after the quiet time, p50 ms", LONE),
-          Map.entry("Then 100 tx/s, p50 ms", "100 a second, p50 ms"),
-          Map.entry("One in flight, warm, p50 ms", ALONE),
-          Map.entry(
-              "One in flight, CPU ms for each member",
-              "one in flight, CPU ms per transaction and member"));
+          Map.entry("Quiet time, s", "quiet time, s"),
+          Map.entry("A lone transaction, p50 ms", LONE),
+          Map.entry("100 tx/s, p50 ms", STEADY),
+          Map.entry("– p99 ms", "100 a second, p99 ms"),
+          Map.entry("One in flight, p50 ms", ALONE),
+          Map.entry("– CPU ms for each member", "one in flight, CPU ms per transaction and member"),
+          Map.entry("Batches, tx/s", BATCHES),
+          Map.entry("– CPU s/10k", "batches, CPU s/10k"),
+          Map.entry("Single requests, tx/s", SINGLE),
+          Map.entry("– CPU s/10k", "single, CPU s/10k"));
 
   /** Returns the new content of each file. */
   Map<Path, String> documents(Path root) throws IOException {
@@ -112,44 +107,48 @@ record HeadlineReport(Samples samples) {
 
   private String summary() {
     MarkdownTable table = new MarkdownTable();
-    summary(table, "Engine, in memory", memory.key(RATE), aeronMemory.key(RATE), NONE);
-    summary(table, "Engine, synced to disk", durable.key(RATE), aeronDurable.key(RATE), NONE);
-    summary(table, "Engine, synced to disk, no JVM flags", noFlags.key(RATE), NONE, NONE);
-    summary(table, "Sequencer over HTTP, in batches", defaults.key(BATCHES), NONE, NONE);
+    summary(table, "Engine, in memory", memory, RATE, aeronMemory);
+    summary(table, "Engine, synced to disk", durable, RATE, aeronDurable);
+    summary(table, "Engine, synced to disk, no JVM flags", noFlags, RATE, null);
+    summary(table, "Sequencer over HTTP, in batches", defaults, BATCHES, null);
+    summary(table, "Sequencer, one transaction per request", defaults, SINGLE, etcd);
+    summary(table, "Sequencer, latency on an idle network", defaults, LONE, etcd);
+    summary(table, "Sequencer, latency at 100 tx/s", defaults, STEADY, etcd);
+    summary(table, "The same with `--fast-finality`", fastFinality, STEADY, null);
     summary(
-        table,
-        "Sequencer, one transaction per request",
-        defaults.key(SINGLE),
-        NONE,
-        etcd.key(SINGLE));
-    summary(table, "Sequencer, latency on an idle network", quiet.key(LONE), NONE, etcd.key(IDLE));
-    summary(
-        table,
-        "Rollup program: small transfers from Ethereum wallets",
-        state.key(CallRun.RATE),
-        NONE,
-        NONE);
+        table, "Rollup program: small transfers from Ethereum wallets", state, CallRun.RATE, null);
+    String rounds = (missing().isEmpty() ? "" : "up to ") + samples.text(ROUNDS);
     return "%s\nMedians of interleaved starts (%s each) on %s.\n"
-        .formatted(
-            table,
-            missing().isEmpty() ? samples.text(ROUNDS) : "up to " + samples.text(ROUNDS),
-            samples.text("Machine"));
+        .formatted(table, rounds, samples.text("Machine"));
   }
 
-  private void summary(MarkdownTable table, String title, String own, String aeron, String other) {
+  private void summary(
+      MarkdownTable table, String title, Start own, String figure, @Nullable Start peer) {
+    String other = peer == null ? "" : withUnit(peer.key(figure));
+    String aeron = peer == null || peer == etcd ? "" : "; Aeron: " + warmth(peer.key(figure));
     table
         .row()
         .cell("Transactions of 1 KiB", title)
-        .cell("hotshot4j", withUnit(own))
-        .cell("Aeron Cluster", withUnit(aeron))
-        .cell("etcd", withUnit(other));
+        .cell("hotshot4j", withUnit(own.key(figure)))
+        .cell("Aeron Cluster", peer == etcd ? "" : other)
+        .cell("etcd", peer == etcd ? other : "")
+        .cell("Warm JVMs", warmth(own.key(figure)) + aeron);
   }
 
   private String withUnit(String key) {
-    if (samples.numbers(key).isEmpty()) {
-      return key.equals(NONE) ? "" : "–";
-    }
-    return number(samples.spread(key).median()) + key.substring(key.lastIndexOf(' '));
+    String unit = samples.numbers(key).isEmpty() ? "" : key.substring(key.lastIndexOf(' '));
+    return number(samples.spread(key).median()) + unit;
+  }
+
+  /** Returns whether the JVMs were warm in a figure's window: yes, no, or a dash if unknown. */
+  private String warmth(String key) {
+    double percent = samples.spread(compilersDuring(key)).median();
+    return Double.isNaN(percent) ? "–" : percent <= WARM_PERCENT ? "yes" : "no";
+  }
+
+  /** Returns the name of the {@link CompilerShare} of a figure's window. */
+  private static String compilersDuring(String figure) {
+    return figure.replaceFirst("[^:,]+$", " " + CompilerShare.FIGURE);
   }
 
   String results() {
@@ -165,15 +164,7 @@ record HeadlineReport(Samples samples) {
                 .formatted(number(max), start.title));
       }
     }
-    return text
-        + String.join(
-            "\n",
-            ratios(),
-            engine(),
-            byStart("After a start, with default settings", LIGHT_ROWS, quiet, embedded),
-            state(),
-            byStart("Over HTTP", HTTP_ROWS, defaults, noWait, etcd),
-            conditions());
+    return text + String.join("\n", ratios(), engine(), loads(), state(), conditions());
   }
 
   private List<Double> ofAllStarts(String name) {
@@ -185,45 +176,30 @@ record HeadlineReport(Samples samples) {
   private String ratios() {
     MarkdownTable table = new MarkdownTable();
     String aeron = "Aeron Cluster";
-    String zero = "`--min-propose-time 0s`";
     ratio(table, "Engine in memory, tx/s", memory.key(RATE), aeron, aeronMemory.key(RATE));
     ratio(table, "Engine durable, tx/s", durable.key(RATE), aeron, aeronDurable.key(RATE));
     ratio(table, "Engine over the TLS mesh, tx/s", mesh.key(RATE), "The CDN", memory.key(RATE));
-    ratio(
-        table,
-        "Engine without JVM flags, tx/s",
-        noFlags.key(RATE),
-        "Tuned flags",
-        durable.key(RATE));
+    ratio(table, "Engine, no JVM flags, tx/s", noFlags.key(RATE), "Tuned flags", durable.key(RATE));
     ratio(table, "Batches, tx/s", defaults.key(BATCHES), "The durable engine", durable.key(RATE));
-    ratio(table, "Batches, tx/s", defaults.key(BATCHES), zero, noWait.key(BATCHES));
-    ratio(table, "A lone transaction, ms", defaults.key(IDLE), zero, noWait.key(IDLE));
     ratio(table, "Single requests, tx/s", defaults.key(SINGLE), "etcd", etcd.key(SINGLE));
-    ratio(table, "A lone transaction, ms", quiet.key(LONE), "etcd", etcd.key(IDLE));
+    ratio(table, "A lone transaction, ms", defaults.key(LONE), "etcd", etcd.key(LONE));
     ratio(table, "Engine durable, tx/s", durable.key(RATE), "SOFAJRaft", jraft.key(RATE));
-    ratio(table, "Engine durable, tx/s", durable.key(RATE), "Apache Ratis", ratis.key(RATE));
-    ratio(
-        table,
-        "Engine with one in flight, ms",
-        embedded.key(ALONE),
-        "SOFAJRaft",
-        jraftAlone.key("p50 ms"));
+    ratio(table, "One in flight, ms", embedded.key(ALONE), "SOFAJRaft", jraftAlone.key("p50 ms"));
     return table.toString();
   }
 
+  /** Adds a row. A base whose JVMs were not warm gets no ratio, which would flatter the figure. */
   private void ratio(MarkdownTable table, String title, String key, String base, String baseKey) {
-    table
-        .row()
-        .cell("Figure", title)
-        .cell("Relative to", base)
-        .cell("Ratio", samples.ratio(key, baseKey));
+    Object ratio =
+        warmth(baseKey).equals("no") ? "None: it was not warm" : samples.ratio(key, baseKey);
+    table.row().cell("Figure", title).cell("Relative to", base).cell("Ratio", ratio);
   }
 
   private String engine() {
     MarkdownTable table = new MarkdownTable();
     for (Start start :
-        List.of(memory, mesh, aeronMemory, durable, noFlags, aeronDurable, jraft, ratis)) {
-      table.row().cell("At saturation", start.title);
+        List.of(memory, mesh, aeronMemory, durable, noFlags, aeronDurable, jraft, jraftAlone)) {
+      table.row().cell("With a fixed number in flight", start.title);
       ENGINE_COLUMNS.forEach(column -> table.cell(column.getKey(), spread(start, column.getKey())));
     }
     return table.toString();
@@ -236,13 +212,21 @@ record HeadlineReport(Samples samples) {
     return table.toString();
   }
 
-  private String byStart(String heading, List<Map.Entry<String, String>> rows, Start... starts) {
+  private String loads() {
     MarkdownTable table = new MarkdownTable();
-    for (Map.Entry<String, String> row : rows) {
-      table.row().cell(heading, row.getKey());
-      Stream.of(starts).forEach(start -> table.cell(start.title, spread(start, row.getValue())));
+    for (Map.Entry<String, String> row : LOAD_ROWS) {
+      load(table, row.getKey(), row.getValue());
+      if (List.of(LONE, STEADY, ALONE, BATCHES, SINGLE).contains(row.getValue())) {
+        load(table, "– " + CompilerShare.FIGURE, compilersDuring(row.getValue()));
+      }
     }
     return table.toString();
+  }
+
+  private void load(MarkdownTable table, String title, String figure) {
+    table.row().cell("After a start", title);
+    Stream.of(defaults, fastFinality, embedded, etcd)
+        .forEach(start -> table.cell(start.title, spread(start, figure)));
   }
 
   private String spread(Start start, String figure) {

@@ -41,7 +41,6 @@ import picocli.CommandLine.Option;
           + " batches, then kill -9). The warm-up of idle is the load of steady."
     })
 final class Http extends Series {
-  private static final int COLD_SECONDS = 30;
   private static final int LOOK_UPS = 200;
 
   enum Part {
@@ -139,14 +138,15 @@ final class Http extends Series {
   }
 
   private void measure(Part part) throws IOException, InterruptedException {
+    Recorder figures = side.figures();
     switch (part) {
       case engine -> engine();
       case etcd -> etcd();
-      case single -> single(network());
+      case single -> figures.record("single", loads().singles(network()).measure(warmup, seconds));
       case latency -> latency(network());
       case idle -> idle(network());
       case steady -> steady(network());
-      case batch -> side.figures().record("batches", batches(network()));
+      case batch -> figures.record("batches", batches(network()));
       case growth -> growth(network());
       case overload -> overload(network());
     }
@@ -155,7 +155,7 @@ final class Http extends Series {
   private Sequencers network() throws IOException, InterruptedException {
     if (running == null) {
       Path launchers = side.other().map(other -> other.root().resolve("examples/bin")).orElse(bin);
-      running = new Sequencers(launchers, minProposeTime);
+      running = new Sequencers(launchers, minProposeTime, false);
     }
     return running;
   }
@@ -191,17 +191,6 @@ final class Http extends Series {
     }
   }
 
-  private void single(Sequencers network) throws IOException, InterruptedException {
-    try (HttpRun run = loads().singles(network)) {
-      if (warmup >= COLD_SECONDS) {
-        run.pass(COLD_SECONDS - 5);
-        side.figures().record("single, in seconds 26 to 30, tx/s", run.pass(5).perSecond());
-      }
-      run.pass(warmup >= COLD_SECONDS ? warmup - COLD_SECONDS : warmup);
-      side.figures().record("single", run.pass(seconds));
-    }
-  }
-
   private void latency(Sequencers network) throws IOException, InterruptedException {
     Trips.Trip trip = loads().trip(network);
     Trips.oneAtATime(trip, warmup, 0);
@@ -210,14 +199,18 @@ final class Http extends Series {
 
   private void idle(Sequencers network) throws IOException, InterruptedException {
     Trips.warmUp(loads().trip(network), warmup, rate);
-    loads().idle(loads().trip(network), seconds, pause);
+    side.figures().record("idle", Trips.oneAtATime(loads().trip(network), seconds, pause));
   }
 
   /** Files grow in steps, so the disk's figure needs a long window. */
   private void steady(Sequencers network) throws IOException, InterruptedException {
     Trips.warmUp(loads().trip(network), warmup, rate);
     long before = network.diskBytes();
-    loads().steady(network, seconds, rate);
+    long blocks = network.blocks();
+    long start = System.nanoTime();
+    side.figures().record("steady", Trips.steady(loads().trip(network), seconds, rate));
+    double minutes = (System.nanoTime() - start) / 60e9;
+    side.figures().record("steady, blocks per minute", (network.blocks() - blocks) / minutes);
     double perSecond = (double) (network.diskBytes() - before) / seconds;
     side.figures()
         .record("steady, disk GB per day and member", perSecond * TimeUnit.DAYS.toSeconds(1) / 1e9);

@@ -35,22 +35,6 @@ record HttpParts(int bytes, int window, Recorder figures) {
     return number -> network.trip(number, bytes);
   }
 
-  void idle(Trips.Trip trip, int seconds, int pauseMillis)
-      throws IOException, InterruptedException {
-    Measurement.progress("lone transactions for " + seconds + " s");
-    figures.record("idle", Trips.oneAtATime(trip, seconds, pauseMillis));
-  }
-
-  void steady(Sequencers network, int seconds, int perSecond)
-      throws IOException, InterruptedException {
-    Measurement.progress(perSecond + " transactions/s for " + seconds + " s");
-    long blocks = network.blocks();
-    long start = System.nanoTime();
-    figures.record("steady", Trips.steady(trip(network), seconds, perSecond));
-    double minutes = (System.nanoTime() - start) / 60e9;
-    figures.record("steady, blocks per minute", (network.blocks() - blocks) / minutes);
-  }
-
   void puts(Etcd etcd, String name, int warmup, int seconds)
       throws IOException, InterruptedException {
     try (HttpLoad load =

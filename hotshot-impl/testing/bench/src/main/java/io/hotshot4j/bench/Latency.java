@@ -1,6 +1,8 @@
 package io.hotshot4j.bench;
 
+import io.hotshot4j.bench.http.Sequencers;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -13,7 +15,8 @@ import picocli.CommandLine.Option;
     description = {
       "Measures four durable members with default settings, cold and then warm, in one start. The"
           + " --warmup is a quiet time with a transaction every 2 s, whose first fifth is reported"
-          + " as cold. Lone transactions follow. Then sequencers get 100 transactions a second,"
+          + " as cold. It ends early with the nodes' own warm-up. Lone transactions follow."
+          + " Then sequencers get 100 transactions a second,"
           + " and the engine gets one in flight."
     })
 final class Latency extends Series {
@@ -77,7 +80,10 @@ final class Latency extends Series {
     if (part == Part.engine) {
       run.engine(side.jars(), flags, more);
     } else {
-      run.sequencers(side.other().map(Checkout::root).orElse(root).resolve("examples/bin"));
+      Path bin = side.other().map(Checkout::root).orElse(root).resolve("examples/bin");
+      try (Sequencers network = new Sequencers(bin, null, false)) {
+        run.sequencers(network, 0);
+      }
     }
   }
 }

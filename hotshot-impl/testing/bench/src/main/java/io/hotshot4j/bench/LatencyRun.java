@@ -1,8 +1,8 @@
 package io.hotshot4j.bench;
 
 import io.hotshot4j.bench.http.Sequencers;
+import io.hotshot4j.bench.load.Workspace;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.DoubleSupplier;
 import org.HdrHistogram.Histogram;
@@ -22,34 +22,34 @@ final class LatencyRun {
     Histogram run() throws IOException, InterruptedException;
   }
 
-  /** Takes the seconds of the quiet time and of each window. */
+  /** Takes the longest quiet time and the length of each window, in seconds. */
   LatencyRun(int warmup, int seconds, Recorder figures) {
     this.warmup = warmup;
     this.seconds = seconds;
     this.figures = figures;
   }
 
-  void sequencers(Path bin) throws IOException, InterruptedException {
-    try (Sequencers network = new Sequencers(bin, null)) {
-      Trips.Trip trip = number -> network.trip(number, EmbeddedMember.PAYLOAD);
-      quiet(trip, network::cpuSeconds);
-      long bytes = network.diskBytes();
-      long blocks = network.blocks();
-      window(
-          "100 a second",
-          network::cpuSeconds,
-          () -> Trips.steady(trip, seconds, HttpParts.STEADY_RATE));
-      figures.record(
-          "100 a second, disk KB per block",
-          (network.diskBytes() - bytes) / 1e3 / (network.blocks() - blocks));
-    }
+  /** Measures lone transactions, and then a steady load after so many seconds of that load. */
+  void sequencers(Sequencers network, int steadyWarmup) throws IOException, InterruptedException {
+    Trips.Trip trip = number -> network.trip(number, EmbeddedMember.PAYLOAD);
+    quiet(trip, network::cpuSeconds, network.workspace());
+    Trips.warmUp(trip, steadyWarmup, HttpParts.STEADY_RATE);
+    long bytes = network.diskBytes();
+    long blocks = network.blocks();
+    window(
+        "100 a second",
+        network::cpuSeconds,
+        () -> Trips.steady(trip, seconds, HttpParts.STEADY_RATE));
+    figures.record(
+        "100 a second, disk KB per block",
+        (network.diskBytes() - bytes) / 1e3 / (network.blocks() - blocks));
   }
 
   /** Measures this build, or another one, and decides so many more before the last window. */
   void engine(List<String> jars, List<String> flags, int more)
       throws IOException, InterruptedException {
     try (EmbeddedNetwork network = new EmbeddedNetwork(jars, flags)) {
-      quiet(network, network::cpuSeconds);
+      quiet(network, network::cpuSeconds, network.workspace());
       Measurement.progress(more + " more transactions");
       for (int i = 0; i < more; i++) {
         network.make(i);
@@ -58,12 +58,17 @@ final class LatencyRun {
     }
   }
 
-  private void quiet(Trips.Trip trip, DoubleSupplier cpu) throws IOException, InterruptedException {
+  private void quiet(Trips.Trip trip, DoubleSupplier cpu, Workspace homes)
+      throws IOException, InterruptedException {
     figures.record("until ready, s", (System.nanoTime() - beganNanos) / 1e9);
     int cold = warmup / 5;
     window("cold", cpu, () -> Trips.oneAtATime(trip, cold, QUIET_MILLIS));
-    Measurement.progress("quiet for another " + (warmup - cold) + " s");
-    Trips.oneAtATime(trip, warmup - cold, QUIET_MILLIS);
+    int quiet = cold;
+    for (; quiet < warmup && homes.isWarmingUp(); quiet += QUIET_MILLIS / 1_000) {
+      Thread.sleep(QUIET_MILLIS);
+      trip.make(quiet * 1_000 / QUIET_MILLIS);
+    }
+    figures.record("quiet time, s", quiet);
     figures.record(
         "start and quiet time, CPU s per member", cpu.getAsDouble() / EmbeddedNetwork.MEMBERS);
     window("lone", cpu, () -> Trips.oneAtATime(trip, seconds, HttpParts.PAUSE_MILLIS));
@@ -71,9 +76,11 @@ final class LatencyRun {
 
   private void window(String name, DoubleSupplier cpu, Load load)
       throws IOException, InterruptedException {
+    CompilerShare compilers = new CompilerShare();
     double before = cpu.getAsDouble();
     Histogram latencies = load.run();
     double millis = 1e3 * (cpu.getAsDouble() - before) / EmbeddedNetwork.MEMBERS;
+    figures.record(name + ", " + CompilerShare.FIGURE, compilers.percent());
     figures.record(name, latencies);
     figures.record(name + ", samples", latencies.getTotalCount());
     figures.record(

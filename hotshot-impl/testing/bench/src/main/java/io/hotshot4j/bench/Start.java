@@ -9,13 +9,11 @@ enum Start {
   durable("Engine over the CDN, durable", "--processes --storage durable"),
   noFlags("Engine over the CDN, durable, no JVM flags", "--processes --storage durable"),
   jraft("SOFAJRaft, durable, 256 in flight", "--peer jraft --storage durable --window 256"),
-  ratis("Apache Ratis, durable, 256 in flight", "--peer ratis --storage durable --window 256"),
-  jraftAlone("SOFAJRaft", "--peer jraft --storage durable --window 1"),
+  jraftAlone("SOFAJRaft, durable, 1 in flight", "--peer jraft --storage durable --window 1"),
   embedded("Embedded engine", ""),
-  quiet("Sequencers", ""),
   state("Rollup program", ""),
   defaults("Sequencers, default settings", ""),
-  noWait("Sequencers, `--min-propose-time 0s`", ""),
+  fastFinality("Sequencers, `--fast-finality`", ""),
   etcd("etcd", "");
 
   final String title;

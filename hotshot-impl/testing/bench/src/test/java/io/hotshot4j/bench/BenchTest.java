@@ -40,6 +40,7 @@ class BenchTest {
           "emptyBlocks",
           "rssMegabytes",
           "gcMillis",
+          "jitPercent",
           "full",
           "errors",
           "tls");
@@ -79,6 +80,7 @@ class BenchTest {
     for (String row : List.of("engine: cold, samples | 1.00", "engine: one in flight, p50 ms")) {
       assertTrue(outcome.toString().contains(row), outcome::toString);
     }
+    assertTrue(outcome.toString().matches("(?s).*cold, JIT % \\| [1-9].*"), outcome::toString);
     assertEquals(2, run(new Latency(), "--warmup", "0").exitCode());
   }
 

@@ -44,17 +44,22 @@ class HeadlineTest {
     rounds("state: calls/s", 2_000, 2_500, 4_000);
     rounds("aeronDurable: tx/s", 75_000, 75_000, 75_000);
     rounds("defaults: batches, tx/s", 30_000, 30_000, 30_000);
-    rounds("noWait: batches, tx/s", 40_000, 40_000, 40_000);
+    rounds("fastFinality: batches, tx/s", 40_000, 40_000, 40_000);
     rounds("defaults: single, tx/s", 9_000, 9_000, 9_000);
     rounds("etcd: single, tx/s", 3_000, 3_000, 3_000);
-    rounds("defaults: idle, p50 ms", 12, 12, 12);
-    rounds("noWait: idle, p50 ms", 10, 10, 10);
-    rounds("quiet: lone, p50 ms", 9, 9, 9);
+    rounds("defaults: lone, p50 ms", 9, 9, 9);
+    rounds("defaults: 100 a second, p50 ms", 80, 80, 80);
+    rounds("fastFinality: 100 a second, p50 ms", 30, 30, 30);
+    rounds("etcd: 100 a second, p50 ms", 2, 2, 2);
+    rounds("memory: JIT %", 1, 10, 30);
+    rounds("aeronMemory: JIT %", 1, 1, 1);
+    rounds("state: JIT %", 1, 11, 30);
+    rounds("defaults: 100 a second, JIT %", 5, 5, 5);
+    rounds("fastFinality: 100 a second, JIT %", 40, 40, 40);
     rounds("embedded: one in flight, p50 ms", 7, 7, 7);
     rounds("jraftAlone: p50 ms", 2, 2, 2);
     rounds("jraft: tx/s", 30_000, 30_000, 30_000);
-    rounds("ratis: tx/s", 6_000, 6_000, 6_000);
-    rounds("etcd: idle, p50 ms", 3, 3, 3);
+    rounds("etcd: lone, p50 ms", 3, 3, 3);
     rounds("etcd: other load, %", 0, 1, 2);
     Stream.of(Start.values()).forEach(start -> rounds(start.key("duration, s"), 1, 1, 1));
   }
@@ -72,15 +77,17 @@ class HeadlineTest {
         """
         before
         %s
-        | Transactions of 1 KiB | hotshot4j | Aeron Cluster | etcd |
-        |---|---|---|---|
-        | Engine, in memory | 100,000 tx/s | 80,000 tx/s |  |
-        | Engine, synced to disk | 60,000 tx/s | 75,000 tx/s |  |
-        | Engine, synced to disk, no JVM flags | 45,000 tx/s |  |  |
-        | Sequencer over HTTP, in batches | 30,000 tx/s |  |  |
-        | Sequencer, one transaction per request | 9,000 tx/s |  | 3,000 tx/s |
-        | Sequencer, latency on an idle network | 9.00 ms |  | 3.00 ms |
-        | Rollup program: small transfers from Ethereum wallets | 2,500 calls/s |  |  |
+        | Transactions of 1 KiB | hotshot4j | Aeron Cluster | etcd | Warm JVMs |
+        |---|---|---|---|---|
+        | Engine, in memory | 100,000 tx/s | 80,000 tx/s |  | yes; Aeron: yes |
+        | Engine, synced to disk | 60,000 tx/s | 75,000 tx/s |  | –; Aeron: – |
+        | Engine, synced to disk, no JVM flags | 45,000 tx/s |  |  | – |
+        | Sequencer over HTTP, in batches | 30,000 tx/s |  |  | – |
+        | Sequencer, one transaction per request | 9,000 tx/s |  | 3,000 tx/s | – |
+        | Sequencer, latency on an idle network | 9.00 ms |  | 3.00 ms | – |
+        | Sequencer, latency at 100 tx/s | 80.0 ms |  | 2.00 ms | yes |
+        | The same with `--fast-finality` | 30.0 ms |  |  | no |
+        | Rollup program: small transfers from Ethereum wallets | 2,500 calls/s |  |  | no |
 
         Medians of interleaved starts (3 each) on a laptop.
 
@@ -103,23 +110,30 @@ class HeadlineTest {
         | Engine in memory, tx/s | Aeron Cluster | 1.25 (0.900–2.00) |
         | Engine durable, tx/s | Aeron Cluster | 0.800 (0.800–0.800) |
         | Engine over the TLS mesh, tx/s | The CDN | 0.900 (0.900–0.900) |
-        | Engine without JVM flags, tx/s | Tuned flags | 0.750 (0.750–0.750) |
+        | Engine, no JVM flags, tx/s | Tuned flags | 0.750 (0.750–0.750) |
         | Batches, tx/s | The durable engine | 0.500 (0.500–0.500) |
-        | Batches, tx/s | `--min-propose-time 0s` | 0.750 (0.750–0.750) |
-        | A lone transaction, ms | `--min-propose-time 0s` | 1.20 (1.20–1.20) |
         | Single requests, tx/s | etcd | 3.00 (3.00–3.00) |
         | A lone transaction, ms | etcd | 3.00 (3.00–3.00) |
         | Engine durable, tx/s | SOFAJRaft | 2.00 (2.00–2.00) |
-        | Engine durable, tx/s | Apache Ratis | 10.0 (10.0–10.0) |
-        | Engine with one in flight, ms | SOFAJRaft | 3.50 (3.50–3.50) |
+        | One in flight, ms | SOFAJRaft | 3.50 (3.50–3.50) |
         """);
     assertContains(read(RESULTS), "| Rollup program | 2,500 (2,000–4,000) |");
-    assertContains(read(RESULTS), "| One in flight, warm, p50 ms | – | 7.00 (7.00–7.00) |");
+    assertContains(read(RESULTS), "| One in flight, p50 ms | – | – | 7.00 (7.00–7.00) |");
+    assertContains(read(RESULTS), "| – JIT % | 5.00 (5.00–5.00) | 40.0 (40.0–40.0) | – | – |");
     assertFalse(read(RESULTS).contains("**"), "no warning");
     rounds("mesh: other load, %", 0, 6, 0);
     render();
     assertContains(
         read(RESULTS), "**Other load reached 6.00 % of the machine:** Engine over the TLS mesh");
+  }
+
+  @Test
+  void aPeerThatWasNotWarmGetsNoRatio() throws IOException {
+    threeRounds();
+    rounds("aeronMemory: JIT %", 20, 20, 20);
+    render();
+    assertContains(read(RESULTS), "in memory, tx/s | Aeron Cluster | None: it was not warm |");
+    assertContains(read(README), "| 80,000 tx/s |  | yes; Aeron: no |");
   }
 
   @Test

@@ -23,7 +23,7 @@ public final class Etcd implements AutoCloseable {
   private final List<Child> members = new ArrayList<>();
   private final List<Integer> ports = Stream.generate(FreePorts::next).limit(2 * MEMBERS).toList();
 
-  private final List<LoopbackClient> apis = ports().stream().map(LoopbackClient::new).toList();
+  private final ClientPool clients = new ClientPool(ports.subList(0, MEMBERS));
 
   /** Starts the members, and waits until they are healthy. */
   public Etcd() throws IOException, InterruptedException {
@@ -48,8 +48,10 @@ public final class Etcd implements AutoCloseable {
                     "--initial-advertise-peer-urls=" + url(MEMBERS + i),
                     "--initial-cluster=" + cluster)));
       }
-      for (LoopbackClient api : apis) {
-        api.await("/health");
+      for (int port : ports()) {
+        try (LoopbackClient api = new LoopbackClient(port)) {
+          api.await("/health");
+        }
       }
     } catch (IOException e) {
       close();
@@ -80,9 +82,11 @@ public final class Etcd implements AutoCloseable {
     }
   }
 
-  private String post(int member, String method, String json) throws IOException {
-    return apis.get(member % MEMBERS)
-        .post("/v3/kv/" + method, json.getBytes(StandardCharsets.US_ASCII))
+  private String post(int member, String method, String json)
+      throws IOException, InterruptedException {
+    byte[] body = json.getBytes(StandardCharsets.US_ASCII);
+    return clients
+        .use(own -> own.get(member % MEMBERS).post("/v3/kv/" + method, body))
         .orElseThrow(() -> new IOException("etcd has refused a " + method));
   }
 
@@ -93,7 +97,7 @@ public final class Etcd implements AutoCloseable {
 
   @Override
   public void close() {
-    apis.forEach(LoopbackClient::close);
+    clients.close();
     members.forEach(Child::signalKill);
     members.forEach(Child::close);
     workspace.close();

@@ -23,6 +23,7 @@ public final class Sequencers implements AutoCloseable {
   private static final String BY_HASH = "/v0/availability/transaction/hash/";
 
   private final Path bin;
+  private final boolean fastFinality;
   private final Workspace workspace = new Workspace();
   private final List<Integer> ports = Stream.generate(FreePorts::next).limit(MEMBERS + 1).toList();
 
@@ -38,9 +39,10 @@ public final class Sequencers implements AutoCloseable {
    *
    * @param minProposeTime null for the default
    */
-  public Sequencers(Path bin, @Nullable String minProposeTime)
+  public Sequencers(Path bin, @Nullable String minProposeTime, boolean fastFinality)
       throws IOException, InterruptedException {
     this.bin = bin;
+    this.fastFinality = fastFinality;
     List<String> options = new ArrayList<>(List.of("--num-nodes=" + MEMBERS, "--start-delay=0s"));
     if (minProposeTime != null) {
       options.add("--min-propose-time=" + minProposeTime);
@@ -72,6 +74,9 @@ public final class Sequencers implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of(bin.resolve(program).toString()));
     command.addAll(List.of("--host=127.0.0.1", "--port=" + ports.get(index), "--log-level=warn"));
     command.addAll(List.of(options));
+    if (fastFinality) {
+      command.add(index < MEMBERS ? "--fast-finality" : "--protocol-version=2");
+    }
     return Child.startWithoutAnswers(program, command);
   }
 
@@ -80,6 +85,11 @@ public final class Sequencers implements AutoCloseable {
     for (LoopbackClient api : apis) {
       api.await("/readyz");
     }
+  }
+
+  /** Returns the members' directories. */
+  public Workspace workspace() {
+    return workspace;
   }
 
   /** Returns the ports of the members' APIs. */

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Where replicas keep their files: a folder that is gone afterwards. */
@@ -37,6 +38,13 @@ public final class Workspace implements AutoCloseable {
       roots.add(root);
     }
     return root.resolve("replica-" + replica);
+  }
+
+  /** Returns whether any node's directory still has the files of its warm-up. */
+  public boolean isWarmingUp() throws IOException {
+    try (Stream<Path> homes = Files.list(directory(0).resolveSibling(""))) {
+      return homes.anyMatch(home -> Files.exists(home.resolve(".warm-up")));
+    }
   }
 
   /** A folder in memory, for what processes share with each other rather than keep. */
