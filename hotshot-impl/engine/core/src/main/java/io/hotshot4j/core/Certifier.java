@@ -61,8 +61,13 @@ final class Certifier {
     if (formed.isPresent()) {
       state.emit(new InternalEffect.TrustQc(formed.get()));
       state.trace(new TraceEvent.QcFormed(formed.get()));
+      collected = mustBroadcast(formed.get());
       learn(formed.get());
     }
+  }
+
+  private boolean mustBroadcast(QuorumCertificate qc) {
+    return !state.votesGoToEveryone() && routing.collects(qc.view());
   }
 
   /**
@@ -80,8 +85,8 @@ final class Certifier {
 
   /**
    * Returns whether this replica, as the vote collector, has obtained a certificate since the last
-   * call, and clears that flag. A received certificate counts like a formed one, because its sender
-   * may have shown it to nobody else.
+   * call, and clears that flag. A received certificate counts if it ends the current view, because
+   * its sender may have shown it to nobody else.
    */
   boolean takeCollected() {
     boolean taken = collected;
@@ -99,14 +104,12 @@ final class Certifier {
       return;
     }
     state.witness(qc);
-    if (qc.view().isAfter(state.record.highQc().view())) {
-      collected = !state.votesGoToEveryone() && routing.collects(qc.view());
-    }
     state.record = state.record.learning(qc);
     state.tree.certify(qc);
     synchronizer.expect(qc);
     schedule.onBlock(qc.leaf());
     if (!state.view().isAfter(qc.view())) {
+      collected = mustBroadcast(qc);
       schedule.onCertified(qc.view());
       enter.accept(qc.view().next(), EntryReason.QC);
     }
