@@ -6,7 +6,8 @@ package io.hotshot4j.api;
  * <p>A node knows the network's progress once it has heard from members that hold a third of the
  * stake or form a quorum with it. The height comes from certificates, so a lying member cannot make
  * others unready. The node is catching up once it trails by more than 8 blocks and 3 s, until it is
- * within 4 blocks or 1 s.
+ * within 4 blocks or 1 s. It is also catching up if it has lacked the highest certified block and
+ * decided nothing for 60 s.
  *
  * <p>The limit for a stall is half the view timeout, and at least 10 s. It applies to a callback
  * that blocks, or whose stage is incomplete while no later one completes. For a streamed restore,
@@ -31,7 +32,10 @@ public interface NodeReadiness {
     NOT_CONNECTED,
     /** The node has just started or reconnected, and does not know how far the network is. */
     PROGRESS_UNKNOWN,
-    /** The application is too far behind the network. */
+    /**
+     * The application is too far behind the network, or the members have pruned the blocks that the
+     * node needs next.
+     */
     CATCHING_UP,
     /** The application disagrees with the last certified block that it validated. */
     STATE_UNCONFIRMED,

@@ -334,7 +334,8 @@ final class Parts {
               decisions,
               loop,
               epochSwitch,
-              applying.history);
+              applying.history,
+              applying.readiness);
       node.onClose(snapshotSync::close);
       repair = new PeerRepair(node, loop, base.log, snapshotSync, decisions);
       effects =

@@ -8,6 +8,7 @@ import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplyCursor;
 import io.hotshot4j.runtime.internal.boundary.EpochSwitch;
 import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.history.HistoryFill;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
@@ -47,6 +48,7 @@ public final class SnapshotSync {
   private final ReplicaLoop loop;
   private final EpochSwitch epochSwitch;
   private final HistoryFill history;
+  private final ReadinessTracker readiness;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private volatile @Nullable SnapshotFetch fetch;
 
@@ -65,7 +67,8 @@ public final class SnapshotSync {
       Decisions decisions,
       ReplicaLoop loop,
       EpochSwitch epochSwitch,
-      HistoryFill history) {
+      HistoryFill history,
+      ReadinessTracker readiness) {
     this.node = node;
     this.objection = node.components().objectionToSnapshots();
     this.startup = startup;
@@ -76,10 +79,12 @@ public final class SnapshotSync {
     this.loop = loop;
     this.epochSwitch = epochSwitch;
     this.history = history;
+    this.readiness = readiness;
   }
 
   /** Looks for a snapshot, because no peer has the blocks above a height. On the replica thread. */
   public void seek(BlockHeight decided) {
+    readiness.onPruned(decided);
     if (objection.isPresent()) {
       // If the height has changed since the last call, blocks are still arriving: do not warn.
       if (sought.equals(Optional.of(decided))) {

@@ -26,6 +26,9 @@ public final class ReadinessTracker {
   /** A rejoining member suggests a joint recovery once nothing is decided for this long. */
   private static final long HALTED_NANOS = 10_000_000_000L;
 
+  /** How long a node may wait for a certified block, without a decision, and still be ready. */
+  private static final long UNSUPPLIED_NANOS = 60_000_000_000L;
+
   private final PeerPositions positions;
   private final Supplier<BlockHeight> applied;
   private final Supplier<Optional<String>> doubt;
@@ -35,11 +38,13 @@ public final class ReadinessTracker {
   private @Nullable ReplicaStatus replica;
   private boolean knowsCertifiedBlock;
   private long decidedNanos;
+  private long lacksSinceNanos;
   private boolean hasAdvised;
   private Optional<String> recovery = Optional.empty();
   private Epoch latestEpoch = Epoch.FIRST;
   private long minHeight;
   private long requiredHeight;
+  private long prunedAbove = -1;
   private Holdings holdings = Holdings.COMPLETE;
 
   /** Null until the node has learned how far the network is. */
@@ -60,11 +65,23 @@ public final class ReadinessTracker {
   public synchronized void onReplica(ReplicaStatus status, boolean hasBlock) {
     if (replica == null || status.decided().height().isAfter(replica.decided().height())) {
       decidedNanos = nanoClock.getAsLong();
+      lacksSinceNanos = decidedNanos;
       hasAdvised = false;
+    }
+    if (!hasBlock && !lacksCertifiedBlock()) {
+      lacksSinceNanos = nanoClock.getAsLong();
     }
     replica = status;
     knowsCertifiedBlock = hasBlock;
     update();
+  }
+
+  /** Returns whether the highest certificate is for an undecided block that the node lacks. */
+  private boolean lacksCertifiedBlock() {
+    return replica != null
+        && !knowsCertifiedBlock
+        && replica.record().epoch().equals(latestEpoch)
+        && replica.record().highQc().view().isAfter(replica.decided().view());
   }
 
   /** Records the latest epoch that is known. The network has decided its root. */
@@ -82,6 +99,14 @@ public final class ReadinessTracker {
   /** The node is not ready while it retrieves the payloads that it has lost with its storage. */
   public synchronized void require(Holdings own) {
     holdings = own;
+  }
+
+  /**
+   * Records that the members have decided and pruned the blocks above this node's decided height.
+   * The node cannot vote without them, so it is not ready until it passes that height.
+   */
+  public synchronized void onPruned(BlockHeight decided) {
+    prunedAbove = decided.value();
   }
 
   /** Records that a peer is gone. Without a quorum in reach, the network may advance unseen. */
@@ -155,6 +180,21 @@ public final class ReadinessTracker {
           Reason.CATCHING_UP,
           "catching up: at height %s, below the checkpoint at %s (%s)"
               .formatted(status.appliedHeight(), requiredHeight, Setting.CHECKPOINT));
+    }
+    if (status.decidedHeight().value() == prunedAbove) {
+      return NodeReadiness.of(
+          Reason.CATCHING_UP,
+          ("catching up: at height %s, but no reachable member retains the next blocks; start a"
+                  + " member that has them, let this node continue from a snapshot (%s), or import"
+                  + " the chain. See doc/network/storage.md#pruning")
+              .formatted(prunedAbove, Setting.RETENTION));
+    }
+    if (lacksCertifiedBlock() && nanoClock.getAsLong() - lacksSinceNanos >= UNSUPPLIED_NANOS) {
+      return NodeReadiness.of(
+          Reason.CATCHING_UP,
+          ("catching up: at height %s, but no peer has supplied the certified block of view %s;"
+                  + " start the members that are down, and check the links to the others")
+              .formatted(status.appliedHeight(), status.highQcView()));
     }
     update();
     long trailing = status.decidedHeight().value() - status.appliedHeight().value();

@@ -156,6 +156,33 @@ class ReadinessTrackerTest {
   }
 
   @Test
+  void aNodeIsUnreadyWhileNobodySuppliesTheCertifiedBlock() {
+    becomeReady();
+    millis += 3_600_000; // Idle time does not count.
+    certifiedView = 5;
+    hasBlock = false;
+    expect(Reason.READY);
+    millis += 59_999;
+    expect(Reason.READY);
+    millis++;
+    expect(Reason.CATCHING_UP);
+    hasBlock = true;
+    expect(Reason.READY);
+  }
+
+  @Test
+  void aSlowNodeThatNeverHasTheCertifiedBlockIsReadyWhileItDecides() {
+    becomeReady();
+    hasBlock = false;
+    for (applied = 1; applied < 5; applied++) {
+      decide(applied);
+      expect(Reason.READY);
+      millis += 50_000;
+      expect(Reason.READY);
+    }
+  }
+
+  @Test
   void aBacklogIsReportedEvenIfTheTopIsUnknown() {
     decide(64);
     expect(Reason.CATCHING_UP);
