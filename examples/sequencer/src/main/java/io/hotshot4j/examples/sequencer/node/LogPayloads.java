@@ -114,11 +114,11 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
       }
       StoredRecords.Kept kept = StoredRecords.block(stored.get().block());
       if (kept.payload().isEmpty()) {
-        requestRepair(height); // A loss of power can take a retrieved payload.
+        requestRepair(engine, height); // A loss of power can take a retrieved payload.
       }
       return kept.block().commitment().equals(leaf) ? kept.payload() : Optional.empty();
     } catch (UncheckedIOException | DecodeException e) {
-      requestRepair(height);
+      requestRepair(engine, height);
       throw new QueryException(
           "cannot read block " + height + " from the consensus log: " + e.getMessage(), e);
     }
@@ -129,7 +129,8 @@ final class LogPayloads implements PayloadLog, AutoCloseable {
     engine = Optional.of(node);
   }
 
-  private void requestRepair(long height) {
+  /** Reads a block through the engine, which then fetches from peers what the log lacks of it. */
+  static void requestRepair(Optional<HotShotNode> engine, long height) {
     try {
       engine.ifPresent(node -> node.decided(new BlockHeight(height)));
     } catch (UncheckedIOException e) {

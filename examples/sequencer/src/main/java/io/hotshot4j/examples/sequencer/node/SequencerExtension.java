@@ -68,6 +68,7 @@ final class SequencerExtension implements NodeExtension {
   private @Nullable ArchiveWriter archive;
   private volatile Optional<TreeCheck> treeCheck = Optional.empty();
   private volatile Optional<SnapshotTrees> snapshotTrees = Optional.empty();
+  private volatile Optional<HotShotNode> engine = Optional.empty();
 
   SequencerExtension(
       SequencerSettings settings,
@@ -196,7 +197,8 @@ final class SequencerExtension implements NodeExtension {
 
   /** Returns the executor, which the node manages, or else the sequencer's own application. */
   private Application application(NodeRun run) {
-    StoredChain chain = new StoredChain(run.storage(), run.file("latest-tree"));
+    engine = Optional.empty();
+    StoredChain chain = new StoredChain(run.storage(), run.file("latest-tree"), this::repair);
     ArchiveWriter writer = run.own(database.writer(chain, settings.retrieval()));
     archive = writer;
     settings.queryServer().ifPresent(server -> gateway.state().needs(writer::trouble));
@@ -206,6 +208,10 @@ final class SequencerExtension implements NodeExtension {
     return Retainer.needsSnapshots(settings, state)
         ? new ForgettingSequencer(decideLog()).ignoreHeaderData()
         : new SequencerApplication(decideLog()).ignoreHeaderData();
+  }
+
+  private void repair(long height) {
+    LogPayloads.requestRepair(engine, height);
   }
 
   private DecideLog decideLog() {
@@ -248,6 +254,7 @@ final class SequencerExtension implements NodeExtension {
   @Override
   public void attach(NodeRun run, HotShotNode node) {
     hasStarted = true;
+    engine = Optional.of(node);
     payloads.ifPresent(log -> log.repairWith(node));
     ArchiveWriter writer = requireNonNull(archive);
 
@@ -255,7 +262,8 @@ final class SequencerExtension implements NodeExtension {
     run.own(writer);
     if (Retainer.needsSnapshots(settings, state)) {
       run.own(
-          requireNonNull(retainer).begin(node, new StoredChain(run.storage(), Optional.empty())));
+          requireNonNull(retainer)
+              .begin(node, new StoredChain(run.storage(), Optional.empty(), this::repair)));
     }
     treeCheck.ifPresent(check -> run.own(check.begin(this::confirmTree)));
     LOG.info("node is running in view {}", node.status().view());

@@ -15,9 +15,11 @@ import io.hotshot4j.query.QueryException;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,16 +27,27 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads decided blocks from the engine's storage, and keeps the block tree in a file. The file is
  * only a shortcut that is verified before use, so it is not synced. Thread-safe.
+ *
+ * @param repair gets the height of each block that a read finds damaged
  */
-record StoredChain(ConsensusStorage storage, Optional<Path> file) implements DecidedLog {
+record StoredChain(ConsensusStorage storage, Optional<Path> file, LongConsumer repair)
+    implements DecidedLog {
   private static final Logger LOG = LoggerFactory.getLogger(StoredChain.class);
 
   @Override
   public Optional<Entry> at(long height) {
-    Optional<StoredBlock> stored = storage.decided(new BlockHeight(height));
     try {
-      return stored.isEmpty() ? Optional.empty() : Optional.of(decode(stored.get()));
+      Optional<StoredBlock> stored = storage.decided(new BlockHeight(height));
+      if (stored.isEmpty()) {
+        return Optional.empty();
+      }
+      Entry entry = decode(stored.get());
+      return Optional.of(entry);
+    } catch (UncheckedIOException e) {
+      repair.accept(height);
+      throw e;
     } catch (DecodeException e) {
+      repair.accept(height);
       throw new QueryException(
           "cannot fill the query database: block " + height + " in the log is damaged", e);
     }

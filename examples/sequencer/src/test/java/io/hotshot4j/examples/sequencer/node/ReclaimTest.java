@@ -111,7 +111,9 @@ class ReclaimTest {
     try (QueryStore database = QueryStore.open(query, GENESIS)) {
       database.pruner().retain(RETENTION);
       // A closed writer notes that a rebuild is due, and copies nothing.
-      var writer = database.writer(new StoredChain(MemoryStorage.create(), Optional.empty()), true);
+      var writer =
+          database.writer(
+              new StoredChain(MemoryStorage.create(), Optional.empty(), height -> {}), true);
       writer.close();
       writer.resumeFrom(150);
       assertTrue(database.trouble().orElseThrow().contains("it has block 40 of 150"));

@@ -9,6 +9,11 @@ import io.hotshot4j.harness.NodeApi;
 import io.hotshot4j.harness.ProcessNetwork;
 import io.hotshot4j.query.PostgresServer;
 import io.hotshot4j.query.Relay;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,12 +21,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Four members share a PostgreSQL primary that has a streaming replica. */
+/** Sequencers share a PostgreSQL primary that has a streaming replica. */
 @Timeout(180)
 @Tag("slow")
 class FailoverNetworkTest {
@@ -29,6 +35,7 @@ class FailoverNetworkTest {
   private static final int OWN = 4;
   private static final int AT_ONCE = 100;
   private static final int LAG = 20;
+  private static final String LOST = "a transaction that the replica lacks";
   private static final String HEIGHT = "SELECT MAX(height) FROM t.blocks";
 
   private final List<String> submitted = new CopyOnWriteArrayList<>();
@@ -92,6 +99,74 @@ class FailoverNetworkTest {
           kept, lost, replica.number(HEIGHT), submitted.size());
     } finally {
       isOver.set(true);
+    }
+  }
+
+  @Test
+  void aLostBlockThatIsDamagedInTheLogIsFetched(@TempDir Path directory) {
+    requireRefillFromPeer(directory, FailoverNetworkTest::damageLog);
+  }
+
+  private static void damageLog(Path state) {
+    int damaged = 0;
+    try (var logs = Files.newDirectoryStream(state.resolve("consensus"), "log-*")) {
+      for (Path log : logs) {
+        int at = Files.readString(log, StandardCharsets.ISO_8859_1).lastIndexOf(LOST);
+        if (at >= 0) {
+          try (var file = new RandomAccessFile(log.toFile(), "rw")) {
+            file.seek(at);
+            file.write(0);
+            damaged++;
+          }
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    assertEquals(1, damaged);
+  }
+
+  /**
+   * Loses a transaction in a failover, and requires that a running observer stores it again. The
+   * member that first stored it knows only the old primary.
+   *
+   * @param beforeFailover gets the observer's directory
+   */
+  private static void requireRefillFromPeer(
+      Path directory, Consumer<Path> beforeFailover, String... cdnOptions) {
+    try (PostgresServer primary = PostgresServer.own();
+        Relay replication = primary.relay();
+        PostgresServer replica = primary.replica(replication);
+        ProcessNetwork network =
+            new ProcessNetwork(
+                directory, 1, ProcessNetwork.quick(cdnOptions).toArray(String[]::new))) {
+      String first = "--query-db=" + primary.schema("t");
+      String both = first.replace("/postgres?", "," + replica.host() + "/postgres?");
+      network.configure(1, List.of(first));
+      network.start();
+      Eventually.until("the replica has blocks", () -> hasBlocks(replica));
+      replication.cut();
+      String hash = network.api(1).submit(1, LOST);
+      long height = network.api(1).awaitTransaction(hash).path("block_height").longValue();
+      network.awaitHeight(1, height + LAG);
+
+      // After the restart, the observer has the block only on disk, without a dispersed payload.
+      int observer = network.add();
+      network.start(observer, both, "--retrieval=false");
+      network.awaitReady(observer);
+      network.sequencer(observer).kill();
+      network.start(observer, both);
+      network.awaitReady(observer);
+
+      beforeFailover.accept(network.state(observer));
+      primary.kill();
+      assertTrue(replica.number(HEIGHT) < height);
+      replica.promote();
+      Eventually.until(
+          "the transaction is stored again",
+          () -> replica.number("SELECT COUNT(*) FROM t.transactions") == 1,
+          () -> network.api(observer).get("/readyz"));
+      network.awaitReady(observer);
     }
   }
 

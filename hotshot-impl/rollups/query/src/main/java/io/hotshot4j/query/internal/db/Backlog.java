@@ -403,13 +403,14 @@ public final class Backlog implements ArchiveWriter {
     try {
       return log.at(height);
     } catch (QueryException | UncheckedIOException e) {
-      if (isClosed || !database.isInDirectory()) {
+      if (isClosed) {
         throw e;
       }
-      // Without a saved tree the engine reads the blocks at its start, and repairs them.
+      // Discards the saved tree, in case no member has the block. The next start then reads the
+      // block, and can replace it with a snapshot.
       log.save(BlockTree.EMPTY);
       throw new QueryException(
-          "cannot fill the query database: block %s of the consensus log cannot be read (%s); restart the node, which then fetches it from other members"
+          "cannot fill the query database: block %s of the consensus log cannot be read (%s); waiting for another member to supply it"
               .formatted(height, e.getMessage()),
           e);
     }
