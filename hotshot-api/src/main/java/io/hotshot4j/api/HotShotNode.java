@@ -129,8 +129,8 @@ public interface HotShotNode extends AutoCloseable {
 
   /**
    * Returns the decided block at a height, or empty if it is undecided or pruned. If payloads are
-   * dispersed, the result is also empty unless this node has the payload. From protocol version 3
-   * on, the node then retrieves it, unless retrieval is off, and a block has the empty payload once
+   * dispersed, the result is also empty unless this node has the payload. The node then retrieves
+   * it, unless retrieval is off. From protocol version 3 on, a block has the empty payload once
    * shares have proven that none matches its header.
    *
    * @throws java.io.UncheckedIOException if the storage cannot read the block

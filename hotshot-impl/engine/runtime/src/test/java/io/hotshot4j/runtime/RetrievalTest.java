@@ -109,6 +109,7 @@ class RetrievalTest {
     final MemoryStorage storage = MemoryStorage.create(0);
     final BlockLog log = new BlockLog(storage, genesis.block());
     final Map<Long, Payload> applied = new TreeMap<>();
+    final List<BlockHeight> missing = new ArrayList<>();
     final List<Long> pruned = new ArrayList<>();
     final List<Long> unsupplied = new ArrayList<>();
     final PeerId id;
@@ -154,7 +155,7 @@ class RetrievalTest {
               it -> CommitmentCheck.of(APPLICATION, genesis, it),
               time,
               this,
-              it -> {},
+              it -> it.want(missing, false),
               Assertions::fail);
       View view = new View(10_000);
       var shared =
@@ -316,6 +317,16 @@ class RetrievalTest {
   private void retrieve(Site site, Block block) {
     site.retrieval.want(block.height());
     time.advance(20 * SECOND);
+  }
+
+  @Test
+  void aVerdictThatTheLogCannotStoreReachesAnApplicationThatHasLostIt() throws IOException {
+    Site site = start(1);
+    Block block = decide(0, 1);
+    site.missing.add(block.height());
+    new Inventory(site.log, site.retrieval).complete(block.height());
+    time.advance(20 * SECOND);
+    assertEquals(Map.of(1L, Payload.EMPTY), site.applied);
   }
 
   @Test

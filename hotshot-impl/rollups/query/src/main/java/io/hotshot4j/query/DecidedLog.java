@@ -15,7 +15,11 @@ public interface DecidedLog {
    */
   record Entry(Block block, CommitProof proof, Optional<Payload> payload) {}
 
-  /** Returns the block at a height, unless it is undecided or pruned. Throws if it is damaged. */
+  /**
+   * Returns the block at a height, unless it is undecided or pruned. Throws if it is damaged. The
+   * database asks again for a damaged block or a missing payload, so an implementation should start
+   * to fetch it.
+   */
   Optional<Entry> at(long height);
 
   /** Returns the tree that was last {@linkplain #save saved}, which may be stale or damaged. */

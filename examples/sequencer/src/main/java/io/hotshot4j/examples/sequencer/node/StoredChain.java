@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Reads decided blocks from the engine's storage, and keeps the block tree in a file. The file is
  * only a shortcut that is verified before use, so it is not synced. Thread-safe.
  *
- * @param repair gets the height of each block that a read finds damaged
+ * @param repair gets the height of each block that a read finds damaged or without its payload
  */
 record StoredChain(ConsensusStorage storage, Optional<Path> file, LongConsumer repair)
     implements DecidedLog {
@@ -42,6 +42,9 @@ record StoredChain(ConsensusStorage storage, Optional<Path> file, LongConsumer r
         return Optional.empty();
       }
       Entry entry = decode(stored.get());
+      if (entry.payload().isEmpty()) {
+        repair.accept(height);
+      }
       return Optional.of(entry);
     } catch (UncheckedIOException e) {
       repair.accept(height);

@@ -103,6 +103,11 @@ class FailoverNetworkTest {
   }
 
   @Test
+  void aLostPayloadThatIsNotInTheLogIsRetrieved(@TempDir Path directory) {
+    requireRefillFromPeer(directory, state -> {}, "--da-committee=1", "--protocol-version=1");
+  }
+
+  @Test
   void aLostBlockThatIsDamagedInTheLogIsFetched(@TempDir Path directory) {
     requireRefillFromPeer(directory, FailoverNetworkTest::damageLog);
   }

@@ -332,12 +332,10 @@ public final class NodeRuntime implements HotShotNode {
       return Optional.empty();
     }
     Optional<DecidedBlock> block = base.log.decidedBlock(height);
-    // Retrieves the missing payload even if the application got it elsewhere, because settlement
-    // must know for every block whether its payload is valid.
-    if (block.isEmpty()
-        && lifecycle.isRunning()
-        && node.components().options().retrieval()
-        && node.epochs().history().at(height).hasSettlementTree()) {
+    // Retrieves the missing payload even if the application got it elsewhere, because the
+    // application
+    // may have lost it, and settlement must know for every block whether its payload is valid.
+    if (block.isEmpty() && lifecycle.isRunning() && node.components().options().retrieval()) {
       applying.mode.inventory().ifPresent(inventory -> inventory.complete(height));
     }
     return block;

@@ -324,6 +324,11 @@ public final class Retrieval implements RetrievalSink {
 
   private void finish(RetrievalAttempt attempt, Payload payload) {
     Block block = attempt.block();
+    // Asks the application whether it lacks a void payload that the log cannot record.
+    askAgain |=
+        logOnly.contains(block.height())
+            && payload.encoded().isEmpty()
+            && !attempt.custody().keepsEvidence();
     boolean onlyShare =
         logOnly.contains(block.height())
             && !payload.encoded().isEmpty()
