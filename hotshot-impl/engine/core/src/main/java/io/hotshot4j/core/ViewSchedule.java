@@ -333,7 +333,11 @@ final class ViewSchedule {
     if (clock.hasProposal()) {
       // Limits the extension once the proposal has arrived: the rest of the build time would only
       // prolong a view that some members have left.
-      extension = Math.min(extension, 2 * clock.awaitedNanos(state.now));
+      long built = clock.awaitedNanos(state.now);
+      extension = Math.min(extension, 2 * built);
+      // Gives the leader at least its build time again. Its own validation may reuse the result of
+      // the build, but the voters must execute the block.
+      extension = Math.max(extension, state.leads(state.view()) ? built : 0);
     }
     long at = Math.min(limit, clock.deadlineNanos(limit) + extension);
     state.setTimer(TimerKind.VIEW, Math.max(at, passedOverUntilNanos.orElse(at)));
