@@ -79,7 +79,7 @@ class FailingApplicationTest extends LoadScenario {
   }
 
   @ParameterizedTest
-  @CsvSource({"CUSTOM_BUILD, 50", "DEFAULT_BUILD, 25", "CARELESS_BUILD, 15"})
+  @CsvSource({"CUSTOM_BUILD, 50", "DEFAULT_BUILD, 25", "CARELESS_BUILD, 25"})
   void norDoesItIfEveryCallIsSlow(Kind kind, long callMillis) {
     workload.callMillis = callMillis;
     start(kind, Failure.THROWS);

@@ -46,6 +46,12 @@ class LoadRunTest {
     assertEquals(Optional.empty(), LoadRun.violation(716_670_034_015L));
   }
 
+  /** A slow member's turns take half of the time, and a tenth of the backlog is bad. */
+  @Test
+  void leadersBesideASlowMemberFindBadTransactionsInTime() {
+    assertEquals(Optional.empty(), LoadRun.violation(99_100_228));
+  }
+
   @Test
   void freshSeeds() {
     long first = Long.getLong("load.first", FreshSeeds.first("application load"));

@@ -204,6 +204,7 @@ final class BlockBuilder {
       private final BlockHeader empty;
       private final int maxTransactions;
       private final int maxPayloadBytes;
+      private boolean isFinished;
 
       Drafting(
           States.State parent,
@@ -267,7 +268,10 @@ final class BlockBuilder {
                 next.accept(
                     new Failed(Cause.THROWN, "build", "failed: " + Problems.describe(failure)));
               } else {
-                drafts.size.onBuilt(offer.all(), draft.payload(), nanos);
+                // Ignore the time of a trial, which may have waited for the proposal's validation.
+                if (!isFinished || offer.all().isEmpty()) {
+                  drafts.size.onBuilt(offer.all(), draft.payload(), nanos);
+                }
                 complete(draft, validates, next);
               }
             },
@@ -329,6 +333,7 @@ final class BlockBuilder {
 
       @Override
       public void finish(@Nullable Built draft) {
+        isFinished = true;
         if (draft != null) {
           draft.propose().run();
           if (isCurrent() && context.takeProbe().getAsBoolean()) {

@@ -169,6 +169,10 @@ final class Drafts {
     }
   }
 
+  private boolean hasSpecificFailure() {
+    return lastFailure != null && lastFailure.isSpecific();
+  }
+
   private void skip(Transaction transaction, Failed failure, long draftNanos) {
     if (pool.skipped().onFailed(transaction.hash(), draftNanos)) {
       context.onSkipped().accept(transaction.hash());
@@ -247,7 +251,7 @@ final class Drafts {
      */
     private boolean onBuilt(Offer offer, Built built) {
       boolean hasGrown = offer.all().size() > passed.size();
-      boolean isSearching = lastFailure != null && lastFailure.isSpecific() && limit != ALL;
+      boolean isSearching = hasSpecificFailure() && limit != ALL;
       best = built;
       passed = offer.all();
       failing = without(failing, passed);
@@ -297,7 +301,7 @@ final class Drafts {
         // // After the first failure, try the first transaction alone if the draft was quick or
         // late. A bad transaction moves to the front of the pool as other leaders decide those
         // around it.
-        boolean isQuick = limit == ALL && lastNanos < draftNanos / 3;
+        boolean isQuick = lastNanos < draftNanos / 3;
         return isFirst && (isQuick || lastNanos >= draftNanos) ? Math.min(1, half) : half;
       }
       // // The draft is too large. As a first guess, drop offered transactions from the end until
@@ -333,8 +337,7 @@ final class Drafts {
     private void next(boolean isWanted) {
       // // Try a one-transaction draft even if time is short. Its block lets all leaders measure a
       // cost that the failed draft has hidden.
-      boolean showsCost =
-          drafts == 1 && limit == 1 && lastFailure != null && lastFailure.isSpecific();
+      boolean showsCost = drafts == 1 && limit == 1 && !failing.isEmpty() && hasSpecificFailure();
       if (!isWanted || !showsCost && !isWithin(draftNanos * 3 / 2 - lastNanos / 2)) {
         propose();
       } else if (best == null && leftOut == 2) {

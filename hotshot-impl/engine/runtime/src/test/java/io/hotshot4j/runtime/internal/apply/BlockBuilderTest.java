@@ -282,6 +282,20 @@ class BlockBuilderTest {
   }
 
   @Test
+  void aTrialThatWaitsForTheApplicationDoesNotReduceTheNextOffer() {
+    offersToThrowing(
+        offer -> {
+          now += !answers.isEmpty() && offer.equals(List.of(filler(3, 0))) ? 350 : 0;
+          return answers.isEmpty() && offer.contains(filler(3, 0));
+        });
+
+    start(job());
+    start(job());
+
+    assertEquals(List.of(19, 20), counts(answers));
+  }
+
+  @Test
   void aTransactionThatFailsOnlyBesideAnotherIsNotSkipped() {
     offersToThrowing(offer -> offer.containsAll(List.of(filler(3, 0), filler(9, 0))));
 
