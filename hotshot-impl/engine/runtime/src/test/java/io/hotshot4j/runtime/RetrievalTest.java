@@ -330,6 +330,20 @@ class RetrievalTest {
   }
 
   @Test
+  void readersHaveSuchAPayloadRetrievedAtMostOnceAMinute() throws IOException {
+    Site site = start(1);
+    BlockHeight height = decide(0, 1).height();
+    List<Boolean> retrieved = new ArrayList<>();
+    for (int read = 0; read < 4; read++) {
+      sites.forEach(each -> each.requests = 0);
+      new Inventory(site.log, site.retrieval).complete(height);
+      time.advance(25 * SECOND);
+      retrieved.add(sites.stream().anyMatch(each -> each.requests > 0));
+    }
+    assertEquals(List.of(true, false, false, true), retrieved);
+  }
+
+  @Test
   void oneMemberWithAVerdictIsEnoughForEveryOther() throws IOException {
     Site witness = start(3);
     for (Block block : List.of(decide(0, 1), decide(0, 0), decide(0, 1))) {

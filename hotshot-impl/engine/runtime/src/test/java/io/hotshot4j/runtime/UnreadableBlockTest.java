@@ -76,6 +76,7 @@ class UnreadableBlockTest {
   private final List<Tally.State> states = new ArrayList<>();
   private final History history = history(network, LENGTH, states);
   private final List<ScriptedPeer<Message>> others = new ArrayList<>();
+  private final Set<Integer> requested = ConcurrentHashMap.newKeySet();
   private Tally tally = new Tally();
 
   // What the other members have.
@@ -147,6 +148,7 @@ class UnreadableBlockTest {
   private Optional<Message> answer(Message message) {
     if (message instanceof RangeRequest request && request.from().value() <= answersUpTo) {
       int from = (int) request.from().value();
+      requested.add(from);
       boolean has = from >= keptFrom && from <= LENGTH;
       return Optional.of(
           new RangeResponse(
@@ -361,6 +363,22 @@ class UnreadableBlockTest {
     snapshotAt = snapshot;
     start(unreadable(filled(MemoryStorage.create()), h -> h == height), 0);
     assertCatchesUp(snapshot);
+  }
+
+  @Test
+  @Tag("slow")
+  void aBlockIsStillRepairedForAReaderAfterASnapshotHasCoveredIt() throws IOException {
+    keptFrom = snapshotAt = 6;
+    Set<Long> damaged = ConcurrentHashMap.newKeySet();
+    damaged.add(3L);
+    HotShotNode node = start(unreadable(filled(MemoryStorage.create()), damaged::contains), 0);
+    assertCatchesUp(6);
+    requested.clear();
+
+    damaged.add(6L);
+    assertThrows(UncheckedIOException.class, () -> node.decided(new BlockHeight(6)));
+
+    Await.until("the block is requested", () -> requested.contains(6));
   }
 
   @Test

@@ -198,14 +198,15 @@ final class SequencerExtension implements NodeExtension {
   /** Returns the executor, which the node manages, or else the sequencer's own application. */
   private Application application(NodeRun run) {
     engine = Optional.empty();
-    StoredChain chain = new StoredChain(run.storage(), run.file("latest-tree"), this::repair);
+    boolean hasSnapshots = Retainer.needsSnapshots(settings, state);
+    var chain = new StoredChain(run.storage(), run.file("latest-tree"), this::repair, hasSnapshots);
     ArchiveWriter writer = run.own(database.writer(chain, settings.retrieval()));
     archive = writer;
     settings.queryServer().ifPresent(server -> gateway.state().needs(writer::trouble));
     if (execution.isPresent()) {
       return execution.get().begin(run, gateway::roster);
     }
-    return Retainer.needsSnapshots(settings, state)
+    return hasSnapshots
         ? new ForgettingSequencer(decideLog()).ignoreHeaderData()
         : new SequencerApplication(decideLog()).ignoreHeaderData();
   }
@@ -263,7 +264,7 @@ final class SequencerExtension implements NodeExtension {
     if (Retainer.needsSnapshots(settings, state)) {
       run.own(
           requireNonNull(retainer)
-              .begin(node, new StoredChain(run.storage(), Optional.empty(), this::repair)));
+              .begin(node, new StoredChain(run.storage(), Optional.empty(), this::repair, true)));
     }
     treeCheck.ifPresent(check -> run.own(check.begin(this::confirmTree)));
     LOG.info("node is running in view {}", node.status().view());

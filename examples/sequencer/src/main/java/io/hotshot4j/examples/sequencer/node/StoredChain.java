@@ -29,8 +29,9 @@ import org.slf4j.LoggerFactory;
  * only a shortcut that is verified before use, so it is not synced. Thread-safe.
  *
  * @param repair gets the height of each block that a read finds damaged or without its payload
+ * @param hasSnapshots whether a start can replace an unreadable block with a snapshot
  */
-record StoredChain(ConsensusStorage storage, Optional<Path> file, LongConsumer repair)
+record StoredChain(ConsensusStorage storage, Optional<Path> file, LongConsumer repair, boolean hasSnapshots)
     implements DecidedLog {
   private static final Logger LOG = LoggerFactory.getLogger(StoredChain.class);
 
@@ -98,7 +99,9 @@ record StoredChain(ConsensusStorage storage, Optional<Path> file, LongConsumer r
   @Override
   public void save(BlockTree tree) {
     try {
-      if (file.isPresent()) {
+      // The empty tree makes the next start read an unreadable block. Without snapshots that start
+      // could fail, so the old tree stays, and the node goes on voting.
+      if (file.isPresent() && (hasSnapshots || tree.size() > 0)) {
         Files.write(file.get(), tree.encoded().toByteArray());
       }
     } catch (IOException e) {

@@ -332,9 +332,8 @@ public final class NodeRuntime implements HotShotNode {
       return Optional.empty();
     }
     Optional<DecidedBlock> block = base.log.decidedBlock(height);
-    // Retrieves the missing payload even if the application got it elsewhere, because the
-    // application
-    // may have lost it, and settlement must know for every block whether its payload is valid.
+    // Retrieves the missing payload even if the application got it elsewhere, because it may have
+    // lost it, and settlement must know for every block whether its payload is valid.
     if (block.isEmpty() && lifecycle.isRunning() && node.components().options().retrieval()) {
       applying.mode.inventory().ifPresent(inventory -> inventory.complete(height));
     }

@@ -97,11 +97,12 @@ public final class PeerRepair {
 
   /**
    * Returns whether a request is still open. First ends the request if its requester has continued
-   * from a snapshot, or without the block.
+   * without the block, or if a snapshot has replaced a block that the node needed to continue.
    */
   private boolean isOpen(Request request) {
     if (request.wanted().found().isDone()
-        || !request.search().height.isAfter(sync.restoredHeight())) {
+        || request.wanted().essential()
+            && !request.search().height.isAfter(sync.restoredHeight())) {
       end(request);
     }
     return requests.contains(request);

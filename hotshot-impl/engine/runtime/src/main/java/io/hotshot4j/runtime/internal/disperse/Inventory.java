@@ -110,6 +110,9 @@ public final class Inventory {
   public void complete(BlockHeight height) {
     retrieval.execute(
         () -> {
+          if (retrieval.recentlyVoid().contains(height)) {
+            return;
+          }
           if (retrieval.hasRoom()) {
             retrieval.takeOver(height);
           }

@@ -61,6 +61,8 @@ public final class Retrieval implements RetrievalSink {
 
   private static final long MAX_REREAD_NANOS = 1_024 * FIRST_REREAD_NANOS;
 
+  private static final long VOID_MEMORY_NANOS = 60_000_000_000L;
+
   private final RetrievalRequests requests;
   private final BlockLog log;
 
@@ -99,6 +101,8 @@ public final class Retrieval implements RetrievalSink {
   /** The unreadable heights that were last tried again. Only their failures lengthen the pause. */
   private Set<BlockHeight> reread = Set.of();
 
+  private final Set<BlockHeight> recentlyVoid = new HashSet<>();
+  private long voidSinceNanos;
   private boolean askAgain;
 
   /** The height that a reader of the log has asked for last. */
@@ -324,11 +328,12 @@ public final class Retrieval implements RetrievalSink {
 
   private void finish(RetrievalAttempt attempt, Payload payload) {
     Block block = attempt.block();
-    // Asks the application whether it lacks a void payload that the log cannot record.
-    askAgain |=
-        logOnly.contains(block.height())
-            && payload.encoded().isEmpty()
-            && !attempt.custody().keepsEvidence();
+    if (logOnly.contains(block.height())
+        && payload.encoded().isEmpty()
+        && !attempt.custody().keepsEvidence()) {
+      // Asks the application whether it lacks this void payload, which the log cannot record.
+      askAgain |= recentlyVoid().add(block.height());
+    }
     boolean onlyShare =
         logOnly.contains(block.height())
             && !payload.encoded().isEmpty()
@@ -336,6 +341,18 @@ public final class Retrieval implements RetrievalSink {
     destination.store(
         onlyShare ? attempt.finishWithShare(payload) : attempt.finish(payload),
         () -> execute(() -> onStored(block, payload)));
+  }
+
+  /**
+   * Returns the heights whose payloads have proved void in the current minute, and are not recorded
+   * as such in the log. Readers do not start their retrieval again. Runs on the retrieval's loop.
+   */
+  Set<BlockHeight> recentlyVoid() {
+    if (recentlyVoid.isEmpty() || scheduling.nanoTime() - voidSinceNanos >= VOID_MEMORY_NANOS) {
+      recentlyVoid.clear();
+      voidSinceNanos = scheduling.nanoTime();
+    }
+    return recentlyVoid;
   }
 
   private void onStored(Block block, Payload payload) {

@@ -1,0 +1,27 @@
+package io.hotshot4j.examples.sequencer.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.light.BlockTree;
+import io.hotshot4j.storage.MemoryStorage;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StoredChainTest {
+  @ParameterizedTest
+  @CsvSource({"true, 0", "false, 1"})
+  void theSavedTreeIsDiscardedOnlyIfASnapshotCanReplaceABlock(
+      boolean hasSnapshots, long size, @TempDir Path directory) {
+    Optional<Path> file = Optional.of(directory.resolve("latest-tree"));
+    var chain = new StoredChain(MemoryStorage.create(), file, height -> {}, hasSnapshots);
+    chain.save(BlockTree.EMPTY.append(Hash.ZERO));
+
+    chain.save(BlockTree.EMPTY);
+
+    assertEquals(size, chain.saved().orElseThrow().size());
+  }
+}
