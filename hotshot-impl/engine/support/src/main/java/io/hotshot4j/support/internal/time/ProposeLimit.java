@@ -26,6 +26,15 @@ public final class ProposeLimit {
    * reduces the block spacing.
    */
   public static Optional<String> warning(Timing timing, Duration spacing) {
+    return warning(
+        timing, spacing, timing.maxProposeTime().equals(Timing.defaults().maxProposeTime()));
+  }
+
+  /**
+   * Returns the same warning, for a caller that knows whether the maximum propose time was left
+   * unset.
+   */
+  public static Optional<String> warning(Timing timing, Duration spacing, boolean isDefault) {
     if (spacing.compareTo(timing.viewTimeout().dividedBy(4)) > 0) {
       return Optional.of(
           "the block spacing of %d ms is reduced to a quarter of %s. Shorten it, or raise that timeout"
@@ -36,7 +45,6 @@ public final class ProposeLimit {
           "the block spacing of %d ms is reduced to the max propose time. Shorten it, or raise that time"
               .formatted(spacing.toMillis()));
     }
-    boolean isDefault = timing.maxProposeTime().equals(Timing.defaults().maxProposeTime());
     Duration propose = isDefault ? timing.minProposeTime() : timing.maxProposeTime();
     Duration wait = propose.plus(timing.roundStartDelay());
     Duration half = timing.viewTimeout().dividedBy(2);

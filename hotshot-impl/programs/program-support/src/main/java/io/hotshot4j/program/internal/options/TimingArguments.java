@@ -6,10 +6,12 @@ import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.Durations;
 import io.hotshot4j.runtime.NodeBuilder;
+import io.hotshot4j.support.internal.time.ProposeLimit;
 import io.hotshot4j.support.internal.time.SpacedTiming;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
@@ -49,13 +51,12 @@ public final class TimingArguments {
 
   @Option(
       names = "--max-propose-time",
-      defaultValue = "30s",
       paramLabel = "DURATION",
       converter = Converters.Wait.class,
       description =
           "Time after which a leader proposes even with fewer than --min-transactions. A leader"
               + " waits at most half of --next-view-timeout. [default: 30s]")
-  Duration maxProposeTime = Duration.ZERO;
+  @Nullable Duration maxProposeTime;
 
   @Option(
       names = "--min-transactions",
@@ -110,21 +111,21 @@ public final class TimingArguments {
               .formatted(Durations.format(spacing)));
     }
     Duration least = Objects.requireNonNullElse(minProposeTime, Duration.ZERO);
-    if (least.compareTo(maxProposeTime) > 0) {
+    Duration most = Objects.requireNonNullElse(maxProposeTime, Timing.defaults().maxProposeTime());
+    if (least.compareTo(most) > 0) {
       throw new ProgramException(
           "--min-propose-time %s is longer than --max-propose-time %s"
-              .formatted(Durations.format(least), Durations.format(maxProposeTime)));
-    }
-    if (blockSpacing != null && spacing.compareTo(maxProposeTime) > 0) {
-      LoggerFactory.getLogger(TimingArguments.class)
-          .warn(
-              "--block-spacing {} is reduced to --max-propose-time {}: raise that, or lower the spacing",
-              Durations.format(spacing),
-              Durations.format(maxProposeTime));
+              .formatted(Durations.format(least), Durations.format(most)));
     }
     Timing timing =
-        new Timing(
-            nextViewTimeout, timeoutRatio, least, maxProposeTime, minTransactions, roundStartDelay);
-    return minProposeTime == null ? SpacedTiming.of(timing, spacing) : timing;
+        new Timing(nextViewTimeout, timeoutRatio, least, most, minTransactions, roundStartDelay);
+    Timing spaced = minProposeTime == null ? SpacedTiming.of(timing, spacing) : timing;
+    // Logs only what the node or server cannot detect, because it does not know which options were
+    // set.
+    ProposeLimit.warning(
+            timing, blockSpacing == null ? Duration.ZERO : spacing, maxProposeTime == null)
+        .filter(warning -> !ProposeLimit.warning(spaced).equals(Optional.of(warning)))
+        .ifPresent(LoggerFactory.getLogger(TimingArguments.class)::warn);
+    return spaced;
   }
 }
