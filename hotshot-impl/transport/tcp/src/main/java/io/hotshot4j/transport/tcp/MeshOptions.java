@@ -3,6 +3,8 @@ package io.hotshot4j.transport.tcp;
 import io.hotshot4j.api.LocalNode;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.support.internal.file.OpenFiles;
+import io.hotshot4j.support.internal.warmup.NodeLog;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.mesh.Settings;
 import io.hotshot4j.transport.tcp.internal.wire.Wire;
@@ -17,6 +19,7 @@ public final class MeshOptions {
   /** The default of {@link #withPiecesFrom}: 1 MiB. */
   public static final long DEFAULT_PIECES_FROM = 1 << 20;
 
+  private static final NodeLog LOG = new NodeLog(MeshOptions.class);
   private static final int MAX_OBSERVERS = 1_024;
 
   private final Genesis genesis;
@@ -123,7 +126,7 @@ public final class MeshOptions {
 
   /**
    * Lets up to so many non-members connect, at most 1,024. They may submit transactions, and share
-   * 8 MiB/s of the uplink.
+   * 8 MiB/s of the uplink. A low limit on open files reduces the number, with a warning.
    */
   public MeshOptions withObservers(int max) {
     require(
@@ -148,7 +151,15 @@ public final class MeshOptions {
     }
   }
 
-  Settings settings() {
+  /**
+   * Returns the settings. Observers have two connections each, and get at most half of the mesh's
+   * files.
+   */
+  Settings settings(OpenFiles files) {
+    int observers = Math.min(values.observers, files.forHandshakes() / 4);
+    if (observers < values.observers) {
+      LOG.get().warn("the mesh admits only {} observers: raise ulimit -n for more", observers);
+    }
     return new Settings(
         genesis,
         crypto,
@@ -158,7 +169,8 @@ public final class MeshOptions {
         values.advertised.stream().map(PeerAddress::endpoint).toList(),
         values.peers.stream().map(PeerAddress::endpoint).toList(),
         values.addressFile,
-        values.observers,
+        observers,
+        files.forHandshakes() - 2 * observers,
         8L * Wire.maxPayload(genesis),
         values.piecesFrom,
         InetAddress::getAllByName);

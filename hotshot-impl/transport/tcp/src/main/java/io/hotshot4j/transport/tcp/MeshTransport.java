@@ -1,6 +1,7 @@
 package io.hotshot4j.transport.tcp;
 
 import io.hotshot4j.api.LocalNode;
+import io.hotshot4j.support.internal.file.OpenFiles;
 import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.TransportException;
@@ -34,7 +35,7 @@ public final class MeshTransport extends ForwardingTransport {
    * @throws TransportException if the port or the interface is not available
    */
   public static MeshTransport open(MeshOptions options) {
-    return new MeshTransport(new Mesh(options.settings()));
+    return new MeshTransport(new Mesh(options.settings(OpenFiles.ofProcess())));
   }
 
   /**

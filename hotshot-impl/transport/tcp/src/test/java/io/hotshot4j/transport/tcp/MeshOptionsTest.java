@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.support.internal.file.OpenFiles;
 import io.hotshot4j.support.internal.transport.Interfaces;
 import io.hotshot4j.transport.TransportException;
 import java.net.Inet6Address;
@@ -49,6 +50,19 @@ class MeshOptionsTest {
       MeshOptions taken = options.withPort(network.open(options).address().port());
       Exception failure = assertThrows(TransportException.class, () -> network.open(taken));
       assertTrue(String.valueOf(failure.getMessage()).contains("Choose another port"));
+    }
+  }
+
+  @Test
+  void observersAndHandshakesFitTheLimitOnOpenFiles() {
+    try (Networks network = new Networks(1)) {
+      MeshOptions options = network.options(0).withObservers(1_024);
+      var few = new OpenFiles(1_024);
+      assertEquals(19, options.settings(few).observers());
+      assertEquals(76 - 2 * 19, options.settings(few).handshakes());
+      assertEquals(76, options.withObservers(0).settings(few).handshakes());
+      assertEquals(403, options.settings(new OpenFiles(16_384)).observers());
+      assertEquals(1_024, options.settings(new OpenFiles(65_536)).observers());
     }
   }
 

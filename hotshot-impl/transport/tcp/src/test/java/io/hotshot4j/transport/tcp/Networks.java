@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.support.internal.file.OpenFiles;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.cdn.CdnAddress;
@@ -72,7 +73,7 @@ final class Networks implements AutoCloseable {
 
   /** The same with the settings that have no option. */
   MeshTransport open(MeshOptions options, long observersBytes, Dialer.Resolver resolver) {
-    Settings s = options.settings();
+    Settings s = options.settings(OpenFiles.ofProcess());
     MeshTransport mesh =
         new MeshTransport(
             new Mesh(
@@ -86,6 +87,7 @@ final class Networks implements AutoCloseable {
                     s.peers(),
                     s.addressFile(),
                     s.observers(),
+                    s.handshakes(),
                     observersBytes,
                     s.piecesFrom(),
                     resolver)));

@@ -40,7 +40,10 @@ public record OpenFiles(int limit) {
     return share(45);
   }
 
-  /** Returns the maximum number of connections that have not finished their handshake. */
+  /**
+   * Returns the maximum number of connections that have not finished their handshake. The mesh
+   * takes its observers' connections from this share too.
+   */
   public int forHandshakes() {
     return share(10);
   }

@@ -1,6 +1,5 @@
 package io.hotshot4j.transport.tcp.internal.mesh;
 
-import io.hotshot4j.support.internal.file.OpenFiles;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.support.internal.transport.Interfaces;
@@ -46,16 +45,11 @@ final class Listener {
 
   private static final int MAX_HANDSHAKES = 512;
 
-  private final int maxHandshakes = Math.min(MAX_HANDSHAKES, OpenFiles.ofProcess().forHandshakes());
-
   /**
    * Limits only handshakes: identified peers are already limited by the committee and the number of
    * observers.
    */
-  final Admissions admissions =
-      new Admissions(
-          new Admissions.Limits(
-              Integer.MAX_VALUE, Integer.MAX_VALUE, maxHandshakes, maxHandshakes / 4));
+  final Admissions admissions;
 
   private final Settings settings;
   private final EventLoop loop;
@@ -79,6 +73,9 @@ final class Listener {
    * @throws TransportException if that is impossible
    */
   Listener(Settings settings, Optional<Endpoint> before, EventLoop loop, Sockets sockets) {
+    int most = Math.min(MAX_HANDSHAKES, settings.handshakes());
+    this.admissions =
+        new Admissions(new Admissions.Limits(Integer.MAX_VALUE, Integer.MAX_VALUE, most, most / 4));
     this.settings = settings;
     this.loop = loop;
     this.sockets = sockets;

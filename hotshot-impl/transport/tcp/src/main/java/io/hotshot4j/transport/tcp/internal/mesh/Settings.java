@@ -11,6 +11,7 @@ import java.util.Optional;
 /**
  * The options of a mesh; {@code MeshOptions} describes them.
  *
+ * @param handshakes the most unfinished handshakes that the limit on open files allows
  * @param observersBytes the memory for the frames of all non-members, in each direction
  */
 public record Settings(
@@ -23,6 +24,7 @@ public record Settings(
     List<Endpoint> peers,
     Optional<Path> addressFile,
     int observers,
+    int handshakes,
     long observersBytes,
     long piecesFrom,
     Dialer.Resolver resolver) {}
