@@ -76,7 +76,8 @@ final class HostRules {
         && (call.matches(".*Async\\(.*") && !call.endsWith("Executor)")
             || access
                 .getName()
-                .matches("orTimeout|completeOnTimeout|delayedExecutor|commonPool|parallel.*"));
+                .matches(
+                    "orTimeout|completeOnTimeout|delayedExecutor|commonPool|onExit|parallel.*"));
   }
 
   /** The modules that a warm-up runs in the host's JVM log through {@code NodeLog}. */

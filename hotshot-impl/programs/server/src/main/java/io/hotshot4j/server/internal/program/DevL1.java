@@ -1,10 +1,9 @@
 package io.hotshot4j.server.internal.program;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.ethereum.internal.types.Mnemonic;
 import io.hotshot4j.program.internal.ProgramException;
-import io.hotshot4j.support.internal.thread.DaemonThreads;
-import io.hotshot4j.support.internal.thread.Deadlines;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -79,11 +78,19 @@ record DevL1(Process process, URI url, Path log, boolean isKept) implements Auto
       ProcessHandle server =
           children.isEmpty() ? process.toHandle() : children.get(children.size() - 1);
       server.destroy(); // It saves its chain as it exits.
-      try (var deadlines = new Deadlines(DaemonThreads.named("hotshot-l1-stop"))) {
-        deadlines.orElse(server.onExit(), server, Duration.ofSeconds(SAVING_SECONDS)).join();
-      }
+      awaitExit(server);
     }
     children.forEach(ProcessHandle::destroyForcibly);
-    process.destroyForcibly().onExit().join();
+    awaitExit(process.destroyForcibly().toHandle());
+  }
+
+  /**
+   * Polls until a process has ended, or its time to save is over. {@code onExit} would wait for the
+   * common pool.
+   */
+  private static void awaitExit(ProcessHandle process) {
+    for (int i = 0; i < SAVING_SECONDS * 100 && process.isAlive(); i++) {
+      Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(10));
+    }
   }
 }
