@@ -13,6 +13,8 @@ import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+import java.util.function.ToLongFunction;
 
 /**
  * Serves peers' requests for blocks, payloads, shares and snapshots. Consensus traffic has
@@ -129,26 +131,17 @@ public final class RequestServer {
     long untilNonMembers = ofNonMembers.nanosUntilNext(nonMembers::nanosUntilAnswer);
     if (untilNonMembers == 0) {
       // The non-members' rate is so low that they need not also wait for members.
-      ofNonMembers
-          .next(nonMembers::nanosUntilAnswer)
-          .ifPresent(next -> answer(next, NON_MEMBER_RANGE_BYTES));
+      answerNext(ofNonMembers, nonMembers::nanosUntilAnswer, nonMembers::onAnswered);
       return 0;
     }
     long untilMembers = ofMembers.nanosUntilNext(member -> memberLimit.nanosUntilOpen());
     if (untilMembers != Turn.IDLE && window.nanosUntilOpen() == 0) {
       // While members use the whole rate, acknowledged ranges are still served at the non-members'
       // own rate.
-      ofRanges
-          .next(nonMembers::nanosUntilAnswer)
-          .ifPresent(
-              next -> {
-                long bytes = send(next, NON_MEMBER_RANGE_BYTES);
-                nonMembers.onAnswered(next.account(), bytes);
-                ofRanges.onAnswered(next.account(), bytes);
-              });
+      answerNext(ofRanges, nonMembers::nanosUntilAnswer, nonMembers::onAnswered);
     }
     if (untilMembers == 0) {
-      ofMembers.next(member -> 0).ifPresent(next -> answer(next, MEMBER_RANGE_BYTES));
+      answerNext(ofMembers, member -> 0, (member, bytes) -> memberLimit.take(bytes));
       return 0;
     }
     long untilSpare = Math.max(memberLimit.nanosUntilOpen(), streamLimit.nanosUntilOpen());
@@ -157,21 +150,34 @@ public final class RequestServer {
         ofRanges.nanosUntilNext(account -> Math.max(untilSpare, window.nanosUntilOpen()));
     if (untilStreams == 0 || untilRanges == 0) {
       wasStream = untilStreams == 0 && (untilRanges != 0 || !wasStream);
-      answerFromSpare(wasStream ? ofStreams : ofRanges);
+      answerNext(
+          wasStream ? ofStreams : ofRanges, account -> 0, (account, bytes) -> takeSpare(bytes));
     }
     return Math.min(Math.min(untilStreams, untilRanges), Math.min(untilNonMembers, untilMembers));
   }
 
-  private void answerFromSpare(FairRequestQueue queue) {
-    queue
-        .next(account -> 0)
-        .ifPresent(
-            request -> {
-              long bytes = send(request, NON_MEMBER_RANGE_BYTES);
-              memberLimit.take(bytes);
-              streamLimit.take(bytes);
-              queue.onAnswered(request.account(), bytes);
-            });
+  private void takeSpare(long bytes) {
+    memberLimit.take(bytes);
+    streamLimit.take(bytes);
+  }
+
+  /**
+   * Answers the next request of an account that has no delay, and charges its cost to a rate limit.
+   */
+  private void answerNext(
+      FairRequestQueue queue, ToLongFunction<PeerId> delay, ObjLongConsumer<PeerId> charge) {
+    FairRequestQueue.Request request = queue.next(delay).orElse(null);
+    if (request == null) {
+      return;
+    }
+    // The peer announced that it acknowledges ranges after this request was queued.
+    if (queue != ofRanges && isInWindow(request.from(), request.message())) {
+      ofRanges.add(request);
+      return;
+    }
+    long bytes = send(request, queue == ofMembers ? MEMBER_RANGE_BYTES : NON_MEMBER_RANGE_BYTES);
+    charge.accept(request.account(), bytes);
+    queue.onAnswered(request.account(), bytes);
   }
 
   /** Sends the answer, and returns its cost in bytes. */
@@ -205,22 +211,5 @@ public final class RequestServer {
       }
     }
     return bytes;
-  }
-
-  private void answer(FairRequestQueue.Request request, int rangeBytes) {
-    PeerId peer = request.from();
-    // The peer announced that it acknowledges ranges after this request was queued.
-    if (isInWindow(peer, request.message())) {
-      ofRanges.add(request);
-      return;
-    }
-    long bytes = send(request, rangeBytes);
-    if (nonMembers.appliesTo(peer)) {
-      nonMembers.onAnswered(request.account(), bytes);
-      ofNonMembers.onAnswered(request.account(), bytes);
-    } else {
-      memberLimit.take(bytes);
-      ofMembers.onAnswered(peer, bytes);
-    }
   }
 }
