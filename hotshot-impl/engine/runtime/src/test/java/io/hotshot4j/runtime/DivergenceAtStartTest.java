@@ -8,7 +8,10 @@ import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeState;
+import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.DurableApplication;
+import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.BlockHeight;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,12 +57,16 @@ class DivergenceAtStartTest {
   }
 
   private void start(Tally application) throws IOException {
+    start(application, application);
+  }
+
+  private void start(Application application, Tally tally) throws IOException {
     MemoryStorage storage = MemoryStorage.create();
     history.writeTo(storage, 0, LENGTH);
     try (HotShotNode node = network.builder(0).application(application).storage(storage).start()) {
       assertEquals(NodeState.RUNNING, node.status().state());
     }
-    assertEquals(states.get(LENGTH), application.state);
+    assertEquals(states.get(LENGTH), tally.state);
   }
 
   private <T extends Tally> T at(int height, T application) {
@@ -90,6 +98,59 @@ class DivergenceAtStartTest {
       assertTrue(message.contains(part.toString()), message);
     }
     assertEquals(height, wrong.height);
+  }
+
+  /** Keeps the default {@code onStart} and {@code stateCommitmentAtStart}. */
+  static class Database implements DurableApplication {
+    final Tally tally;
+    final AtomicInteger reports = new AtomicInteger();
+
+    Database(Tally tally) {
+      this.tally = tally;
+    }
+
+    @Override
+    public Optional<DurableState> durableState() {
+      reports.incrementAndGet();
+      return Optional.of(new DurableState(new BlockHeight(tally.height), tally.state.commitment()));
+    }
+
+    @Override
+    public CompletionStage<Verdict> validate(ProposedBlock block) {
+      return tally.validate(block);
+    }
+
+    @Override
+    public CompletionStage<Void> onDecide(DecidedBlock block) {
+      return tally.onDecide(block);
+    }
+  }
+
+  @Test
+  void aDatabaseIsAskedForItsStateOnce() throws IOException {
+    var database = new Database(at(3, new Tally()));
+    start(database, database.tally);
+    assertEquals(1, database.reports.get());
+  }
+
+  @Test
+  void theStateThatADatabaseReportsIsChecked() {
+    Tally wrong = at(LENGTH, new Tally());
+    wrong.state = states.get(1);
+    assertThrows(DivergenceException.class, () -> start(new Database(wrong), wrong));
+  }
+
+  @Test
+  void aDatabaseThatOverridesOnStartMayChangeItsStateThere() throws IOException {
+    Database rewinding =
+        new Database(at(5, new Tally())) {
+          @Override
+          public BlockHeight onStart(BlockHeight lastDecided) {
+            return at(2, tally).onStart(lastDecided);
+          }
+        };
+    start(rewinding, rewinding.tally);
+    assertEquals(2, rewinding.reports.get());
   }
 
   @Test

@@ -9,6 +9,8 @@ import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.Termination;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.types.Block;
@@ -32,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -136,6 +139,32 @@ class SnapshotJoinTest {
       assertEquals(
           history.block(height), node.decided(new BlockHeight(height)).orElseThrow().block());
     }
+  }
+
+  @Test
+  void aDatabaseIsAskedForItsStateAgainAfterARestore() throws IOException {
+    class Restorable extends DivergenceAtStartTest.Database implements SnapshotApplication {
+      Restorable() {
+        super(new Tally());
+      }
+
+      @Override
+      public CompletionStage<Bytes> snapshot(DecidedBlock at) {
+        return tally.snapshot(at);
+      }
+
+      @Override
+      public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
+        return tally.restore(at, snapshot);
+      }
+    }
+    prepareMember(0);
+    var database = new Restorable();
+    database.tally.height = LEFT;
+    database.tally.state = states.get(LEFT);
+    network.builder(0).application(database).storage(storage(0)).start().close();
+    assertEquals(ANCHOR, database.tally.restoredAt);
+    assertEquals(2, database.reports.get());
   }
 
   enum Lie {

@@ -212,7 +212,7 @@ final class Parts {
                       states,
                       lane,
                       app.screening().map(it -> new Preparations(it, lane, preparingLanes(node)))));
-      var setting = new StartupCheck(node, log).run(height, lane);
+      var setting = new StartupCheck(node, log).run(height, base.startup.knownCommitment(), lane);
       var execution = new DivergenceCheck(mode.execution(), states, lane, setting);
 
       var named = new NamedCommittee(app, own.crypto().verifier(), node.reports()::trouble);

@@ -46,12 +46,21 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
     return (Application) proxy(new WatchedApplication(application, callbacks, steps), kinds);
   }
 
-  /** Returns whether an application may have its own implementation of any of these methods. */
+  /**
+   * Returns whether an application, watched or not, may have its own implementation of any of these
+   * methods.
+   */
   public static boolean overrides(Application application, String... names) {
+    Object own =
+        Proxy.isProxyClass(application.getClass())
+                && Proxy.getInvocationHandler(application) instanceof WatchedApplication it
+            ? it.target()
+            : application;
     try {
-      return Stream.of(application.getClass().getMethods())
+      return Stream.of(own.getClass().getMethods())
           .filter(method -> List.of(names).contains(method.getName()))
-          .anyMatch(method -> method.getDeclaringClass() != Application.class);
+          .map(Method::getDeclaringClass)
+          .anyMatch(type -> type != Application.class && type != DurableApplication.class);
     } catch (LinkageError e) {
       return true; // Another method names a class that is missing.
     }

@@ -12,9 +12,11 @@ import io.hotshot4j.api.storage.SnapshotStore;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.health.WatchedApplication;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
@@ -57,6 +59,12 @@ public final class Startup {
 
   /** The height that the application has reported, unless it was restored since. */
   private Optional<BlockHeight> kept = Optional.empty();
+
+  /**
+   * The answer of {@code durableState}, which may hash the whole state. It stands in for the
+   * default methods that would repeat that call, until a snapshot is restored.
+   */
+  private Optional<DurableState> database = Optional.empty();
 
   /**
    * Creates the startup steps of a node. Snapshots that are not streamed are written on the {@code
@@ -138,7 +146,16 @@ public final class Startup {
     state
         .filter(it -> it.height().equals(BlockHeight.GENESIS))
         .ifPresent(it -> StartupCheck.requireInitialState(components.genesis(), it.commitment()));
+    if (!(components.storage() instanceof GuardedStorage)
+        && !WatchedApplication.overrides(durable, "onStart", "stateCommitmentAtStart")) {
+      database = state;
+    }
     return state.filter(it -> it.height().isAfter(last) && !mayBeRestoredUpTo(it.height()));
+  }
+
+  /** Returns the application's state commitment, if it need not be asked for again. */
+  public Optional<Hash> knownCommitment() {
+    return database.map(DurableState::commitment);
   }
 
   /** Returns whether the node may have stopped while it restored a snapshot that far. */
@@ -160,9 +177,10 @@ public final class Startup {
     BlockLog.Decided found =
         join.verifiedBlock(new BlockLog(components.storage(), components.genesis().block()));
     loop.remove(join);
-    snapshotJoin(last).requireNoFork(found.record().block());
+    SnapshotJoin chain = snapshotJoin(last);
+    chain.requireNoFork(found.record().block());
     beforeWrite.run();
-    snapshotJoin(last).install(found.beginning());
+    chain.install(found.beginning());
     node.reports().info("continuing from the application's database at height " + state.height());
     begunAt = state.height();
   }
@@ -348,6 +366,7 @@ public final class Startup {
 
   /** Returns the application's height. It is asked only once. */
   private BlockHeight kept(BlockHeight lastDecided) {
+    kept = kept.or(() -> database.map(DurableState::height));
     if (kept.isEmpty()) {
       node.lifecycle().waitFor("waiting for the application to report its height");
       CompletableFuture<BlockHeight> height =
@@ -436,6 +455,7 @@ public final class Startup {
   }
 
   private Restorer.Outcome restore(SnapshotRecord record) {
+    database = Optional.empty();
     node.parents().add(record.block().leaf());
     node.announce("restoring the snapshot at height " + record.block().height());
     return node.scheduling().await(restorer.restore(record));

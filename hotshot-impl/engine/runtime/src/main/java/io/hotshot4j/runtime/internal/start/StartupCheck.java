@@ -12,7 +12,6 @@ import io.hotshot4j.runtime.internal.apply.Resumption;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLog;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -24,12 +23,14 @@ public record StartupCheck(NodeContext node, BlockLog log) {
    * configuration for checking later blocks for divergence.
    *
    * @param applied the height at which the application resumes
+   * @param known the commitment, if the application has already reported it
    * @throws DivergenceException if the application reports the commitment to another state
    */
-  public DivergenceCheck.Setting run(BlockHeight applied, Lane applicationLane) {
+  public DivergenceCheck.Setting run(
+      BlockHeight applied, Optional<Hash> known, Lane applicationLane) {
     CompletableFuture<Optional<Hash>> asked =
         CompletableFuture.supplyAsync(
-            () -> Objects.requireNonNull(node.components().application().stateCommitmentAtStart()),
+            () -> known.or(node.components().application()::stateCommitmentAtStart),
             applicationLane::execute);
     Resumption resumption =
         node.await(asked, "The node cannot start without the commitment of its state")
