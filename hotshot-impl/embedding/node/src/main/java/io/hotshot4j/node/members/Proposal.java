@@ -45,30 +45,24 @@ public final class Proposal {
 
   /** Removes a member. */
   public Proposal remove(PublicKey key) {
-    return removeConverted(convert.apply(key));
-  }
-
-  private Proposal removeConverted(PublicKey key) {
-    if (current.committee().indexOf(key).isEmpty()) {
-      throw ChangeException.invalid("cannot remove %s: it is not a member".formatted(key));
+    PublicKey converted = convert.apply(key);
+    if (current.committee().indexOf(converted).isEmpty()) {
+      throw ChangeException.invalid("cannot remove %s: it is not a member".formatted(converted));
     }
-    if (next.remove(key) == null) {
-      throw ChangeException.invalid("cannot remove " + key + " twice: check the keys");
+    if (next.remove(converted) == null) {
+      throw ChangeException.invalid("cannot remove " + converted + " twice: check the keys");
     }
     return this;
   }
 
   /** Adds a member after the others. */
   public Proposal add(Seat seat) {
-    return addConverted(new Seat(converted(seat.member()), seat.ethereum()));
-  }
-
-  private Proposal addConverted(Seat seat) {
-    if (next.putIfAbsent(seat.key(), seat) != null) {
+    Seat added = new Seat(converted(seat.member()), seat.ethereum());
+    if (next.putIfAbsent(added.key(), added) != null) {
       throw ChangeException.invalid(
-          current.committee().indexOf(seat.key()).isPresent()
-              ? "duplicate key: %s is already a member".formatted(seat.key())
-              : "duplicate key: " + seat.key() + " is added twice");
+          current.committee().indexOf(added.key()).isPresent()
+              ? "duplicate key: %s is already a member".formatted(added.key())
+              : "duplicate key: " + added.key() + " is added twice");
     }
     return this;
   }

@@ -258,6 +258,7 @@ public record CdnServerOptions(
   }
 
   ServerSettings settings(int protocolVersion) {
+    OpenFiles files = OpenFiles.ofProcess();
     return new ServerSettings(
         address,
         port,
@@ -270,7 +271,7 @@ public record CdnServerOptions(
         genesis,
         application::of,
         queues.with(timeouts),
-        members -> connections.grown(nodes, members).limits(members, OpenFiles.ofProcess()),
+        members -> connections.grown(nodes, members).limits(members, files),
         threads);
   }
 }

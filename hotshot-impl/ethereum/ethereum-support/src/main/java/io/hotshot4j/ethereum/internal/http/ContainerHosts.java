@@ -28,14 +28,9 @@ public final class ContainerHosts {
         : url;
   }
 
-  /** Returns whether {@link #resolve} may block. */
-  public static boolean needsLookup(HttpRequest request) {
-    return PLACEHOLDER.equals(request.uri().getHost()) && request.uri().getUserInfo() != null;
-  }
-
-  /** Returns the request as it can be sent. */
+  /** Returns the request as it can be sent. May block to look up the host. */
   public static HttpRequest resolve(HttpRequest request) throws UnknownHostException {
-    if (!needsLookup(request)) {
+    if (!PLACEHOLDER.equals(request.uri().getHost()) || request.uri().getUserInfo() == null) {
       return request;
     }
     String address = InetAddress.getByName(request.uri().getUserInfo()).getHostAddress();

@@ -97,7 +97,7 @@ class ProviderUrlsTest {
   @Test
   void aRequestReachesAHostWhoseNameIsNoUriHost() throws IOException {
     HttpRequest request = Http.request(URI.create("http://127.1:81/a/"), "/b").build();
-    assertTrue(ContainerHosts.needsLookup(request));
+    assertEquals(URI.create("http://127.1@container.invalid:81/a/b"), request.uri());
     assertEquals(URI.create("http://127.0.0.1:81/a/b"), ContainerHosts.resolve(request).uri());
     assertEquals(
         List.of(true, false, false, false),
