@@ -158,7 +158,7 @@ final class Drafts {
     if (own.passed.isEmpty()) {
       outage.begin(failure);
     } else if (own.best.isValidated()) {
-      // // Halve the offer. The draft passed validation and failed only at the vote, so more
+      // Halve the offer. The draft passed validation and failed only at the vote, so more
       // validations before proposing would not find the cause.
       limit = Math.max(1, own.passed.size() / 2);
       lastFailure = null;
@@ -280,7 +280,7 @@ final class Drafts {
       lastFailure = failure;
       validatedBlocks = failure.callback().equals("validate") ? REDUCED_DRAFTS : validatedBlocks;
       failing = without(offered, passed);
-      // // At a limit of 1, stop narrowing. The offer may still have had two transactions: one from
+      // At a limit of 1, stop narrowing. The offer may still have had two transactions: one from
       // the engine's pool and one from the application's.
       narrow(limit == 1 ? 0 : reduced(failure, isFirst));
       succeeded = 0;
@@ -298,13 +298,13 @@ final class Drafts {
       if (failure.cause() == Cause.TOO_LATE) {
         return (int) Math.min(half, Math.max(1, failing.size() * draftNanos / (lastNanos + 1)));
       } else if (failure.isSpecific()) {
-        // // After the first failure, try the first transaction alone if the draft was quick or
+        // After the first failure, try the first transaction alone if the draft was quick or
         // late. A bad transaction moves to the front of the pool as other leaders decide those
         // around it.
         boolean isQuick = lastNanos < draftNanos / 3;
         return isFirst && (isQuick || lastNanos >= draftNanos) ? Math.min(1, half) : half;
       }
-      // // The draft is too large. As a first guess, drop offered transactions from the end until
+      // The draft is too large. As a first guess, drop offered transactions from the end until
       // it would fit, assuming that the rest of the draft stays the same. Drop at most half.
       int count = failure.payload().transactions().size();
       long bytes = failure.payload().encoded().length();
@@ -326,7 +326,7 @@ final class Drafts {
         failing.forEach(each -> pool.skipped().suspect(each.hash()));
         failing = List.of();
         leftOut++;
-        // // After two exclusions in a row, offer one transaction at a time. In a run of bad
+        // After two exclusions in a row, offer one transaction at a time. In a run of bad
         // transactions, halving the full offer would have to isolate each one from scratch.
         limit = hasLeftOut ? 1 : ALL;
         hasLeftOut = true;
@@ -335,13 +335,13 @@ final class Drafts {
 
     /** Asks for another draft if one is wanted and there is time, and otherwise proposes. */
     private void next(boolean isWanted) {
-      // // Try a one-transaction draft even if time is short. Its block lets all leaders measure a
+      // Try a one-transaction draft even if time is short. Its block lets all leaders measure a
       // cost that the failed draft has hidden.
       boolean showsCost = drafts == 1 && limit == 1 && !failing.isEmpty() && hasSpecificFailure();
       if (!isWanted || !showsCost && !isWithin(draftNanos * 3 / 2 - lastNanos / 2)) {
         propose();
       } else if (best == null && leftOut == 2) {
-        // // Rule out an outage, which would exclude every transaction.
+        // Rule out an outage, which would exclude every transaction.
         later(() -> tryEmpty(() -> next(true)));
       } else {
         later(this::offer);
@@ -364,7 +364,7 @@ final class Drafts {
       if (pool.skipped().isDue()) {
         later(this::runTrials);
       } else if (best == null && Failed.LATE.equals(lastFailure)) {
-        // // Build an empty draft: a later call that completes keeps the node ready.
+        // Build an empty draft: a later call that completes keeps the node ready.
         later(() -> tryEmpty(() -> {}));
       }
     }
@@ -402,7 +402,7 @@ final class Drafts {
      */
     private boolean isOutage(Failed failure) {
       if (failure.cause() == Cause.TOO_LATE || !target.isCurrent()) {
-        // // The empty draft may have waited behind a slow one. The watchdog reports a call that
+        // The empty draft may have waited behind a slow one. The watchdog reports a call that
         // hangs.
         return true;
       }
@@ -438,7 +438,7 @@ final class Drafts {
 
     private void draft(Offer offer, boolean isTrial, Consumer<Draft> next) {
       long began = nanoTime.getAsLong();
-      // // Give a trial 90% of the budget: a transaction is skipped as too slow only if it takes
+      // Give a trial 90% of the budget: a transaction is skipped as too slow only if it takes
       // about the whole budget.
       long patience = isTrial ? effect.budgetNanos() * 9 / 10 : draftNanos;
       Running call =

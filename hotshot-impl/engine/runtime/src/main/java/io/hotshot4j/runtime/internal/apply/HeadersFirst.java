@@ -50,7 +50,7 @@ public record HeadersFirst(
     if (!needsPayload.test(block)) {
       return validate(block, payload, parentState);
     }
-    // // Compare lengths to detect a missing payload, which is passed as the empty one. Any other
+    // Compare lengths to detect a missing payload, which is passed as the empty one. Any other
     // payload was checked on arrival.
     return payload.encoded().length() == block.header().payloadLength()
         ? application.validateForVote(new ProposedBlock(block, payload, parentState), vote)

@@ -69,7 +69,7 @@ final class OfferSize {
       emptyNanos = 2 * callNanos < emptyNanos ? 0 : emptyNanos;
       nanos = Math.max(0, callNanos - emptyNanos);
       singleNanos = count == 1 ? nanos : 2 * nanos < singleNanos ? 0 : singleNanos;
-      // // Subtract the fixed cost, but keep at least an eighth of the time. A cost that seems
+      // Subtract the fixed cost, but keep at least an eighth of the time. A cost that seems
       // fixed may not be, so the offer may grow at most 16-fold.
       nanos = count == 1 ? nanos : Math.max(nanos - singleNanos, nanos / 8);
     }
@@ -137,13 +137,13 @@ final class OfferSize {
     long limit = Math.min(builds.limit(target), validations.limit(target));
     boolean isAfterFailure = !build.view().follows(build.parent().view());
     if (isAfterFailure || cautiousBlocks > 0) {
-      // // Cap the offer at a multiple of the last validated block. An earlier leader may still be
+      // Cap the offer at a multiple of the last validated block. An earlier leader may still be
       // building from the same backlog, whose cost nobody has measured.
       limit =
           Math.min(
               limit, Math.max(AFTER_FAILED_VIEW, (isAfterFailure ? 2L : 16L) * validations.count));
     }
-    // // Raise the limit for the transactions that the builder left out last time, so that they do
+    // Raise the limit for the transactions that the builder left out last time, so that they do
     // not crowd out the others.
     limit += (2L * used < limit ? 2L : 1L) * unused;
     return limitsItself ? Integer.MAX_VALUE : (int) Math.min(Integer.MAX_VALUE, limit);

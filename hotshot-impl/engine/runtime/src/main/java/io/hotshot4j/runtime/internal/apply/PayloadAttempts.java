@@ -39,7 +39,7 @@ public final class PayloadAttempts {
 
   public PayloadAttempts(Duration viewTimeout, LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
-    this.maxNanos = viewTimeout.toNanos() / 2; // // Half, since the view began before the attempt.
+    this.maxNanos = viewTimeout.toNanos() / 2; // Half, since the view began before the attempt.
   }
 
   /** Records that this leader has proposed a payload in a view. */

@@ -117,7 +117,7 @@ public final class Attestations implements AttestLane.Outcome {
   public void attested(Recipients to, Message message) {
     if (!hasSigned && message instanceof ViewMessage first) {
       hasSigned = true;
-      // // Keep this wording: before starting a node for the first time in a running network,
+      // Keep this wording: before starting a node for the first time in a running network,
       // operators search the logs for "in views above" to see whether its key has ever signed.
       node.reports().info("signs in view " + first.view() + " and in views above it");
     }
@@ -140,9 +140,9 @@ public final class Attestations implements AttestLane.Outcome {
                 + Problems.describe(cause)
                 + ". Check the device that holds the key");
     if (effect.statement() instanceof Unsigned.UnsignedReport) {
-      return; // // No retry: the requester asks again, and by then the report has changed.
+      return; // No retry: the requester asks again, and by then the report has changed.
     }
-    // // Retry the same statement later. Nothing else may be signed in its place, and without it
+    // Retry the same statement later. Nothing else may be signed in its place, and without it
     // the other members may wait forever.
     AttestLane failed = lane;
     loop.after(

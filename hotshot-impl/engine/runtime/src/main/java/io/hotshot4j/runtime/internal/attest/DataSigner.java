@@ -25,7 +25,7 @@ public final class DataSigner {
   private final NodeContext node;
   private final Executor whenIdle;
 
-  // // Guarded by this. The request at the head of the queue is being signed.
+  // Guarded by this. The request at the head of the queue is being signed.
   private final Deque<Request> requests = new ArrayDeque<>();
   private @Nullable Lane lane;
   private boolean closed;

@@ -257,7 +257,7 @@ public final class DueChange {
     if (book.proposal(change.next.committee()).isPresent()) {
       requestBlocks(1);
     }
-    // // Check less often for a large committee, which takes longer to scan and to get ready.
+    // Check less often for a large committee, which takes longer to scan and to get ready.
     long pause = CHECK_NANOS * (1 + change.peers.size() / 256);
     loop.after(pause, () -> check(change));
   }

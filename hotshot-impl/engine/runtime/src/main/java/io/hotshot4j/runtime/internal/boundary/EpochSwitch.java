@@ -135,7 +135,7 @@ public final class EpochSwitch implements EpochSink {
       passOnEnd();
     }
     founder.onEpoch(current.membership());
-    // // Send the previous epoch's end before starting the replica, so that no peer gets a message
+    // Send the previous epoch's end before starting the replica, so that no peer gets a message
     // of an epoch that it cannot know yet.
     repeatEnd(current.membership(), new Backoff(FIRST_REPEAT_NANOS, MAX_REPEAT_NANOS), 0);
     loop.step(new Input.Started());
@@ -345,7 +345,7 @@ public final class EpochSwitch implements EpochSink {
       handover.onPresent(peer);
     }
     if (present && !hasCertified()) {
-      node.probe(peer); // // In the other case, the replica has sent the peer a certificate.
+      node.probe(peer); // In the other case, the replica has sent the peer a certificate.
     }
   }
 
@@ -405,7 +405,7 @@ public final class EpochSwitch implements EpochSink {
    * @param compared gives the node's readiness from comparing it with the other nodes
    */
   public EpochStatus status(Supplier<NodeReadiness> compared) {
-    // // Read the confirmation first, so that the other values are at least as recent.
+    // Read the confirmation first, so that the other values are at least as recent.
     Optional<Epoch> confirmed = freshness.confirmedEpoch();
     QuorumCertificate highQc = loop.status().record().highQc();
     EpochParts current = epochs.parts(highQc.epoch());

@@ -284,7 +284,7 @@ public final class PayloadHandover {
     Successor successor = successors.get(peer);
     if (successor != null) {
       if (successor.kind == Kind.STORED && successor.prunedBelow > 0) {
-        // // Ask again from the first kept block. The member may have been upgraded, and would then
+        // Ask again from the first kept block. The member may have been upgraded, and would then
         // fetch the blocks that it has reported as pruned.
         successor.next = firstKept;
         successor.prunedBelow = 0;
@@ -327,7 +327,7 @@ public final class PayloadHandover {
       successor.prunedBelow = Math.min(receipt.keptFrom(), lastHeight(ended) + 1);
     }
     if (successor.fetchedFrom > 0 && receipt.until() > successor.next) {
-      extendGrace(successor); // // The member has the headers and is now retrieving their payloads.
+      extendGrace(successor); // The member has the headers and is now retrieving their payloads.
     }
     advance(successor, receipt.until());
     inventory.ifPresent(stored -> skipAbsent(stored, successor, lastHeight(ended)));

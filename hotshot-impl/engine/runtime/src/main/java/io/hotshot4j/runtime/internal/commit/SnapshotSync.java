@@ -229,7 +229,7 @@ public final class SnapshotSync {
     history.suspend();
     if (!await(startup.restorer().restore(record)).isRestored()) {
       try {
-        // // Do this before the application resumes and takes a newer snapshot.
+        // Do this before the application resumes and takes a newer snapshot.
         snapshots.putBack(own);
       } finally {
         history.resume();

@@ -63,7 +63,7 @@ public record LostViews(View block, View floor) {
   /** Returns the views that a member ignores, from its reset until it decides a new block. */
   public static Optional<LostViews> of(
       SafetyRecord record, Block decided, Optional<RecoveryPlan> plan) {
-    // // After a reset, the first new vote replaces the reset's vote. From then on, only the
+    // After a reset, the first new vote replaces the reset's vote. From then on, only the
     // recovery plan shows that the chain was reset to this block.
     return isJump(decided.view(), record.floor())
             && record.lastVote().isPresent()

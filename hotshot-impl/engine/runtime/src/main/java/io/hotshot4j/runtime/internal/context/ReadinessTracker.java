@@ -255,7 +255,7 @@ public final class ReadinessTracker {
     }
     long now = nanoClock.getAsLong();
     long network = Math.max(minHeight, decidedByNetwork(status));
-    // // Rely on this node's own position only in the latest epoch. On a new disk, it may pass
+    // Rely on this node's own position only in the latest epoch. On a new disk, it may pass
     // through an old epoch in which it was a quorum by itself.
     boolean isCurrent =
         status.homecoming().isEmpty() && status.record().epoch().equals(latestEpoch);

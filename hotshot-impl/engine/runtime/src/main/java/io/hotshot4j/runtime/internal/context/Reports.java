@@ -252,7 +252,7 @@ public final class Reports {
   }
 
   public void failed(Throwable cause) {
-    // // Omit the stack trace for a failure that the node has detected itself: its message is
+    // Omit the stack trace for a failure that the node has detected itself: its message is
     // enough.
     boolean isExplained = cause instanceof HotShotException && cause.getCause() == null;
     if (isExplained) {

@@ -94,7 +94,7 @@ public final class Submitters {
 
   /** Returns when a key was removed, unless it is a member again or a due change names it. */
   public Optional<Removal> removal(PeerId key) {
-    // // Trust the pending change only if the replica is in the latest epoch. A lagging replica
+    // Trust the pending change only if the replica is in the latest epoch. A lagging replica
     // still has the members and the changes of a past epoch.
     return Optional.ofNullable(removals.get(key))
         .filter(any -> !members.isNamed(key) || !epochs.current().epoch().equals(epochs.latest()));
@@ -131,7 +131,7 @@ public final class Submitters {
 
   /** Returns why the members would not take transactions from this node, if it is an observer. */
   public Optional<String> problemOf(PeerId self) {
-    // // Ignore the problem if this node is a member: a lagging member may mistake a new one for an
+    // Ignore the problem if this node is a member: a lagging member may mistake a new one for an
     // observer.
     Optional<String> problem = transport.submissionProblem();
     return problem.isEmpty() || members.contains(self) ? Optional.empty() : problem;

@@ -79,7 +79,7 @@ public final class Shares {
     if (known == null) {
       return Optional.empty();
     }
-    // // A wrong length or namespace table proves that no payload matches. One share is enough,
+    // A wrong length or namespace table proves that no payload matches. One share is enough,
     // because the commitment covers both. Collecting more could far exceed the size of a block.
     if (known.payloadLength() != header.payloadLength()
         || !known.namespaces().equals(NamespaceRanges.NONE)) {

@@ -81,7 +81,7 @@ public final class Inventory {
       } else if (!fetch || !retrieval.hasRoom()) {
         break;
       } else if (!retrieval.takeOver(at)) {
-        // // This payload is already being retrieved, and may never arrive. Continue where the last
+        // This payload is already being retrieved, and may never arrive. Continue where the last
         // search stopped.
         height = Math.max(height, searchedUpTo);
       }
@@ -128,7 +128,7 @@ public final class Inventory {
           long height = keptFrom;
           long bytes = 0;
           for (; height <= last && bytes < MAX_BYTES; height++) {
-            // // Stop at an unreadable block too: it may still have a payload or a share.
+            // Stop at an unreadable block too: it may still have a payload or a share.
             Optional<BlockRecord> record = read(height);
             if (record
                 .map(

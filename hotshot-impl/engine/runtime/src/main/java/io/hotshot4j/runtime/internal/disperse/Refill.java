@@ -201,7 +201,7 @@ public final class Refill implements Holdings, Retrieval.Follower {
 
   @Override
   public Optional<String> progress() {
-    // // Check newcomer() before the two fields, because a retry resets them before it clears the
+    // Check newcomer() before the two fields, because a retry resets them before it clears the
     // newcomer.
     return !soleCopies.isDue() && newcomer().isEmpty() && (isComplete || background.isPresent())
         ? Optional.empty()
@@ -252,7 +252,7 @@ public final class Refill implements Holdings, Retrieval.Follower {
     if (!node.net().connection().isConnected()) {
       abandoned.takeRecent(now).forEach(height -> seek(new BlockHeight(height)));
     }
-    // // Queue the missing heights again, because the retrieval drops a block that it cannot read.
+    // Queue the missing heights again, because the retrieval drops a block that it cannot read.
     missing.keySet().forEach(height -> parts.retrieval().takeOver(new BlockHeight(height)));
   }
 

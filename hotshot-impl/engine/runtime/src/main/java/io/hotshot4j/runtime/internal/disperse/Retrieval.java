@@ -486,7 +486,7 @@ public final class Retrieval implements RetrievalSink {
     }
     Block block = stored.get().block();
     Custody custody = requests.holders(block).custody();
-    // // Ask for shares first only while another attempt asks the DA committee, to notice when that
+    // Ask for shares first only while another attempt asks the DA committee, to notice when that
     // is fast again.
     boolean sharesFirst =
         !waiting.isEmpty()
@@ -500,7 +500,7 @@ public final class Retrieval implements RetrievalSink {
       finish(attempt, BlockLog.payload(stored.get()));
       return;
     }
-    // // Start with this node's own shares. They are enough by themselves if it has more than a
+    // Start with this node's own shares. They are enough by themselves if it has more than a
     // third of the stake.
     custody
         .share(stored.get(), custody.self())

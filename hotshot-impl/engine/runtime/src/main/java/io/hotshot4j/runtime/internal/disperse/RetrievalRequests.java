@@ -131,7 +131,7 @@ final class RetrievalRequests {
       sharesNanos += (nanos - sharesNanos) / 4;
     } else {
       keepersNanos += (nanos - keepersNanos) / 4;
-      // // Decay, so that shares are tried again after a slow period.
+      // Decay, so that shares are tried again after a slow period.
       sharesNanos -= sharesNanos / 64;
     }
   }

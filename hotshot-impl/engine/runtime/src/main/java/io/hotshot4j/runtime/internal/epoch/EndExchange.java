@@ -97,7 +97,7 @@ public final class EndExchange {
     if (last != null
         && now - last.nanos() < PAUSE_NANOS
         && !last.next().equals(Optional.of(request))
-        // // Do not throttle a request that follows an empty answer, which may have shown the peer
+        // Do not throttle a request that follows an empty answer, which may have shown the peer
         // that it lacks an end.
         && !(last.wasEmpty() && epochs.history().end(request.from()).isPresent())) {
       return Optional.empty();
@@ -118,7 +118,7 @@ public final class EndExchange {
           return;
         }
         if (piece.certificate().epoch().equals(epochs.latest())) {
-          // // Take one piece per epoch: a valid frame has no more, and each may cost a certificate
+          // Take one piece per epoch: a valid frame has no more, and each may cost a certificate
           // check.
           break;
         }

@@ -24,7 +24,7 @@ public final class EndingBlocks implements EpochRules {
   private final Supplier<ReadyBook> books;
   private final Consumer<EpochMessage> broadcast;
 
-  // // Exponential backoff for proposing the epoch's end. Voters may wait longer for unready
+  // Exponential backoff for proposing the epoch's end. Voters may wait longer for unready
   // members than this leader does, so it does not propose the end in every turn.
   private Epoch attempted = Epoch.FIRST;
   private int backoff;
@@ -57,7 +57,7 @@ public final class EndingBlocks implements EpochRules {
     if (end.isEmpty() || skipsTurn(epoch)) {
       return Optional.empty();
     }
-    // // Relay the readiness announcements, because a faulty member may have sent its own to only
+    // Relay the readiness announcements, because a faulty member may have sent its own to only
     // some voters.
     List<Announcement> heard = List.copyOf(book.announcements(end.get(), true).values());
     for (int from = 0; from < heard.size(); from += Ready.MAX_ANNOUNCEMENTS) {

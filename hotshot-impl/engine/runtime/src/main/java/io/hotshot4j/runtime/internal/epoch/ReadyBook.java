@@ -173,7 +173,7 @@ public final class ReadyBook {
     Map<Hash, Heard> ofSigner = heard.computeIfAbsent(said.signer(), key -> new LinkedHashMap<>());
     Heard known = ofSigner.get(said.committee());
     boolean direct = from.equals(said.signer().toPeerId());
-    // // Ignore a relayed announcement that does not raise the version. Only the member itself can
+    // Ignore a relayed announcement that does not raise the version. Only the member itself can
     // lower its version, or show that it is still online.
     if (known != null
         && !direct
@@ -187,7 +187,7 @@ public final class ReadyBook {
     }
     long now = nanoTime.getAsLong();
     if (known != null && !direct && now - known.nanos() < FRESH_NANOS) {
-      // // Keep the fresh one. The relayed one may be a replay from before the member lowered its
+      // Keep the fresh one. The relayed one may be a replay from before the member lowered its
       // version.
       return true;
     }
@@ -306,7 +306,7 @@ public final class ReadyBook {
   private Optional<Objection> objection(NextEpoch next, Set<PublicKey> ready) {
     Committee named = next.committee();
     Due own = due;
-    // // Check the version against this node's own setting, because announcements can be replayed
+    // Check the version against this node's own setting, because announcements can be replayed
     // after operators have gone back to a lower version.
     int allowed = own == null ? membership.protocolVersion() : own.next().protocolVersion();
     if (next.protocolVersion() > allowed) {

@@ -75,7 +75,7 @@ public final class StepTimer {
   }
 
   public Span begin(Step step) {
-    // // Check for a recorder first, to avoid the cost of loading the event class without one.
+    // Check for a recorder first, to avoid the cost of loading the event class without one.
     boolean isRecorded = mayRecord && FlightRecorder.isInitialized() && StepEvent.isWanted();
     if (!isRecorded && listeners.isEmpty()) {
       return Span.NONE;

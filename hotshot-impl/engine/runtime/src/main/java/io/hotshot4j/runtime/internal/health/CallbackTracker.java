@@ -135,7 +135,7 @@ public final class CallbackTracker {
    * continues until that stage completes.
    */
   void end(Call call, @Nullable CompletionStage<?> stage) {
-    // // Convert only a CompletableFuture, because other stages may refuse toCompletableFuture().
+    // Convert only a CompletableFuture, because other stages may refuse toCompletableFuture().
     boolean isAwaited =
         stage != null
             && (awaitsSnapshots || !call.method.equals("snapshot"))

@@ -126,7 +126,7 @@ public final class StallDetector {
     if (workNanos >= limit) {
       return pending.map(what -> undecided(status, workNanos, what));
     }
-    // // Use a longer limit for skipped transactions and for a change that waits for members,
+    // Use a longer limit for skipped transactions and for a change that waits for members,
     // because views then advance only at the idle pace.
     return unhurried
         .filter(any -> idleNanos >= limit + (VIEWS + faulty) * timing.viewTimeout().toNanos())

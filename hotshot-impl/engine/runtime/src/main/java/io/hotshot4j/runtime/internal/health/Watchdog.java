@@ -111,7 +111,7 @@ public final class Watchdog {
     if (reason == Reason.NOT_RUNNING) {
       return compared;
     }
-    // // Report overdue callbacks and the application's own reason first, because they may cause
+    // Report overdue callbacks and the application's own reason first, because they may cause
     // all other problems.
     Optional<String> own = ownReason;
     List<CallbackTracker.Overdue> overdue = callbacks.overdue(limitNanos);

@@ -227,7 +227,7 @@ public final class HistoryFill implements Holdings {
     if (offering.add(formerMember)) {
       wake();
     }
-    // // Read checkedOffers before state, because an offer counts as checked only after the state
+    // Read checkedOffers before state, because an offer counts as checked only after the state
     // has changed.
     return offering.size() == checkedOffers && state == State.COMPLETE
         ? OptionalLong.empty()
@@ -243,7 +243,7 @@ public final class HistoryFill implements Holdings {
   }
 
   private boolean isFetching() {
-    // // Read state last, because the other two conditions end only after the state has changed.
+    // Read state last, because the other two conditions end only after the state has changed.
     return (isSuspended || newcomer().isPresent() || state == State.FETCHING) && isMember();
   }
 

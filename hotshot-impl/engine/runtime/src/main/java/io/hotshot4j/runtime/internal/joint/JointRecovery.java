@@ -62,7 +62,7 @@ public final class JointRecovery implements EpochSink {
   private final Hash start;
   private final long startNanos;
 
-  // // The members asked, and those answered, in this tick. They limit each participant's cost to
+  // The members asked, and those answered, in this tick. They limit each participant's cost to
   // one verification and one signature per tick.
   private final BitSet asked = new BitSet();
   private final BitSet answered = new BitSet();
@@ -291,7 +291,7 @@ public final class JointRecovery implements EpochSink {
   private void answer(PeerId peer, RecoveryMessage request) {
     Block decided = loop.status().decided();
     if (plan.height().isAfter(decided.height())) {
-      // // Fetch the plan's block from the peer, which has it. In a halted network, nothing else
+      // Fetch the plan's block from the peer, which has it. In a halted network, nothing else
       // may show that the block is decided.
       node.net().askForRange(peer, new RangeRequest(decided.height().next()));
     } else if (obstacle().isEmpty() && isDurable()) {
