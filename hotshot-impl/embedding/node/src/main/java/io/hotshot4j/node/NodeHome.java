@@ -105,7 +105,7 @@ public final class NodeHome implements AutoCloseable {
         }
         if (attempt == ATTEMPTS) {
           throw new NodeException(
-              "the state directory " + directory + " is in use by another sequencer or node");
+              "the data directory " + directory + " is in use by another sequencer or node");
         }
         pause.run();
       }
@@ -190,7 +190,7 @@ public final class NodeHome implements AutoCloseable {
       Optional<String> obstacle = Mounts.obstacle(directory.toAbsolutePath().resolve(part));
       if (obstacle.isPresent()) {
         throw new NodeException(
-            "cannot use the state directory " + directory + ": " + obstacle.get());
+            "cannot use the data directory " + directory + ": " + obstacle.get());
       }
     }
   }
@@ -354,7 +354,7 @@ public final class NodeHome implements AutoCloseable {
 
   private NodeException unusable(IOException cause) {
     return new NodeException(
-        "cannot use the state directory " + directory + ": " + Problems.describe(cause), cause);
+        "cannot use the data directory " + directory + ": " + Problems.describe(cause), cause);
   }
 
   /** Releases the lock, if this copy holds it. */

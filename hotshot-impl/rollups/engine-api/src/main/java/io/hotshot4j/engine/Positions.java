@@ -148,7 +148,7 @@ final class Positions {
     if (block.isEmpty()) {
       throw new EngineException(
           ("cannot tell how far the chain has followed L1, because block %s is pruned: restore the"
-                  + " state directory from a backup, or start with an empty one and the same key")
+                  + " data directory from a backup, or start with an empty one and the same key")
               .formatted(at));
     }
     return block;

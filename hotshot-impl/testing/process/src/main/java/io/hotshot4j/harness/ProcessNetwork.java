@@ -112,7 +112,7 @@ public final class ProcessNetwork implements AutoCloseable {
     return node;
   }
 
-  /** Creates a sequencer that has no number, with any state directory or {@code memory}. */
+  /** Creates a sequencer that has no number, with any data directory or {@code memory}. */
   public Node other(String name, Path state) {
     return create(name, Hosts.NO_NODE, state);
   }
@@ -196,7 +196,7 @@ public final class ProcessNetwork implements AutoCloseable {
     return directory;
   }
 
-  /** Returns the state directory of a node. */
+  /** Returns the data directory of a node. */
   public Path state(int node) {
     return directory.resolve("state-" + node);
   }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
             + " the previous demo's chain. Wallets deploy and call a contract while a client and"
             + " a member are killed and restarted. Requires Node.js 20 or later.")
 public final class EvmDemoProgram extends Program {
-  /** The directory of the npm packages, under the state directory. */
+  /** The directory of the npm packages, under the data directory. */
   public static final String TOOLS = "evm-tools";
 
   @Option(

@@ -135,7 +135,7 @@ public final class LocalChain implements AutoCloseable {
     return answer;
   }
 
-  /** A node with its key, state directory and client. */
+  /** A node with its key, data directory and client. */
   public final class Node {
     public final ScriptedClient client = ScriptedClient.start(Setup.prague().subsecond());
     public final KeyPair key = Ed25519.generate();

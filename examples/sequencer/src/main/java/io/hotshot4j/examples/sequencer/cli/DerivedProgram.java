@@ -43,7 +43,7 @@ public record DerivedProgram(
         Programs.commandLine(spec, ProgramNames.likeSequencer(name), all, environment));
   }
 
-  /** Only the sequencer chooses its own port and state directory. */
+  /** Only the sequencer chooses its own port and data directory. */
   private static void requirePort(CommandSpec spec) {
     OptionSpec port = spec.findOption("--port");
     OptionSpec storage = spec.findOption("--storage");
@@ -71,7 +71,7 @@ public record DerivedProgram(
   }
 
   /**
-   * Runs {@code members} or a command for a state directory, if the first argument names one.
+   * Runs {@code members} or a command for a data directory, if the first argument names one.
    *
    * @param streams may redirect the command's output
    * @return its exit code

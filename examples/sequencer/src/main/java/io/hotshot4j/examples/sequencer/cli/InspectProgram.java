@@ -12,14 +12,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Summarizes a state directory. */
+/** Summarizes a data directory. */
 @Command(
     name = "${bundle:program} inspect",
     description =
-        "Summarizes a state directory: network, key, blocks, safety record, pending transactions"
+        "Summarizes a data directory: network, key, blocks, safety record, pending transactions"
             + " and file sizes. Changes nothing. The node may be running.")
 final class InspectProgram extends StateProgram {
-  @Parameters(paramLabel = "DIR", description = "State directory of a sequencer.")
+  @Parameters(paramLabel = "DIR", description = "Data directory of a sequencer.")
   private @Nullable Path directory;
 
   @Option(names = "--json", description = "Print JSON instead of text.")

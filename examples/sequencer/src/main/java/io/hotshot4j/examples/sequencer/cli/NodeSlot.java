@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A numbered state directory for a node that has neither {@code --port} nor {@code --storage}.
+ * A numbered data directory for a node that has neither {@code --port} nor {@code --storage}.
  * Nodes that start together get different directories, and a restarted node gets that of a stopped
  * one, with its key. The operating system releases the lock if the process is killed.
  */
@@ -44,7 +44,7 @@ record NodeSlot(Path directory, DirectoryLock lock) implements AutoCloseable {
       }
     } catch (IOException | NodeException e) {
       throw new ProgramException(
-          "cannot use %s: %s; choose a state directory with --storage"
+          "cannot use %s: %s; choose a data directory with --storage"
               .formatted(network, Problems.describe(e)),
           e);
     }

@@ -39,13 +39,13 @@ import picocli.CommandLine.Parameters;
     name = "${bundle:program} resubmit",
     sortOptions = false,
     description =
-        "Submits the undecided transactions of a state directory to another node, for example after"
+        "Submits the undecided transactions of a data directory to another node, for example after"
             + " its member was removed while offline. Changes nothing in the directory, and may be"
             + " repeated. The node may be running.")
 final class ResubmitProgram extends StateProgram {
   private static final String TOKEN_VARIABLE = "HOTSHOT4J_SUBMIT_TOKEN";
 
-  @Parameters(paramLabel = "DIR", description = "State directory of a sequencer.")
+  @Parameters(paramLabel = "DIR", description = "Data directory of a sequencer.")
   private @Nullable Path directory;
 
   @Option(

@@ -120,7 +120,7 @@ final class SequencerArguments {
       paramLabel = "BOOLEAN",
       converter = Converters.YesNo.class,
       description =
-          "Never bootstrap a new network: on an empty state directory, wait for the peers however"
+          "Never bootstrap a new network: on an empty data directory, wait for the peers however"
               + " long they are unreachable. Leave it in every member's configuration, so that a"
               + " lost disk cannot start a second chain.")
   boolean existingNetwork;

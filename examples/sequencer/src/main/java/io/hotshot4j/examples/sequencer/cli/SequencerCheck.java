@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "${bundle:program} check",
     description =
-        "Verifies the whole chain in a state directory against its genesis: checksums, changes of members,"
+        "Verifies the whole chain in a data directory against its genesis: checksums, changes of members,"
             + " certificates, parent links, payloads and block Merkle roots. Also reads the query database and its indexes."
             + " The node may be"
             + " running. Exits with 0 if all is valid; otherwise prints the first error and"

@@ -53,7 +53,7 @@ import picocli.CommandLine.ParameterException;
       "Text files must be UTF-8, or UTF-16 with a byte order mark. A password is",
       "the first line of its file, including trailing white space.",
       "",
-      "Commands for a state directory, each with its own --help:",
+      "Commands for a data directory, each with its own --help:",
       "  sequencer inspect DIR        summarize its contents",
       "  sequencer check DIR          verify its chain",
       "  sequencer backup DIR FILE    back it up, even while the sequencer runs",
@@ -151,14 +151,14 @@ public final class SequencerProgram extends NodeProgram {
     }
   }
 
-  /** Only interchangeable nodes may take whichever state directory is free. */
+  /** Only interchangeable nodes may take whichever data directory is free. */
   private Path networkDirectory(SequencerSettings settings) {
     if (settings.network().cdn().isEmpty()
         || settings.key().isPresent()
         || settings.startMode() != StartMode.JOINING) {
       throw new ParameterException(
           program(),
-          "missing --port (or ESPRESSO_SEQUENCER_API_PORT) or --storage: a node needs a fixed state"
+          "missing --port (or ESPRESSO_SEQUENCER_API_PORT) or --storage: a node needs a fixed data"
               + " directory if it has --key, --existing-network, --first-start, --rejoin or"
               + " --force-rejoin, or no --cdn-url");
     }

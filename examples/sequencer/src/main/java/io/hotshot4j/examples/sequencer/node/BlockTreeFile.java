@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The file {@code block-tree} of a state directory: the block tree at the height where a pruned
+ * The file {@code block-tree} of a data directory: the block tree at the height where a pruned
  * consensus log starts. A new query database needs it to prove the blocks below the snapshot, and
  * verifies it against their headers.
  */

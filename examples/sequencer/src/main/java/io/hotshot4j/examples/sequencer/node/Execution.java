@@ -38,7 +38,7 @@ public interface Execution extends ExecutionApi, MeterBinder, AutoCloseable {
   ManagedApplication begin(NodeRun run, Function<Epoch, Optional<Roster>> rosters);
 
   /**
-   * Provides the query database of a node with a state directory, so that what must outlast pruning
+   * Provides the query database of a node with a data directory, so that what must outlast pruning
    * can be copied. Called once, before {@link #register}.
    *
    * @return the extensions that the node needs for those copies

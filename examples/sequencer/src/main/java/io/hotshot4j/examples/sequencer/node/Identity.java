@@ -44,12 +44,12 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
     Optional<Genesis> stored = state.flatMap(NodeHome::genesis);
     Optional<Genesis> given = settings.genesis().map(GenesisFile::read);
     stored.ifPresent(
-        it -> ExecutedChain.require(executes, it, "the state directory " + state.get().path()));
+        it -> ExecutedChain.require(executes, it, "the data directory " + state.get().path()));
     given.ifPresent(
         it -> ExecutedChain.require(executes, it, "the genesis file " + settings.genesis().get()));
     if (stored.isPresent() && given.isPresent() && !stored.equals(given)) {
       throw new SequencerException(
-          ("the state directory %s belongs to the network with genesis %s, but %s"
+          ("the data directory %s belongs to the network with genesis %s, but %s"
                   + " describes %s: pass the matching genesis file, omit --genesis, or use another"
                   + " --storage directory")
               .formatted(
@@ -63,7 +63,7 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
     if (hasRun && genesis.isEmpty()) {
       // Votes without the network they were cast in would be for another network.
       throw new SequencerException(
-          "the state directory "
+          "the data directory "
               + state.get().path()
               + " holds consensus state but no genesis.json: pass the network's genesis file with"
               + " --genesis, or copy genesis.json from another node");
@@ -86,7 +86,7 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
           "--chain-id is %s, but %s belongs to chain %s"
               .formatted(
                   settings.chainId().getAsLong(),
-                  stored.isPresent() ? "the state directory " + state.get().path() : "the genesis",
+                  stored.isPresent() ? "the data directory " + state.get().path() : "the genesis",
                   genesis.get().chainId()));
     }
     boolean isNewKey =
@@ -122,7 +122,7 @@ record Identity(KeyPair key, Optional<Genesis> genesis, boolean isNewKey) {
     return configured == StartMode.JOINING && isNewKey && isAlone ? StartMode.FOUNDING : configured;
   }
 
-  /** Reads the state directory again, because the node may have run since the process started. */
+  /** Reads the data directory again, because the node may have run since the process started. */
   CdnClientOptions clientOptions(
       CdnAddress server, SequencerSettings settings, Optional<NodeHome> state) {
     Optional<Genesis> known = genesis.or(() -> state.flatMap(NodeHome::genesis));

@@ -131,7 +131,7 @@ public final class Sequencer implements AutoCloseable {
   }
 
   /**
-   * Starts either kind of node. One with a state directory can warm up the JVM. The node closes the
+   * Starts either kind of node. One with a data directory can warm up the JVM. The node closes the
    * execution, even if it fails to start.
    */
   public static Sequencer start(
@@ -187,7 +187,7 @@ public final class Sequencer implements AutoCloseable {
           cause instanceof CdnRefusedException ? network.describe() + " refused this node: " : "";
       String check =
           cause instanceof CdnRefusedException ? "; check --cdn-url, --genesis and --chain-id" : "";
-      String where = state.map(home -> " (state directory: " + home.path() + ")").orElse("");
+      String where = state.map(home -> " (data directory: " + home.path() + ")").orElse("");
       ended.completeExceptionally(
           new SequencerException(who + cause.getMessage() + check + where, cause));
     } else if (!parts.isClosed()) {

@@ -26,7 +26,7 @@ import java.util.OptionalLong;
  * @param network how to reach the other nodes
  * @param key the private key file; empty for the one in the storage directory
  * @param keyPassword the password of the key file
- * @param storage the state directory; empty to keep state in memory
+ * @param storage the data directory; empty to keep state in memory
  * @param genesis the genesis file; empty to get the genesis from the CDN server
  * @param startMode what to do without a safety record, or whether to discard it
  * @param forceRejoin whether to sign again without reports from other members
@@ -62,7 +62,7 @@ public record SequencerSettings(
     EpochOptions epochs,
     Optional<Ethereum.Builder> l1) {
 
-  /** Returns a copy with this port and state directory. */
+  /** Returns a copy with this port and data directory. */
   public SequencerSettings withPlace(int port, Optional<Path> storage) {
     return new SequencerSettings(
         chainId,

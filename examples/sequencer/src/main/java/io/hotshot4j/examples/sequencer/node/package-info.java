@@ -1,5 +1,5 @@
 /**
- * A sequencer node: its state directory, key and genesis, and its life cycle from waiting for the
+ * A sequencer node: its data directory, key and genesis, and its life cycle from waiting for the
  * CDN server to running the engine. The entry point, {@link Sequencer}, is thread-safe.
  */
 @NullMarked

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A summary of a state directory. Missing parts are null.
+ * A summary of a data directory. Missing parts are null.
  *
  * @param inUse whether a sequencer has it open
  * @param network the contents of {@code genesis.json}

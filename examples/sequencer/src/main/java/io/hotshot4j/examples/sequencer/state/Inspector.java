@@ -42,7 +42,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Summarizes a state directory and reports the parts that cannot be read. */
+/** Summarizes a data directory and reports the parts that cannot be read. */
 public final class Inspector {
   /** Blocks in which accepted transactions are looked for: the younger they are, the likelier. */
   private static final int MAX_SEARCHED = 10_000;
@@ -58,7 +58,7 @@ public final class Inspector {
   /**
    * Inspects a directory without changing it.
    *
-   * @throws SequencerException if it does not exist or is not a state directory
+   * @throws SequencerException if it does not exist or is not a data directory
    */
   public static Inspection inspect(Path path) {
     NodeHome directory = NodeHome.of(path).requireReadable();
@@ -66,7 +66,7 @@ public final class Inspector {
         && !Files.exists(directory.keyFile())
         && !Files.exists(path.resolve("genesis.json"))) {
       throw new SequencerException(
-          path + " is not the state directory of a sequencer: no genesis.json, key or blocks");
+          path + " is not the data directory of a sequencer: no genesis.json, key or blocks");
     }
     return new Inspector(directory).inspect();
   }

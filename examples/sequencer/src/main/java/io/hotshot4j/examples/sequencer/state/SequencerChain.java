@@ -45,7 +45,7 @@ public final class SequencerChain {
     }
   }
 
-  /** Returns the tools for a state directory. */
+  /** Returns the tools for a data directory. */
   public static ChainTools tools(Path directory) {
     return ChainTools.of(NodeHome.of(directory))
         .commitment(payload -> NamespaceTree.of(payload).commitment())

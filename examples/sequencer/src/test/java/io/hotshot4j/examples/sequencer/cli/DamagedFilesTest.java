@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /**
- * Damages each file of a state directory in each way, and starts a sequencer on it. The rules are
+ * Damages each file of a data directory in each way, and starts a sequencer on it. The rules are
  * those of doc/network/recovery.md#damaged-files. {@code -Ddamage.seed}, {@code -Ddamage.seeds} and
  * {@code -Ddamage.files} set the first seed, the number of seeds and a pattern for the files.
  */

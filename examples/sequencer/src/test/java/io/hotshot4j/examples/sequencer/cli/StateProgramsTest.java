@@ -56,7 +56,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator sees of the programs for a state directory. */
+/** What an operator sees of the programs for a data directory. */
 class StateProgramsTest {
   @TempDir private Path temporary = Path.of(".");
   private Path state = Path.of(".");
@@ -255,7 +255,7 @@ class StateProgramsTest {
     good("check", restored);
     fails("is not empty", "restore", with, restored);
     fails("is a backup; use 'restore'", "import", with, temporary.resolve("c"));
-    fails("not the state directory of a node that has run", "check", temporary);
+    fails("not the data directory of a node that has run", "check", temporary);
     Files.delete(restored.resolve("key.pem"));
     fails("no --with-key", "backup", "--with-key", restored, temporary.resolve("d"));
   }

@@ -99,7 +99,7 @@ class ProductionRecipesTest {
     member.write("sequencer.conf", member.localize(Recipe.file("network/deploy.md", "ini")));
   }
 
-  /** Its state directory has its key, which stays there while a backup is restored. */
+  /** Its data directory has its key, which stays there while a backup is restored. */
   private void addAnObserver() {
     Machine observer = prepare(site, "api");
     first.run(Recipe.of("network/deploy.md", "sequencer export"));

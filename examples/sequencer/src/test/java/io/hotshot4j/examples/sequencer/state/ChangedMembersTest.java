@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tools for state directories follow a chain through its epochs. */
+/** The tools for data directories follow a chain through its epochs. */
 class ChangedMembersTest {
   static final List<DecidedBlock> BLOCKS = blocks(new SampleChain(), 9);
   static final List<EpochEnd> ENDS = endsIn(BLOCKS);

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tools for state directories take both forms of commit proof, each where it is valid. */
+/** The tools for data directories take both forms of commit proof, each where it is valid. */
 class CommitVotesFileTest {
 
   private final SampleChain chain = new SampleChain(SampleChain.GENESIS.withProtocolVersion(2));

@@ -8,7 +8,7 @@ import io.hotshot4j.query.SampleChain;
 import java.nio.file.Path;
 import java.util.List;
 
-/** State directories with a chain of {@link SampleChain}. */
+/** Data directories with a chain of {@link SampleChain}. */
 public final class SampleChains {
   private SampleChains() {}
 

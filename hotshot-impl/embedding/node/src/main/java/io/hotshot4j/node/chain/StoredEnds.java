@@ -34,7 +34,7 @@ final class StoredEnds {
         throw new NodeException(
             file(home)
                 + " has two ends of the first epoch: this node was stopped on a second chain. Move"
-                + " its state directory away, keep its key, and start it with "
+                + " its data directory away, keep its key, and start it with "
                 + Setting.EXISTING_NETWORK);
       }
       if (objection.isPresent()) {

@@ -122,7 +122,7 @@ final class StoredState implements Closeable {
     if (!home.hasRun()) {
       throw new NodeException(
           home.path()
-              + " is not the state directory of a node that has run: consensus/ is missing");
+              + " is not the data directory of a node that has run: consensus/ is missing");
     }
     String missing = " has no genesis.json: copy it from another node of the network";
     return home.genesis().orElseThrow(() -> new NodeException(home.path() + missing));

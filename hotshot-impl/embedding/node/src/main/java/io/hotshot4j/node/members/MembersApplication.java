@@ -122,7 +122,7 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
       } catch (DecodeException e) {
         throw new NodeException(
             ("cannot tell which change of members is due, because %s: check the disk. If the block"
-                    + " is lost, restore the state directory from a backup, or start with an empty one and the same key")
+                    + " is lost, restore the data directory from a backup, or start with an empty one and the same key")
                 .formatted(e.getMessage()),
             e);
       }

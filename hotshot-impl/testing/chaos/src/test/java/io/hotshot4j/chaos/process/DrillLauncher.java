@@ -33,7 +33,7 @@ public final class DrillLauncher {
     Files.createSymbolicLink(link, Files.createDirectories(shared).toAbsolutePath());
   }
 
-  /** Runs a launcher with a state directory, requires exit status 0, and returns the output. */
+  /** Runs a launcher with a data directory, requires exit status 0, and returns the output. */
   public static String run(Path state, String launcher, String... arguments) {
     List<String> command = new ArrayList<>(List.of(arguments));
     command.add(0, Program.launchers().resolve(launcher).toString());

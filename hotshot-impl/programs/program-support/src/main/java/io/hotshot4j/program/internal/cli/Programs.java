@@ -108,13 +108,13 @@ public final class Programs {
     return Problems.message(told);
   }
 
-  /** Returns the default parent of state directories. */
+  /** Returns the default parent of data directories. */
   public static Path stateRoot() {
     return Path.of(System.getProperty(STATE_PROPERTY, ".state"));
   }
 
   /**
-   * Returns a program's state directory, or empty if its state is in memory.
+   * Returns a program's data directory, or empty if its state is in memory.
    *
    * @param storage the value of {@code --storage}
    * @param name the directory name to use if the option is not set

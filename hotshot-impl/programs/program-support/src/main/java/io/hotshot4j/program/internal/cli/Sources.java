@@ -177,7 +177,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
         : List.of();
   }
 
-  /** Returns a state directory that the file names and that only this working directory finds. */
+  /** Returns a data directory that the file names and that only this working directory finds. */
   static Optional<Path> unanchoredStorage(CommandSpec program) {
     OptionSpec option = program.findOption("--storage");
     if (option == null

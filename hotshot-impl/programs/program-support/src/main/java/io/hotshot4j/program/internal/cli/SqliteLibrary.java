@@ -25,7 +25,7 @@ public final class SqliteLibrary {
   private SqliteLibrary() {}
 
   /**
-   * Loads the library, from the state directory if the temporary directory does not allow
+   * Loads the library, from the data directory if the temporary directory does not allow
    * execution.
    *
    * @throws ProgramException if no directory allows it
@@ -92,7 +92,7 @@ public final class SqliteLibrary {
       return directory;
     } catch (IOException e) {
       throw new ProgramException(
-          "cannot use the state directory " + storage + ": " + Problems.describe(e), e);
+          "cannot use the data directory " + storage + ": " + Problems.describe(e), e);
     }
   }
 

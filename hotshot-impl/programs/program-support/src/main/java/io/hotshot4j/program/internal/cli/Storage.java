@@ -6,6 +6,6 @@ import java.util.Optional;
 /**
  * The value of {@code --storage}.
  *
- * @param directory the state directory, or empty to keep the state in memory
+ * @param directory the data directory, or empty to keep the state in memory
  */
 public record Storage(Optional<Path> directory) {}

@@ -63,7 +63,7 @@ final class UserPaths {
     return beside(written, text).filter(other -> !exists(here) && exists(other)).orElse(here);
   }
 
-  /** Converts a state directory, where the wrong one of two places would mean a new identity. */
+  /** Converts a data directory, where the wrong one of two places would mean a new identity. */
   Storage storage(Written written) {
     if (written.text().isEmpty() && Directories.holdsState(workingDirectory)) {
       return new Storage(Optional.of(workingDirectory));

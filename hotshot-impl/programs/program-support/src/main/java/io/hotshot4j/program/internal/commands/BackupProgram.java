@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             + " chain whose state on L1 is newer, so a chain that settles there needs an observer"
             + " at another site.")
 public final class BackupProgram extends ChainProgram {
-  @Parameters(index = "0", paramLabel = "DIR", description = "State directory of a node.")
+  @Parameters(index = "0", paramLabel = "DIR", description = "Data directory of a node.")
   private @Nullable Path directory;
 
   @Parameters(

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The base class of the commands that work on the chain in a state directory. */
+/** The base class of the commands that work on the chain in a data directory. */
 public abstract class ChainProgram extends StateProgram {
   private final Function<Path, ChainTools> tools;
 
@@ -21,7 +21,7 @@ public abstract class ChainProgram extends StateProgram {
     this.tools = tools;
   }
 
-  /** Returns the tools for a state directory, which print their progress. */
+  /** Returns the tools for a data directory, which print their progress. */
   protected final ChainTools tools(@Nullable Path directory) {
     PrintWriter err = program().getErr();
     return tools

@@ -16,11 +16,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "${bundle:program} check",
     description =
-        "Verifies the whole chain in a state directory against its genesis: checksums, changes of"
+        "Verifies the whole chain in a data directory against its genesis: checksums, changes of"
             + " members, certificates, parent links, payloads and the snapshot. The node may be running."
             + " Exits with 0 if all is valid; otherwise prints the first error and exits with 1.")
 public class CheckProgram extends ChainProgram {
-  @Parameters(paramLabel = "DIR", description = "State directory of a node.")
+  @Parameters(paramLabel = "DIR", description = "Data directory of a node.")
   private @Nullable Path directory;
 
   public CheckProgram(Function<Path, ChainTools> tools) {

@@ -20,12 +20,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "${bundle:program} export",
     description =
-        "Writes the decided blocks of a state directory, with their certificates, to a file that"
+        "Writes the decided blocks of a data directory, with their certificates, to a file that"
             + " any new node of the network can import. The node may be running.")
 public final class ExportProgram extends ChainProgram {
   private final OutputStream standardOutput;
 
-  @Parameters(index = "0", paramLabel = "DIR", description = "State directory of a node.")
+  @Parameters(index = "0", paramLabel = "DIR", description = "Data directory of a node.")
   private @Nullable Path directory;
 
   @Parameters(

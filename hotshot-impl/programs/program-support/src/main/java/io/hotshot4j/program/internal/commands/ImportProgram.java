@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "${bundle:program} import",
     description =
-        "Verifies every block of an exported chain and creates a state directory from it, or"
+        "Verifies every block of an exported chain and creates a data directory from it, or"
             + " extends an earlier import. A node started on that directory fetches only the"
             + " remaining blocks from the network.")
 public final class ImportProgram extends ChainProgram {
@@ -34,7 +34,7 @@ public final class ImportProgram extends ChainProgram {
       description = "File written by '${bundle:program} export', or - for standard input.")
   private @Nullable Path file;
 
-  @Parameters(index = "1", paramLabel = "DIR", description = "State directory of a new node.")
+  @Parameters(index = "1", paramLabel = "DIR", description = "Data directory of a new node.")
   private @Nullable Path directory;
 
   @Option(

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Creates a state directory from a backup. */
+/** Creates a data directory from a backup. */
 @Command(
     name = "${bundle:program} restore",
     description =
-        "Verifies all checksums of a backup and creates a state directory from it. A member started"
+        "Verifies all checksums of a backup and creates a data directory from it. A member started"
             + " on that directory rejoins, as with --rejoin: it signs nothing until a quorum of"
             + " other members has reported its progress. Afterwards,"
             + " '${bundle:program} recover' says how to start it.")
@@ -33,7 +33,7 @@ public final class RestoreProgram extends ChainProgram {
       index = "1",
       paramLabel = "DIR",
       description =
-          "State directory to create. If it exists, it may hold only key.pem and genesis.json.")
+          "Data directory to create. If it exists, it may hold only key.pem and genesis.json.")
   private @Nullable Path directory;
 
   public RestoreProgram(Function<Path, ChainTools> tools) {

@@ -22,7 +22,7 @@ public final class Directories {
     }
   }
 
-  /** Creates a state directory, but not in place of one on a disk that is not mounted. */
+  /** Creates a data directory, but not in place of one on a disk that is not mounted. */
   public static void createForState(Path directory) throws IOException {
     if (!holdsState(directory)) {
       Mounts.SYSTEM.requireMounted(directory);
@@ -30,7 +30,7 @@ public final class Directories {
     create(directory);
   }
 
-  /** Stores one line in a file of a state directory, or throws {@link IllegalArgumentException}. */
+  /** Stores one line in a file of a data directory, or throws {@link IllegalArgumentException}. */
   public static void storeLine(Path file, String line) {
     try {
       createForState(file.resolveSibling(""));

@@ -40,12 +40,12 @@ public final class Meters implements AutoCloseable {
   public void watchDisk(Path directory) {
     File file = directory.toFile();
     Gauge.builder("hotshot.disk.free", file, File::getUsableSpace)
-        .description("Usable space on the disk of the state directory.")
+        .description("Usable space on the disk of the data directory.")
         .baseUnit("bytes")
         .strongReference(true)
         .register(registry);
     Gauge.builder("hotshot.disk.total", file, File::getTotalSpace)
-        .description("Total size of the disk of the state directory.")
+        .description("Total size of the disk of the data directory.")
         .baseUnit("bytes")
         .strongReference(true)
         .register(registry);

@@ -32,7 +32,7 @@ public final class StartArguments extends Arguments {
       converter = Converters.YesNo.class,
       description =
           "Discard this member's safety record (what it has signed) and ask the other members for"
-              + " their progress before signing again. Use it if the state directory was restored"
+              + " their progress before signing again. Use it if the data directory was restored"
               + " from a copy, or if the record is missing or damaged. Use it for one start only,"
               + " and on one member at a time, because rejoining relies on the other members'"
               + " records.")

@@ -55,7 +55,7 @@ public final class RecoverProgram extends ChainProgram {
   private final String run;
   private final ExternalState possible;
 
-  @Parameters(index = "0", paramLabel = "DIR", description = "State directory of the node.")
+  @Parameters(index = "0", paramLabel = "DIR", description = "Data directory of the node.")
   private @Nullable Path directory;
 
   @Parameters(

@@ -292,7 +292,7 @@ public final class Backfill {
     if (start.size() > oldest) {
       LOG.warn(
           "blocks {} to {} are served without block tree proofs and state signatures: the"
-              + " state directory has no block tree for them. Clients can get these proofs from"
+              + " data directory has no block tree for them. Clients can get these proofs from"
               + " another node",
           oldest,
           start.size() - 1);
