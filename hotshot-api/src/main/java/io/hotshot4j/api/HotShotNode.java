@@ -109,7 +109,7 @@ public interface HotShotNode extends AutoCloseable {
    * implementation estimates the answer from {@link #status}.
    */
   default NodeReadiness readiness() {
-    return ReadinessAnswer.estimated(status());
+    return DefaultNodeReadiness.estimated(status());
   }
 
   /**

@@ -82,7 +82,7 @@ public interface NodeReadiness {
 
   /** Returns an answer with this reason and description. */
   static NodeReadiness of(Reason reason, String detail) {
-    return new ReadinessAnswer(reason, detail);
+    return new DefaultNodeReadiness(reason, detail);
   }
 
   /**
@@ -90,6 +90,6 @@ public interface NodeReadiness {
    * rejoined and is connected. This ignores lag, so prefer {@link HotShotNode#readiness}.
    */
   static NodeReadiness ignoringLag(NodeStatus status) {
-    return ReadinessAnswer.ignoringLag(status);
+    return DefaultNodeReadiness.ignoringLag(status);
   }
 }

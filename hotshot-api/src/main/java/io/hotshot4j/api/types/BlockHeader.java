@@ -73,12 +73,14 @@ public record BlockHeader(
   /** Returns the application-defined data. */
   @Override
   public Bytes application() {
-    return application instanceof EndingPart ending ? ending.application : application;
+    return application instanceof EpochEndHeaderData ending ? ending.application : application;
   }
 
   /** Returns the next epoch's committee and protocol version, if this block ends its epoch. */
   public Optional<NextEpoch> end() {
-    return application instanceof EndingPart ending ? Optional.of(ending.next) : Optional.empty();
+    return application instanceof EpochEndHeaderData ending
+        ? Optional.of(ending.next)
+        : Optional.empty();
   }
 
   /**
@@ -86,7 +88,7 @@ public record BlockHeader(
    * the components of one that does.
    */
   public BlockHeader ending(NextEpoch next) {
-    return with(stateCommitment, new EndingPart(application(), next));
+    return with(stateCommitment, new EpochEndHeaderData(application(), next));
   }
 
   /** Returns a copy with this state commitment. */
@@ -119,7 +121,7 @@ public record BlockHeader(
         .hash(vidCommitment)
         .i64(timestampMillis)
         .hash(stateCommitment);
-    return application instanceof EndingPart ending
+    return application instanceof EpochEndHeaderData ending
         ? ending.next.write(writer.i32(ending.length() | ENDS_EPOCH).raw(ending.application))
         : writer.bytes(application);
   }
@@ -144,7 +146,7 @@ public record BlockHeader(
                 length & ~ENDS_EPOCH, MAX_APPLICATION_BYTES, "length of the application header"));
     return (length & ENDS_EPOCH) == 0
         ? application
-        : new EndingPart(application, NextEpoch.read(reader));
+        : new EpochEndHeaderData(application, NextEpoch.read(reader));
   }
 
   @Override

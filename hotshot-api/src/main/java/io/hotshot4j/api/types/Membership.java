@@ -33,7 +33,8 @@ public final class Membership {
     this.daCommittee = DaCommittee.of(committee, genesis.availability());
     this.proposers =
         switch (genesis.leaders()) {
-          case ROUND_ROBIN, ROUND_ROBIN_V2, ROUND_ROBIN_V3 -> new RoundRobin(epoch, committee);
+          case ROUND_ROBIN, ROUND_ROBIN_V2, ROUND_ROBIN_V3 ->
+              new StakeWeightedRoundRobin(epoch, committee);
         };
   }
 

@@ -33,7 +33,7 @@ public interface ProposerSchedule {
   static ProposerSchedule of(Genesis genesis) {
     return switch (genesis.leaders()) {
       case ROUND_ROBIN, ROUND_ROBIN_V2, ROUND_ROBIN_V3 ->
-          new RoundRobin(Epoch.FIRST, genesis.committee());
+          new StakeWeightedRoundRobin(Epoch.FIRST, genesis.committee());
     };
   }
 }

@@ -8,8 +8,8 @@ import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.program.internal.file.Directories;
 import io.hotshot4j.program.internal.text.Urls;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -96,9 +96,9 @@ public final class KnownNetwork {
       return AdaptorClients.connect(genesis, nodes, seats);
     } catch (ClientException e) {
       throw AdaptorClients.isOutage(e)
-          ? new OutageException(Problems.text(e))
+          ? new OutageException(FailureText.text(e))
           : new IllegalArgumentException(
-              Problems.text(e) + "; check --sequencer-url and --genesis", e);
+              FailureText.text(e) + "; check --sequencer-url and --genesis", e);
     }
   }
 
@@ -113,7 +113,7 @@ public final class KnownNetwork {
 
   private static Hash read(Path file) {
     try {
-      return Hash.parse(UserText.read(file, MAX_ANSWER).strip());
+      return Hash.parse(TextFileDecoder.read(file, MAX_ANSWER).strip());
     } catch (IOException | IllegalArgumentException e) {
       throw new IllegalArgumentException(
           file + " does not contain a genesis hash: " + e.getMessage(), e);

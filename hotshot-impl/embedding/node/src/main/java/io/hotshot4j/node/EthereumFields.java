@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.ethereum.internal.types.EthereumCommittee;
 import io.hotshot4j.ethereum.internal.types.MemberAddress;
-import io.hotshot4j.node.internal.MemberKeys;
+import io.hotshot4j.node.internal.MemberKeyParser;
 import io.hotshot4j.node.internal.NodeSetting;
 import io.hotshot4j.storage.GenesisFile.Extension;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ public class EthereumFields implements Extension {
 
   @Override
   public PublicKey key(String hex) {
-    return scheme.map(it -> MemberKeys.parse(hex, it)).orElseGet(() -> PublicKey.parse(hex));
+    return scheme.map(it -> MemberKeyParser.parse(hex, it)).orElseGet(() -> PublicKey.parse(hex));
   }
 
   @Override

@@ -5,10 +5,10 @@ import io.hotshot4j.api.storage.RecoveredState;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.node.internal.Ownership;
-import io.hotshot4j.node.internal.Platform;
+import io.hotshot4j.node.internal.PlatformServices;
+import io.hotshot4j.node.internal.StorageOwnershipCheck;
 import io.hotshot4j.runtime.StoredRecords;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -17,15 +17,17 @@ import java.util.Optional;
  * written with this node's genesis and key.
  */
 final class HomeStorage extends ForwardingStorage {
-  private static final NodeLog LOG = new NodeLog(HomeStorage.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(HomeStorage.class);
 
-  private final Ownership ownership;
+  private final StorageOwnershipCheck ownership;
   private final Genesis genesis;
   private final PublicKey key;
 
-  HomeStorage(Platform platform, NodeHome home, Genesis genesis, PublicKey key) throws IOException {
+  HomeStorage(PlatformServices platform, NodeHome home, Genesis genesis, PublicKey key)
+      throws IOException {
     super(platform.openStorage(home.consensus()));
-    this.ownership = new Ownership(home.consensus(), home.keyFile(), home.genesisFile());
+    this.ownership =
+        new StorageOwnershipCheck(home.consensus(), home.keyFile(), home.genesisFile());
     this.genesis = genesis;
     this.key = key;
   }

@@ -12,16 +12,16 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.crypto.Secp256k1;
-import io.hotshot4j.node.internal.MemberKeys;
-import io.hotshot4j.node.internal.Platform;
+import io.hotshot4j.node.internal.MemberKeyParser;
+import io.hotshot4j.node.internal.PlatformServices;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.support.internal.lifecycle.Resources;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.Mutex;
 import io.hotshot4j.support.internal.time.Scheduler;
-import io.hotshot4j.support.internal.warmup.NodeLog;
-import io.hotshot4j.support.internal.warmup.Workload;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
+import io.hotshot4j.support.internal.warmup.WarmUpWorkload;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,12 +44,12 @@ import org.jspecify.annotations.Nullable;
  * transport, application and engine. Thread-safe.
  */
 public final class Node implements AutoCloseable {
-  private static final NodeLog LOG = new NodeLog(Node.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(Node.class);
 
-  private final Run.Plan plan;
+  private final NodeRunLifecycle.Plan plan;
   private final Resources open;
   private final Events events = new Events();
-  private final Optional<DiskWatch> disk;
+  private final Optional<DiskSpaceMonitor> disk;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   /** Held while the node leaves the network or returns to it. */
@@ -68,11 +68,12 @@ public final class Node implements AutoCloseable {
   private volatile Optional<String> absence = Optional.of("the node is starting");
 
   // Guarded by this.
-  private @Nullable Run run;
+  private @Nullable NodeRunLifecycle run;
   private boolean isAway;
   private boolean closed;
 
-  private Node(Run.Plan plan, Optional<Genesis> genesis, Optional<Disk> space, Resources open) {
+  private Node(
+      NodeRunLifecycle.Plan plan, Optional<Genesis> genesis, Optional<Disk> space, Resources open) {
     this.plan = plan;
     this.genesis = genesis;
     this.open = open;
@@ -81,7 +82,8 @@ public final class Node implements AutoCloseable {
     this.disk =
         plan.home()
             .filter(any -> plan.platform().watchesDisk())
-            .flatMap(home -> space.map(it -> open.add(new DiskWatch(home.path(), it, events))));
+            .flatMap(
+                home -> space.map(it -> open.add(new DiskSpaceMonitor(home.path(), it, events))));
   }
 
   /** Returns a builder for a node that locks this home, unless the caller has locked it already. */
@@ -100,7 +102,7 @@ public final class Node implements AutoCloseable {
    * @throws IllegalStateException if a start in the background has not started an engine yet
    */
   public HotShotNode engine() {
-    return Run.present(engine, "the engine has not started yet");
+    return NodeRunLifecycle.present(engine, "the engine has not started yet");
   }
 
   /** Returns the engine's readiness, or the reason why no engine runs. */
@@ -129,17 +131,17 @@ public final class Node implements AutoCloseable {
     ended.complete(null);
   }
 
-  private synchronized Optional<Run> newRun(boolean wasDisplaced) {
+  private synchronized Optional<NodeRunLifecycle> newRun(boolean wasDisplaced) {
     if (closed || ended.isDone()) {
       return Optional.empty();
     }
-    run = new Run(plan, genesis, wasDisplaced, events);
+    run = new NodeRunLifecycle(plan, genesis, wasDisplaced, events);
     isAway = false;
     return Optional.of(run);
   }
 
   private void closeRun(String why) {
-    Run last;
+    NodeRunLifecycle last;
     synchronized (this) {
       last = run;
       isAway = true;
@@ -150,7 +152,7 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  private void start(Run next) {
+  private void start(NodeRunLifecycle next) {
     Transport transport = next.connect();
     storageUse.run(
         () -> {
@@ -160,13 +162,13 @@ public final class Node implements AutoCloseable {
         });
   }
 
-  private void startInBackground(Run next) {
+  private void startInBackground(NodeRunLifecycle next) {
     CompletableFuture.runAsync(() -> start(next), task -> plan.time().start("hotshot-start", task))
         .whenComplete((nothing, failure) -> next.fail(failure));
   }
 
   /** Reacts to the runs and to the disk watch. */
-  private final class Events implements Run.Outcome, DiskWatch.Watched {
+  private final class Events implements NodeRunLifecycle.Outcome, DiskSpaceMonitor.Watched {
     /**
      * Reports the start step as the reason why no engine runs. Only during the first start: later,
      * the reason for leaving the network is more informative.
@@ -181,7 +183,7 @@ public final class Node implements AutoCloseable {
     }
 
     @Override
-    public void started(Run started, HotShotNode running) {
+    public void started(NodeRunLifecycle started, HotShotNode running) {
       synchronized (Node.this) {
         genesis = Optional.of(started.genesis());
         engine = running;
@@ -198,7 +200,7 @@ public final class Node implements AutoCloseable {
     public void failed(Throwable cause) {
       if (endWith(cause)) {
         // Close on a new thread, because closing may wait for the caller's thread.
-        String why = "the node has failed: " + Problems.describe(cause);
+        String why = "the node has failed: " + FailureText.describe(cause);
         plan.time().start("hotshot-leave", () -> closeRun(why));
       }
     }
@@ -213,7 +215,7 @@ public final class Node implements AutoCloseable {
      * the CDN server admits it. Two processes with one key would sign conflicting votes.
      */
     @Override
-    public void displaced(Run displaced, String reason) {
+    public void displaced(NodeRunLifecycle displaced, String reason) {
       replace(
           displaced,
           reason,
@@ -229,7 +231,7 @@ public final class Node implements AutoCloseable {
     }
 
     @Override
-    public void restart(Run ending, String reason) {
+    public void restart(NodeRunLifecycle ending, String reason) {
       replace(
           ending,
           reason,
@@ -241,7 +243,8 @@ public final class Node implements AutoCloseable {
                       reason));
     }
 
-    private void replace(Run ending, String reason, boolean wasDisplaced, Runnable log) {
+    private void replace(
+        NodeRunLifecycle ending, String reason, boolean wasDisplaced, Runnable log) {
       Mutex.Section<RuntimeException> change =
           () -> {
             if (!ending.isClosed()) {
@@ -290,7 +293,7 @@ public final class Node implements AutoCloseable {
   /** Configures and starts one node. Not thread-safe. */
   public static final class Builder {
     private final List<NodeExtension> extensions = new ArrayList<>();
-    private final Resources open = Run.resources();
+    private final Resources open = NodeRunLifecycle.resources();
     private Optional<NodeHome> home = Optional.empty();
     private Optional<Genesis> genesis = Optional.empty();
     private Optional<Path> genesisFile = Optional.empty();
@@ -452,17 +455,17 @@ public final class Node implements AutoCloseable {
           extensions.get(i).prepare(this); // prepare may add extensions to the list.
         }
         if (warmsUp) {
-          extensions.add(0, new WarmUpExtension(findAll(Workload.class)));
+          extensions.add(0, new WarmUpExtension(findAll(WarmUpWorkload.class)));
         }
         Node node = create(home.map(it -> it.isLocked() ? it : open.add(it.lock())));
         undo = node::close;
-        Run first = node.newRun(false).orElseThrow();
+        NodeRunLifecycle first = node.newRun(false).orElseThrow();
         if (inBackground) {
           node.startInBackground(first);
         } else {
           node.start(first);
         }
-        node.disk.ifPresent(DiskWatch::begin);
+        node.disk.ifPresent(DiskSpaceMonitor::begin);
         return node;
       } catch (RuntimeException | Error e) {
         // Failure policy: the caller gets the failure, and nothing stays open.
@@ -505,7 +508,7 @@ public final class Node implements AutoCloseable {
     private Node create(Optional<NodeHome> locked) {
       Verifier scheme = crypto.map(CryptoSuite::verifier).orElseGet(Ed25519::verifier);
       if (genesisFile.isPresent()
-          && genesis.flatMap(it -> MemberKeys.problem(it, scheme)).isPresent()) {
+          && genesis.flatMap(it -> MemberKeyParser.problem(it, scheme)).isPresent()) {
         genesis = genesisFile.map(file -> NodeHome.readGenesis(file, new EthereumFields(scheme)));
       }
       Optional<Genesis> stored = locked.flatMap(NodeHome::genesis);
@@ -528,7 +531,9 @@ public final class Node implements AutoCloseable {
       if (!hadKey && crypto.isEmpty() && key.isEmpty()) {
         // Check the genesis's key scheme before creating a key: a start never deletes a key, so an
         // unusable one would stay.
-        stored.or(() -> genesis).ifPresent(network -> Run.requireScheme(network, scheme));
+        stored
+            .or(() -> genesis)
+            .ifPresent(network -> NodeRunLifecycle.requireScheme(network, scheme));
       }
       Optional<KeyPair> own = crypto.isPresent() ? key : key.or(() -> locked.map(NodeHome::key));
       if (!hadKey && !own.equals(key) && options.startMode() == StartMode.EXISTING) {
@@ -539,9 +544,10 @@ public final class Node implements AutoCloseable {
                 own.orElseThrow().publicKey(),
                 locked.orElseThrow().keyFile());
       }
-      Platform platform = findAll(Platform.class).stream().findFirst().orElse(Platform.SYSTEM);
-      Run.Plan plan =
-          new Run.Plan(
+      PlatformServices platform =
+          findAll(PlatformServices.class).stream().findFirst().orElse(PlatformServices.SYSTEM);
+      NodeRunLifecycle.Plan plan =
+          new NodeRunLifecycle.Plan(
               locked,
               own,
               crypto.orElseGet(() -> platform.suite(own.orElseThrow())),

@@ -6,7 +6,7 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.l1.L1Follower;
-import io.hotshot4j.node.internal.ProviderWait;
+import io.hotshot4j.node.internal.L1StartupTimeBudget;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,7 +42,9 @@ public interface NodeExtension {
       @Override
       public void attach(NodeRun run, HotShotNode engine) {
         try {
-          Duration wait = ProviderWait.limit(run.find(ProviderWait.class), Duration.ofSeconds(10));
+          Duration wait =
+              L1StartupTimeBudget.limit(
+                  run.find(L1StartupTimeBudget.class), Duration.ofSeconds(10));
           run.own(follower.start(engine, run.crypto(), wait));
         } catch (IllegalStateException e) {
           throw new NodeException(String.valueOf(e.getMessage()), e);

@@ -11,15 +11,15 @@ import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.node.internal.NodeSetting;
-import io.hotshot4j.node.internal.Ownership;
+import io.hotshot4j.node.internal.StorageOwnershipCheck;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.storage.StorageView;
-import io.hotshot4j.support.internal.chain.HomeNames;
+import io.hotshot4j.support.internal.chain.HomeFileNames;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.file.Mounts;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.file.UnmountedDiskDetector;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -117,7 +117,7 @@ public final class NodeHome implements AutoCloseable {
   private void create() throws IOException {
     requireNoObstacle();
     if (PARTS.stream().map(directory::resolve).noneMatch(Files::exists)) {
-      Mounts.SYSTEM.requireMounted(directory);
+      UnmountedDiskDetector.SYSTEM.requireMounted(directory);
     }
     DurableFiles.createDirectories(directory);
   }
@@ -158,7 +158,7 @@ public final class NodeHome implements AutoCloseable {
       return DirectoryLock.isHeld(place, lock);
     } catch (IOException e) {
       throw new NodeException(
-          "cannot read " + place.resolve(lock) + ": " + Problems.describe(e), e);
+          "cannot read " + place.resolve(lock) + ": " + FailureText.describe(e), e);
     }
   }
 
@@ -187,7 +187,8 @@ public final class NodeHome implements AutoCloseable {
    */
   private void requireNoObstacle() {
     for (String part : PARTS) {
-      Optional<String> obstacle = Mounts.obstacle(directory.toAbsolutePath().resolve(part));
+      Optional<String> obstacle =
+          UnmountedDiskDetector.obstacle(directory.toAbsolutePath().resolve(part));
       if (obstacle.isPresent()) {
         throw new NodeException(
             "cannot use the data directory " + directory + ": " + obstacle.get());
@@ -227,7 +228,7 @@ public final class NodeHome implements AutoCloseable {
   public Optional<String> unfinishedImport() {
     try {
       String mark = Files.readString(importMark()).strip();
-      if (mark.equals(HomeNames.RESTORE_MARK)) {
+      if (mark.equals(HomeFileNames.RESTORE_MARK)) {
         return Optional.of(
             "a restore into %s has not finished: move away everything but key.pem and genesis.json, and restore again"
                 .formatted(directory));
@@ -240,7 +241,7 @@ public final class NodeHome implements AutoCloseable {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
-      return Optional.of("cannot read " + importMark() + ": " + Problems.describe(e));
+      return Optional.of("cannot read " + importMark() + ": " + FailureText.describe(e));
     }
   }
 
@@ -277,7 +278,8 @@ public final class NodeHome implements AutoCloseable {
     } catch (IOException e) {
       boolean isRead = e instanceof KeyFileException && Files.exists(keyFile());
       throw isRead
-          ? new NodeException(e.getMessage() + ". If it is damaged, " + Ownership.KEY_REMEDY, e)
+          ? new NodeException(
+              e.getMessage() + ". If it is damaged, " + StorageOwnershipCheck.KEY_REMEDY, e)
           : unusable(e);
     }
   }
@@ -308,7 +310,7 @@ public final class NodeHome implements AutoCloseable {
       return hasGenesis() ? Optional.of(readGenesis(genesisFile())) : Optional.empty();
     } catch (NodeException e) {
       throw new NodeException(
-          e.getMessage() + ". If it is damaged, " + Ownership.GENESIS_REMEDY, e);
+          e.getMessage() + ". If it is damaged, " + StorageOwnershipCheck.GENESIS_REMEDY, e);
     }
   }
 
@@ -354,7 +356,7 @@ public final class NodeHome implements AutoCloseable {
 
   private NodeException unusable(IOException cause) {
     return new NodeException(
-        "cannot use the data directory " + directory + ": " + Problems.describe(cause), cause);
+        "cannot use the data directory " + directory + ": " + FailureText.describe(cause), cause);
   }
 
   /** Releases the lock, if this copy holds it. */

@@ -4,12 +4,12 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.support.internal.file.FileTrees;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.time.Scheduler;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.support.internal.warmup.WarmUpThreads;
-import io.hotshot4j.support.internal.warmup.Workload;
+import io.hotshot4j.support.internal.warmup.WarmUpWorkload;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ public final class WarmUp implements AutoCloseable {
    */
   static final String DIRECTORY = ".warm-up";
 
-  private static final NodeLog LOG = new NodeLog(WarmUp.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(WarmUp.class);
   private static final Duration CLOSE_WAIT = Duration.ofSeconds(15);
   private static final long HEAP_TO_START = 128L << 20;
   private static final long HEAP_TO_CONTINUE = 32L << 20;
@@ -50,14 +50,14 @@ public final class WarmUp implements AutoCloseable {
   private final Class<?> transport;
   private final Path home;
 
-  private final Workload workload;
+  private final WarmUpWorkload workload;
   private final Thread thread = DaemonThreads.named("hotshot-warm-up").newThread(this::run);
   private volatile boolean isClosed;
 
   /** False while members start or close, which must not be left half done. Guarded by this. */
   private boolean isInterruptible = true;
 
-  private WarmUp(HotShotNode node, Class<?> transport, Path home, Workload workload) {
+  private WarmUp(HotShotNode node, Class<?> transport, Path home, WarmUpWorkload workload) {
     this.node = Objects.requireNonNull(node, "node");
     this.transport = transport;
     this.home = Objects.requireNonNull(home, "directory");
@@ -74,10 +74,10 @@ public final class WarmUp implements AutoCloseable {
    *     {@code .warm-up} in it, and deletes that before and afterwards
    */
   public static WarmUp start(HotShotNode node, Transport transport, Path directory) {
-    return start(node, transport.getClass(), directory, new EngineWorkload());
+    return start(node, transport.getClass(), directory, new EngineWarmUpWorkload());
   }
 
-  static WarmUp start(HotShotNode node, Class<?> transport, Path home, Workload workload) {
+  static WarmUp start(HotShotNode node, Class<?> transport, Path home, WarmUpWorkload workload) {
     WarmUp warmUp = new WarmUp(node, transport, home, workload);
     warmUp.thread.start();
     node.termination().thenRun(warmUp::interrupt);
@@ -103,7 +103,8 @@ public final class WarmUp implements AutoCloseable {
       if (!isClosed) {
         LOG.get()
             .info(
-                "the warm-up has stopped, so latency falls more slowly: {}", Problems.describe(e));
+                "the warm-up has stopped, so latency falls more slowly: {}",
+                FailureText.describe(e));
       }
     } finally {
       removeFiles(home);
@@ -113,8 +114,8 @@ public final class WarmUp implements AutoCloseable {
   private int runMembers(WarmUpPacer pacer) throws Exception {
     setInterruptible(false);
     try (var network =
-        new ThrowawayNetwork(home.resolve(DIRECTORY), node.epochs().latest(), transport)) {
-      Workload.Client client = workload.start(network);
+        new WarmUpNetwork(home.resolve(DIRECTORY), node.epochs().latest(), transport)) {
+      WarmUpWorkload.Client client = workload.start(network);
       setInterruptible(true);
       try {
         return pacer.run(client);
@@ -158,7 +159,7 @@ public final class WarmUp implements AutoCloseable {
     try {
       FileTrees.delete(home.resolve(DIRECTORY));
     } catch (IOException e) {
-      LOG.get().info("cannot delete the files of the warm-up: {}", Problems.describe(e));
+      LOG.get().info("cannot delete the files of the warm-up: {}", FailureText.describe(e));
     }
   }
 

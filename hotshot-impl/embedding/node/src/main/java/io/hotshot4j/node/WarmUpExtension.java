@@ -1,7 +1,7 @@
 package io.hotshot4j.node;
 
 import io.hotshot4j.api.HotShotNode;
-import io.hotshot4j.support.internal.warmup.Workload;
+import io.hotshot4j.support.internal.warmup.WarmUpWorkload;
 import io.hotshot4j.transport.Transport;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.Optional;
  * transport.
  */
 final class WarmUpExtension implements NodeExtension {
-  private final Workload workload;
+  private final WarmUpWorkload workload;
   private Class<?> transport = Transport.class;
   private volatile Optional<WarmUp> started = Optional.empty();
 
@@ -20,8 +20,8 @@ final class WarmUpExtension implements NodeExtension {
    * Uses the last of the extensions' workloads, which belongs to the highest layer, or the engine's
    * workload if there is none.
    */
-  WarmUpExtension(List<Workload> offered) {
-    workload = offered.isEmpty() ? new EngineWorkload() : offered.get(offered.size() - 1);
+  WarmUpExtension(List<WarmUpWorkload> offered) {
+    workload = offered.isEmpty() ? new EngineWarmUpWorkload() : offered.get(offered.size() - 1);
   }
 
   @Override

@@ -2,7 +2,7 @@ package io.hotshot4j.node;
 
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.support.internal.time.Scheduler;
-import io.hotshot4j.support.internal.warmup.Workload;
+import io.hotshot4j.support.internal.warmup.WarmUpWorkload;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -57,7 +57,7 @@ final class WarmUpPacer {
   }
 
   /** Submits transactions for at most half of the time, and returns their number. */
-  int run(Workload.Client client) throws Exception {
+  int run(WarmUpWorkload.Client client) throws Exception {
     long work = 0;
     int count = 0;
     while (count < TRANSACTIONS && work < MAX_WORK.toNanos() && awaitIdle()) {

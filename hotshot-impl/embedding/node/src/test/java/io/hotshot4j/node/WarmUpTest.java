@@ -11,9 +11,9 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.support.internal.warmup.WarmUpThreads;
-import io.hotshot4j.support.internal.warmup.Workload;
+import io.hotshot4j.support.internal.warmup.WarmUpWorkload;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.cdn.CdnClient;
 import io.hotshot4j.transport.memory.MemoryNetwork;
@@ -45,17 +45,17 @@ class WarmUpTest {
     genesis = Genesis.of(Committee.ofEqualStake(List.of(home.publicKey())));
   }
 
-  private interface Extension extends Workload, NodeExtension {}
+  private interface Extension extends WarmUpWorkload, NodeExtension {}
 
   private Node.Builder builder() {
     return Node.builder(home)
         .genesis(genesis)
-        .application(run -> new EngineWorkload())
+        .application(run -> new EngineWarmUpWorkload())
         .transport(run -> MemoryNetwork.create().endpoint(run.id()));
   }
 
-  private Workload.Client counting(Workload.Network network) {
-    Workload.Client client = new EngineWorkload().start(network);
+  private WarmUpWorkload.Client counting(WarmUpWorkload.Network network) {
+    WarmUpWorkload.Client client = new EngineWarmUpWorkload().start(network);
     return number -> {
       client.submit(number);
       decided.countDown();
@@ -110,7 +110,7 @@ class WarmUpTest {
     try (Node node = builder().warmUp().with(failing).start()) {
       closer.get().join();
       assertFalse(Files.exists(files));
-      Workload.await(node.engine().submitForReceipt(Transaction.ofUtf8("after")));
+      WarmUpWorkload.await(node.engine().submitForReceipt(Transaction.ofUtf8("after")));
     }
   }
 
@@ -132,7 +132,7 @@ class WarmUpTest {
   }
 
   private static boolean logsOn(String thread) {
-    NodeLog log = new NodeLog(Node.class);
+    WarmUpAwareLog log = new WarmUpAwareLog(Node.class);
     return CompletableFuture.supplyAsync(
             () -> log.get().isErrorEnabled(), task -> DaemonThreads.start(thread, task))
         .join();

@@ -2,14 +2,14 @@ package io.hotshot4j.state;
 
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 
 /**
  * Closes a backend on another thread and waits at most 5 s, because closing may wait for a callback
  * that never returns.
  */
 record BackendCloser(StateBackend backend) implements AutoCloseable {
-  private static final NodeLog LOG = new NodeLog(BackendCloser.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(BackendCloser.class);
   private static final long CLOSE_NANOS = 5_000_000_000L;
 
   @Override

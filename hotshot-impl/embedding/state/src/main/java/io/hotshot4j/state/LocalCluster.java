@@ -16,7 +16,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.node.members.Members;
-import io.hotshot4j.state.internal.app.LocalInbox;
+import io.hotshot4j.state.internal.app.SimulatedL1Inbox;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.receipt.MessageReceipt;
 import io.hotshot4j.state.receipt.ReceiptHandler;
@@ -63,7 +63,7 @@ public final class LocalCluster<R> implements AutoCloseable {
 
   private final boolean hasMembers;
   private final Genesis genesis;
-  private final LocalInbox inbox;
+  private final SimulatedL1Inbox inbox;
   private final List<Stored> stored;
   private final MemoryNetwork network = MemoryNetwork.create();
   private final List<ReplicatedState<R>> nodes = new CopyOnWriteArrayList<>();
@@ -74,7 +74,7 @@ public final class LocalCluster<R> implements AutoCloseable {
     genesis =
         StateRules.third(
             Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys))), machineVersion);
-    inbox = new LocalInbox(genesis, keys.stream().map(Ed25519::signer).toList());
+    inbox = new SimulatedL1Inbox(genesis, keys.stream().map(Ed25519::signer).toList());
     stored =
         keys.stream()
             .map(key -> new Stored(key, MemoryStorage.create(RETAINED_BYTES), Backend.memory()))

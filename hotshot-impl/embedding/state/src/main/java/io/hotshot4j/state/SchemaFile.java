@@ -9,7 +9,7 @@ import io.hotshot4j.state.typed.Table;
 import io.hotshot4j.state.typed.TypedMachine;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +72,7 @@ final class SchemaFile {
     } catch (IOException e) {
       throw new HotShotException(
           "Cannot update %s: %s. If the file is damaged, delete it"
-              .formatted(file, Problems.describe(e)),
+              .formatted(file, FailureText.describe(e)),
           e);
     }
   }

@@ -16,10 +16,10 @@ import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.runtime.NodeBuilder;
+import io.hotshot4j.state.internal.backend.BackendOutageRetrier;
 import io.hotshot4j.state.internal.backend.JdbcBackend;
-import io.hotshot4j.state.internal.backend.Outage;
 import io.hotshot4j.state.internal.receipt.Subscriptions;
-import io.hotshot4j.state.internal.store.Retention;
+import io.hotshot4j.state.internal.store.VersionRetention;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.typed.Codec;
@@ -61,16 +61,16 @@ public final class StateBuilder<R> {
   private final StateMachine<R> machine;
   private final StateBackend backend;
   private final Node.Builder node = Node.builder();
-  private final Outage outage = new Outage();
+  private final BackendOutageRetrier outage = new BackendOutageRetrier();
   private final Subscriptions subscriptions = new Subscriptions();
-  private final StateRuns<R> runs = new StateRuns<>(outage, subscriptions);
+  private final StateRunFactory<R> runs = new StateRunFactory<>(outage, subscriptions);
 
   /** The configured storage, until the engine takes it over. */
   private final AtomicReference<@Nullable ConsensusStorage> storage = new AtomicReference<>();
 
   private Duration lifetime = Duration.ofSeconds(30);
   private long cacheBytes = MIN_CACHE_BYTES;
-  private Retention history = Retention.NONE;
+  private VersionRetention history = VersionRetention.NONE;
   private long receiptBytes;
   private List<Table<?, ?>> tables = List.of();
   private StartMode startMode = StartMode.JOINING;
@@ -163,7 +163,7 @@ public final class StateBuilder<R> {
               run,
               machine,
               backend,
-              new StateRuns.Settings(
+              new StateRunFactory.Settings(
                   cacheBytes, lifetime, history, receiptBytes, startMode, tables));
           return factory.apply(run);
         });
@@ -264,7 +264,7 @@ public final class StateBuilder<R> {
    * own. It needs a home.
    */
   public StateBuilder<R> warmUp() {
-    node.warmUp().with(new StateWorkload());
+    node.warmUp().with(new StateWarmUpWorkload());
     return this;
   }
 
@@ -322,7 +322,7 @@ public final class StateBuilder<R> {
    * @throws IllegalArgumentException if a limit is negative
    */
   public StateBuilder<R> history(long heights, long bytes) {
-    history = new Retention(heights, bytes);
+    history = new VersionRetention(heights, bytes);
     return this;
   }
 
@@ -337,6 +337,6 @@ public final class StateBuilder<R> {
    *     backend, storage and transport are closed, and no thread remains
    */
   public ReplicatedState<R> start() {
-    return new StateNode<>(node.start(), runs, outage, subscriptions, receiptBytes > 0);
+    return new DelegatingStateNode<>(node.start(), runs, outage, subscriptions, receiptBytes > 0);
   }
 }

@@ -25,10 +25,10 @@ import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.light.StateProof;
 import io.hotshot4j.state.internal.app.Driver;
-import io.hotshot4j.state.internal.app.LocalInbox;
 import io.hotshot4j.state.internal.app.Script;
+import io.hotshot4j.state.internal.app.SimulatedL1Inbox;
 import io.hotshot4j.state.internal.bridge.BridgeReads;
-import io.hotshot4j.state.internal.front.Reads;
+import io.hotshot4j.state.internal.front.ConsistentReads;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.receipt.MessageReceipt;
 import io.hotshot4j.transport.memory.MemoryNetwork;
@@ -53,7 +53,8 @@ class BridgeAccessTest {
   private static final Genesis GENESIS =
       StateRules.second(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(List.of(KEY)))));
 
-  private final LocalInbox inbox = new LocalInbox(GENESIS, List.of(Ed25519.signer(KEY)));
+  private final SimulatedL1Inbox inbox =
+      new SimulatedL1Inbox(GENESIS, List.of(Ed25519.signer(KEY)));
 
   @TempDir private Path directory = Path.of(".");
 
@@ -114,15 +115,15 @@ class BridgeAccessTest {
         load = load.thenCompose(any -> node.execute(Transaction.ofUtf8("pay 1 1")));
       }
       do {
-        check(new BridgeReads((Reads.Source) node));
+        check(new BridgeReads((ConsistentReads.Source) node));
       } while (!load.isDone());
       load.join();
-      var old = new BridgeReads((Reads.Source) node).proveAt(first);
+      var old = new BridgeReads((ConsistentReads.Source) node).proveAt(first);
       Driver.mentions(assertThrows(RuntimeException.class, old::join), "is not retained");
     }
     try (var node = builder(backend).start()) {
       node.execute(Transaction.ofUtf8("pay 1 1")).join();
-      assertEquals(12, check(new BridgeReads((Reads.Source) node)));
+      assertEquals(12, check(new BridgeReads((ConsistentReads.Source) node)));
       BlockingQueue<MessageReceipt> messages = new LinkedBlockingQueue<>();
       node.subscribe(BlockHeight.GENESIS, block -> messages.addAll(block.l1Messages()));
       assertEquals(3, messages.take().refund().orElseThrow().gwei());

@@ -13,8 +13,8 @@ import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.node.members.Members;
-import io.hotshot4j.state.internal.app.LocalInbox;
 import io.hotshot4j.state.internal.app.Script;
+import io.hotshot4j.state.internal.app.SimulatedL1Inbox;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.receipt.BlockReceipt;
 import io.hotshot4j.state.receipt.CallReceipt;
@@ -39,7 +39,8 @@ class L1BackendsTest {
   private static final Genesis GENESIS =
       StateRules.second(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(List.of(KEY)))));
 
-  private final LocalInbox inbox = new LocalInbox(GENESIS, List.of(Ed25519.signer(KEY)));
+  private final SimulatedL1Inbox inbox =
+      new SimulatedL1Inbox(GENESIS, List.of(Ed25519.signer(KEY)));
 
   @TempDir private Path directory = Path.of(".");
 

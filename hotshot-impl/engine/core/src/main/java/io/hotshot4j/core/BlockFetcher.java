@@ -25,15 +25,15 @@ final class BlockFetcher {
   private static final long FIRST_RETRY_NANOS = 500_000_000L;
   private static final long LONGEST_RETRY_NANOS = 4_000_000_000L;
 
-  private final Map<Hash, Want> wants = new LinkedHashMap<>();
+  private final Map<Hash, MissingItem> wants = new LinkedHashMap<>();
 
   /** The items that were evicted after being requested. Their responses are still accepted. */
-  private final Map<Hash, Want> resting = new LinkedHashMap<>();
+  private final Map<Hash, MissingItem> resting = new LinkedHashMap<>();
 
   /** A request that is due. */
   record Request(PeerId peer, Message message) {}
 
-  private static final class Want {
+  private static final class MissingItem {
     final View view;
     final Message request;
     final List<PeerId> candidates;
@@ -48,7 +48,7 @@ final class BlockFetcher {
     long hurriedNanos;
     int fanOut;
 
-    Want(View view, Message request, List<PeerId> candidates, long dueNanos) {
+    MissingItem(View view, Message request, List<PeerId> candidates, long dueNanos) {
       this.view = view;
       this.request = request;
       this.candidates = candidates;
@@ -97,7 +97,7 @@ final class BlockFetcher {
 
   /** Schedules a request for a block's data, to these peers in turn, not before a given time. */
   void want(Hash leaf, View view, Message request, List<PeerId> candidates, long dueNanos) {
-    Want known = wants.get(leaf);
+    MissingItem known = wants.get(leaf);
     if (known != null) {
       known.reorder(candidates);
       if (known.attempts == 0) {
@@ -111,14 +111,15 @@ final class BlockFetcher {
     if (wants.size() >= Limits.OUTSTANDING_FETCHES && !makeRoom(view)) {
       return;
     }
-    Want rested = resting.remove(leaf);
+    MissingItem rested = resting.remove(leaf);
     boolean goesOn = rested != null && rested.request.equals(request);
-    wants.put(leaf, goesOn ? rested : new Want(view, request, candidates, dueNanos));
+    wants.put(leaf, goesOn ? rested : new MissingItem(view, request, candidates, dueNanos));
   }
 
   private boolean makeRoom(View view) {
-    Map.Entry<Hash, Want> latest =
-        Collections.max(wants.entrySet(), Comparator.comparing(want -> want.getValue().view));
+    Map.Entry<Hash, MissingItem> latest =
+        Collections.max(
+            wants.entrySet(), Comparator.comparing(missingItem -> missingItem.getValue().view));
     if (!latest.getValue().view.isAfter(view)) {
       return false;
     }
@@ -129,11 +130,11 @@ final class BlockFetcher {
     return true;
   }
 
-  private void rest(Hash leaf, Want want) {
+  private void rest(Hash leaf, MissingItem missingItem) {
     if (resting.size() >= Limits.OUTSTANDING_FETCHES) {
       resting.remove(resting.keySet().iterator().next());
     }
-    resting.put(leaf, want);
+    resting.put(leaf, missingItem);
   }
 
   int size() {
@@ -152,8 +153,12 @@ final class BlockFetcher {
 
   /** Cancels the requests whose leaf and view satisfy the condition. */
   void forgetIf(BiPredicate<Hash, View> condition) {
-    wants.entrySet().removeIf(want -> condition.test(want.getKey(), want.getValue().view));
-    resting.entrySet().removeIf(want -> condition.test(want.getKey(), want.getValue().view));
+    wants
+        .entrySet()
+        .removeIf(missingItem -> condition.test(missingItem.getKey(), missingItem.getValue().view));
+    resting
+        .entrySet()
+        .removeIf(missingItem -> condition.test(missingItem.getKey(), missingItem.getValue().view));
   }
 
   /**
@@ -166,16 +171,16 @@ final class BlockFetcher {
   List<Request> due(long nowNanos, long minWaitNanos, Predicate<PeerId> isPresent) {
     List<Request> requests = new ArrayList<>();
     wants.forEach(
-        (leaf, want) -> {
-          if (want.dueNanos <= nowNanos) {
-            PeerId peer = want.next(isPresent);
-            requests.add(new Request(peer, want.request));
-            want.attempts++;
+        (leaf, missingItem) -> {
+          if (missingItem.dueNanos <= nowNanos) {
+            PeerId peer = missingItem.next(isPresent);
+            requests.add(new Request(peer, missingItem.request));
+            missingItem.attempts++;
             if (isPresent.test(peer)) {
-              want.dueNanos = nowNanos + Math.max(want.retryNanos, minWaitNanos);
-              want.retryNanos = Math.min(2 * want.retryNanos, LONGEST_RETRY_NANOS);
+              missingItem.dueNanos = nowNanos + Math.max(missingItem.retryNanos, minWaitNanos);
+              missingItem.retryNanos = Math.min(2 * missingItem.retryNanos, LONGEST_RETRY_NANOS);
             } else {
-              want.dueNanos = nowNanos + FIRST_RETRY_NANOS;
+              missingItem.dueNanos = nowNanos + FIRST_RETRY_NANOS;
             }
           }
         });
@@ -188,10 +193,10 @@ final class BlockFetcher {
    */
   List<Request> askLeader(long nowNanos, View stalled, PeerId leader) {
     List<Request> requests = new ArrayList<>();
-    for (Want want : wants.values()) {
-      boolean missing = stalled.isAfter(want.view) || want.isMissing(nowNanos);
-      if (missing && !want.hurriedIn.equals(stalled)) {
-        requests.add(want.hurried(leader, stalled, nowNanos));
+    for (MissingItem missingItem : wants.values()) {
+      boolean missing = stalled.isAfter(missingItem.view) || missingItem.isMissing(nowNanos);
+      if (missing && !missingItem.hurriedIn.equals(stalled)) {
+        requests.add(missingItem.hurried(leader, stalled, nowNanos));
       }
     }
     return requests;
@@ -205,18 +210,18 @@ final class BlockFetcher {
   List<Request> askMore(
       long nowNanos, long periodNanos, View stalled, Predicate<PeerId> isPresent) {
     List<Request> requests = new ArrayList<>();
-    for (Want want : wants.values()) {
-      if (!want.hurriedIn.equals(stalled) && want.isMissing(nowNanos)) {
-        want.fanOut = want.attempts == 0 ? 1 : 2;
-      } else if (want.hurriedIn.equals(stalled)
-          && want.hurriedNanos < periodNanos
-          && want.fanOut < want.candidates.size()) {
-        want.fanOut *= 2;
+    for (MissingItem missingItem : wants.values()) {
+      if (!missingItem.hurriedIn.equals(stalled) && missingItem.isMissing(nowNanos)) {
+        missingItem.fanOut = missingItem.attempts == 0 ? 1 : 2;
+      } else if (missingItem.hurriedIn.equals(stalled)
+          && missingItem.hurriedNanos < periodNanos
+          && missingItem.fanOut < missingItem.candidates.size()) {
+        missingItem.fanOut *= 2;
       } else {
         continue;
       }
-      for (int i = 0; i < Math.min(want.fanOut, want.candidates.size()); i++) {
-        requests.add(want.hurried(want.next(isPresent), stalled, nowNanos));
+      for (int i = 0; i < Math.min(missingItem.fanOut, missingItem.candidates.size()); i++) {
+        requests.add(missingItem.hurried(missingItem.next(isPresent), stalled, nowNanos));
       }
     }
     return requests;
@@ -224,6 +229,6 @@ final class BlockFetcher {
 
   /** When the next request is due. */
   OptionalLong nextNanos() {
-    return wants.values().stream().mapToLong(want -> want.dueNanos).min();
+    return wants.values().stream().mapToLong(missingItem -> missingItem.dueNanos).min();
   }
 }

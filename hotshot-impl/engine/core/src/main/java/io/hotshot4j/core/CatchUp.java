@@ -18,10 +18,11 @@ import java.util.stream.IntStream;
 
 /**
  * Catches up by fetching ranges of decided blocks until the members have no more. One member at a
- * time is the source of the blocks. Members take turns in the order of a {@link Rotation}; a turn
- * lasts one second, or longer if {@link AnswerTimes} finds the link slow. A member can end its own
- * turn early, but nothing that faulty members send extends a turn, ends another member's turn or
- * changes the order, so they waste only their own turns. {@link RangesAhead} makes the requests.
+ * time is the source of the blocks. Members take turns in the order of a {@link
+ * CatchUpPeerRotation}; a turn lasts one second, or longer if {@link ResponseTimeEstimator} finds
+ * the link slow. A member can end its own turn early, but nothing that faulty members send extends
+ * a turn, ends another member's turn or changes the order, so they waste only their own turns.
+ * {@link BlockRangePrefetcher} makes the requests.
  *
  * <p>A round lasts until every reachable member has had a turn. If its members report that they
  * have pruned the next blocks, the node needs a snapshot.
@@ -41,9 +42,9 @@ final class CatchUp {
   private static final long MIN_PROGRESS = 16;
 
   private final ReplicaState state;
-  private final Suppliers suppliers;
-  private final RangesAhead ahead;
-  private Rotation rotation;
+  private final BlockSuppliers suppliers;
+  private final BlockRangePrefetcher ahead;
+  private CatchUpPeerRotation rotation;
   private boolean underway;
   private OptionalLong fruitlessNanos = OptionalLong.empty();
 
@@ -79,10 +80,10 @@ final class CatchUp {
 
   private record Stranded(long height, long nanos) {}
 
-  CatchUp(ReplicaState state, Suppliers suppliers) {
+  CatchUp(ReplicaState state, BlockSuppliers suppliers) {
     this.state = state;
     this.suppliers = suppliers;
-    this.ahead = new RangesAhead(state, suppliers);
+    this.ahead = new BlockRangePrefetcher(state, suppliers);
     this.rotation = newRotation(state.committee, state.self.orElse(0));
   }
 
@@ -90,12 +91,12 @@ final class CatchUp {
    * Creates the order in which members are asked for blocks. An observer starts at a member that
    * depends on its key, so that observers spread their load.
    */
-  private Rotation newRotation(Committee committee, int self) {
+  private CatchUpPeerRotation newRotation(Committee committee, int self) {
     if (committee.indexOf(state.config.self()).isPresent()) {
-      return new Rotation(committee, Math.max(0, self));
+      return new CatchUpPeerRotation(committee, Math.max(0, self));
     }
     int first = Math.floorMod(state.config.self().encoded().hashCode(), committee.size());
-    var turns = new Rotation(committee, first);
+    var turns = new CatchUpPeerRotation(committee, first);
     turns.skipLargerThan(first);
     return turns;
   }
@@ -122,7 +123,7 @@ final class CatchUp {
    * second time would overload it.
    */
   boolean fillsLink() {
-    return underway && ahead.answerNanos() > RangesAhead.ANSWER_NANOS;
+    return underway && ahead.answerNanos() > BlockRangePrefetcher.ANSWER_NANOS;
   }
 
   /** Returns the size of the buffered ranges that arrived early. */
@@ -201,7 +202,7 @@ final class CatchUp {
       }
       return;
     }
-    Optional<RangesAhead.Request> answered =
+    Optional<BlockRangePrefetcher.Request> answered =
         ahead.onAnswer(from, response).filter(request -> request.from() <= next());
     if (useful) {
       progressed = true;

@@ -19,8 +19,8 @@ import java.util.function.BiConsumer;
  */
 final class Certifier {
   private final ReplicaState state;
-  private final Synchronizer synchronizer;
-  private final ViewSchedule schedule;
+  private final BlockSynchronizer synchronizer;
+  private final ViewTimeoutSchedule schedule;
   private final VoteRouting routing;
   private final MisbehaviourReporter misbehaviour;
   private final BiConsumer<View, EntryReason> enter;
@@ -29,8 +29,8 @@ final class Certifier {
 
   Certifier(
       ReplicaState state,
-      Synchronizer synchronizer,
-      ViewSchedule schedule,
+      BlockSynchronizer synchronizer,
+      ViewTimeoutSchedule schedule,
       VoteRouting routing,
       MisbehaviourReporter misbehaviour,
       BiConsumer<View, EntryReason> enter) {

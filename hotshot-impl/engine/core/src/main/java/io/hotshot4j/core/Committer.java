@@ -26,16 +26,16 @@ final class Committer {
       Comparator.comparing((CommitProof proof) -> proof.subject().height()).reversed();
 
   private final ReplicaState state;
-  private final Synchronizer synchronizer;
+  private final BlockSynchronizer synchronizer;
   private final CatchUp catchUp;
-  private final CommitVotes commitVotes;
+  private final CommitVoteHandler commitVotes;
   private final Certifier certifier;
 
   Committer(
       ReplicaState state,
-      Synchronizer synchronizer,
+      BlockSynchronizer synchronizer,
       CatchUp catchUp,
-      CommitVotes commitVotes,
+      CommitVoteHandler commitVotes,
       Certifier certifier) {
     this.commitVotes = commitVotes;
     this.certifier = certifier;

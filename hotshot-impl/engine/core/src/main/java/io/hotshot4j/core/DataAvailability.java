@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DataAvailability {
   private final ReplicaState state;
-  private final Synchronizer synchronizer;
+  private final BlockSynchronizer synchronizer;
   private final MisbehaviourReporter misbehaviour;
   private final DaVoteCollector votes;
 
@@ -31,7 +31,7 @@ final class DataAvailability {
   private final TreeMap<View, DaCertificate> certificates = new TreeMap<>();
 
   DataAvailability(
-      ReplicaState state, Synchronizer synchronizer, MisbehaviourReporter misbehaviour) {
+      ReplicaState state, BlockSynchronizer synchronizer, MisbehaviourReporter misbehaviour) {
     this.state = state;
     this.synchronizer = synchronizer;
     this.misbehaviour = misbehaviour;

@@ -21,18 +21,18 @@ final class Leader {
   }
 
   private final ReplicaState state;
-  private final Synchronizer synchronizer;
+  private final BlockSynchronizer synchronizer;
   private final ProposalTime time;
-  private final Pipeline pipeline;
+  private final ProposalPipeline pipeline;
   private Stage stage = Stage.DONE;
   private long delayedUntil;
   private QuorumCertificate justify;
 
-  Leader(ReplicaState state, Synchronizer synchronizer, ProposalTime time) {
+  Leader(ReplicaState state, BlockSynchronizer synchronizer, ProposalTime time) {
     this.state = state;
     this.synchronizer = synchronizer;
     this.time = time;
-    this.pipeline = new Pipeline(state);
+    this.pipeline = new ProposalPipeline(state);
     this.justify = state.record.highQc();
   }
 

@@ -2,7 +2,7 @@ package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.Pacing;
+import io.hotshot4j.core.internal.BlockPacing;
 import io.hotshot4j.core.pacemaker.ProposeTiming;
 import java.util.OptionalLong;
 
@@ -24,10 +24,10 @@ final class ProposalTime {
   private static final int DRIFT_DIVISOR = 20;
 
   private final ReplicaState state;
-  private final TimeoutRule rule;
+  private final AdaptiveTimeoutRule rule;
   private final ProposeTiming timing;
-  private final Pacing pacing;
-  private final BlockRate rate;
+  private final BlockPacing pacing;
+  private final BlockRateLimiter rate;
 
   /** The number of pending transactions that count towards the minimum that triggers a proposal. */
   private int pending;
@@ -40,12 +40,12 @@ final class ProposalTime {
   /** Whether the others may consider this member silent although it has seen no view fail. */
   private boolean mayLookSilent;
 
-  ProposalTime(ReplicaState state, TimeoutRule rule, Pacing pacing) {
+  ProposalTime(ReplicaState state, AdaptiveTimeoutRule rule, BlockPacing pacing) {
     this.state = state;
     this.rule = rule;
     this.timing = new ProposeTiming(state.config.timing());
     this.pacing = pacing;
-    this.rate = new BlockRate(pacing.spacing(), state.config.timing());
+    this.rate = new BlockRateLimiter(pacing.spacing(), state.config.timing());
     this.mayLookSilent = state.record.highQc().view().isAfter(View.GENESIS);
   }
 
@@ -111,12 +111,12 @@ final class ProposalTime {
   /** Applies the limit on the rate of blocks, unless the block would be large. */
   private long spaced(long due) {
     boolean isExempt =
-        pacing.spacing().isZero() || Pacing.isLarge(state.config.genesis(), pending, 0);
+        pacing.spacing().isZero() || BlockPacing.isLarge(state.config.genesis(), pending, 0);
     return isExempt ? due : Math.max(due, rate.nextNanos());
   }
 
   private boolean isLarge(Block block) {
-    return Pacing.isLarge(
+    return BlockPacing.isLarge(
         state.config.genesis(), block.header().transactionCount(), block.header().payloadLength());
   }
 

@@ -8,9 +8,9 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.TraceEvent.EntryReason;
+import io.hotshot4j.core.internal.BlockPacing;
 import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.internal.MessageEpoch;
-import io.hotshot4j.core.internal.Pacing;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.CommitVote;
@@ -35,9 +35,9 @@ import java.util.function.Predicate;
 
 /**
  * The HotShot protocol as a pure state machine: propose ({@link Leader}), vote ({@link Voter}),
- * certify and lock ({@link Certifier}), decide ({@link Committer}), time out ({@link Timeouts}).
- * {@code doc/spec/protocol.md} is the specification. A replica runs one epoch, and stops once it
- * has decided the block that ends it.
+ * certify and lock ({@link Certifier}), decide ({@link Committer}), time out ({@link
+ * TimeoutVoteHandler}). {@code doc/spec/protocol.md} is the specification. A replica runs one
+ * epoch, and stops once it has decided the block that ends it.
  *
  * <p>Not thread-safe.
  */
@@ -55,7 +55,7 @@ public final class Replica implements Input.Visitor {
 
   private record MembersNamed(Set<PeerId> peers) implements StepInput {}
 
-  private record EpochBegun(ViewSchedule previous) implements StepInput {}
+  private record EpochBegun(ViewTimeoutSchedule previous) implements StepInput {}
 
   private record HoldReleased() implements StepInput {}
 
@@ -67,26 +67,26 @@ public final class Replica implements Input.Visitor {
 
   private final ReplicaState state;
   private final CatchUp catchUp;
-  private final Synchronizer synchronizer;
+  private final BlockSynchronizer synchronizer;
   private final Committer committer;
-  private final ObserverBlocks observerBlocks;
+  private final ObserverBlockFetcher observerBlockFetcher;
   private final Leader leader;
   private final Voter voter;
   private final Certifier certifier;
-  private final CommitVotes commitVotes;
-  private final Timeouts timeouts;
+  private final CommitVoteHandler commitVotes;
+  private final TimeoutVoteHandler timeouts;
   private final Presence presence;
-  private final ViewSchedule schedule;
+  private final ViewTimeoutSchedule schedule;
   private final ProposalTime proposalTime;
   private final VoteRouting routing;
-  private final Reminders reminders;
-  private final OwnTurns turns;
+  private final LateProposalReminders reminders;
+  private final LeaderTurnSkipPolicy turns;
   private final TimeoutRouting timeoutRouting;
-  private final Laggards laggards;
+  private final LaggingPeerUpdater peerUpdater;
   private final Retransmitter retransmitter;
-  private final Proposals proposals;
+  private final ProposalTracker proposals;
   private final DataAvailability availability;
-  private final SafetyRecovery safetyRecovery;
+  private final SafetyRecordRecovery recordRecovery;
 
   /** Creates a replica for the first epoch that resumes from stored state. */
   public Replica(ReplicaConfig config, Recovered recovered) {
@@ -119,41 +119,42 @@ public final class Replica implements Input.Visitor {
       boolean trailingBlock) {
     state = new ReplicaState(config, membership, recovered, voteBroadcastLimit);
     presence = new Presence(state.committee, state.memberIndex, config.rules());
-    Suppliers suppliers = new Suppliers(state, presence);
+    BlockSuppliers suppliers = new BlockSuppliers(state, presence);
     catchUp = new CatchUp(state, suppliers);
     long maximumNanos = config.timing().viewTimeout().toNanos() * Timing.MAX_BACKOFF;
-    TimeoutRule rule = new TimeoutRule(state.committee, state.leaders, maximumNanos);
-    proposalTime = new ProposalTime(state, rule, new Pacing(blockSpacing, trailingBlock));
+    AdaptiveTimeoutRule rule =
+        new AdaptiveTimeoutRule(state.committee, state.leaders, maximumNanos);
+    proposalTime = new ProposalTime(state, rule, new BlockPacing(blockSpacing, trailingBlock));
     routing = new VoteRouting(state, presence, rule);
-    schedule = new ViewSchedule(state, presence, rule, proposalTime);
-    synchronizer = new Synchronizer(state, suppliers, catchUp, schedule);
+    schedule = new ViewTimeoutSchedule(state, presence, rule, proposalTime);
+    synchronizer = new BlockSynchronizer(state, suppliers, catchUp, schedule);
     MisbehaviourReporter misbehaviour = new MisbehaviourReporter(state);
     certifier = new Certifier(state, synchronizer, schedule, routing, misbehaviour, this::enter);
-    commitVotes = new CommitVotes(state, misbehaviour);
+    commitVotes = new CommitVoteHandler(state, misbehaviour);
     committer = new Committer(state, synchronizer, catchUp, commitVotes, certifier);
-    observerBlocks = new ObserverBlocks(state, suppliers, certifier);
-    reminders = new Reminders(state, schedule, proposalTime, synchronizer);
-    turns = new OwnTurns(state, rule);
+    observerBlockFetcher = new ObserverBlockFetcher(state, suppliers, certifier);
+    reminders = new LateProposalReminders(state, schedule, proposalTime, synchronizer);
+    turns = new LeaderTurnSkipPolicy(state, rule);
     leader = new Leader(state, synchronizer, proposalTime);
-    proposals = new Proposals(state, misbehaviour);
+    proposals = new ProposalTracker(state, misbehaviour);
     availability = new DataAvailability(state, synchronizer, misbehaviour);
     voter = new Voter(state, synchronizer, schedule, availability, misbehaviour);
     timeoutRouting = new TimeoutRouting(state, presence, rule);
-    laggards = new Laggards(state, schedule, routing);
+    peerUpdater = new LaggingPeerUpdater(state, schedule, routing);
     retransmitter =
         new Retransmitter(
-            state, availability, schedule, timeoutRouting, laggards, recovered.record());
+            state, availability, schedule, timeoutRouting, peerUpdater, recovered.record());
     timeouts =
-        new Timeouts(
+        new TimeoutVoteHandler(
             state,
             schedule,
             timeoutRouting,
-            laggards,
+            peerUpdater,
             certifier,
             retransmitter,
             misbehaviour,
             this::enter);
-    safetyRecovery = new SafetyRecovery(state, timeoutRouting, recovered.wayBack());
+    recordRecovery = new SafetyRecordRecovery(state, timeoutRouting, recovered.wayBack());
     for (Recovered.Undecided stored : recovered.undecided()) {
       state.restore(stored);
     }
@@ -239,7 +240,7 @@ public final class Replica implements Input.Visitor {
 
   /** Makes the replica sign nothing until {@link #release}. Call this before the first step. */
   public void hold() {
-    state.hold = Optional.of(state.self);
+    state.signingHold = Optional.of(state.self);
     state.self = OptionalInt.empty();
   }
 
@@ -292,7 +293,7 @@ public final class Replica implements Input.Visitor {
       state.ending.learn(received.end());
       catchUp.alsoAsk(received.latest(), received.present());
     } else if (input instanceof MembersNamed named) {
-      safetyRecovery.onNamed(named.peers());
+      recordRecovery.onNamed(named.peers());
     } else if (input instanceof HoldReleased) {
       if (state.endHold()) {
         onReturned(new Input.Returned());
@@ -301,7 +302,7 @@ public final class Replica implements Input.Visitor {
     } else if (input instanceof RoundTrip measured) {
       schedule.onRoundTrip(measured.nanos());
     } else if (input instanceof RecordAdopted adopted) {
-      safetyRecovery.adopt(adopted.record());
+      recordRecovery.adopt(adopted.record());
     } else if (input instanceof SkippedTo skipped) {
       timeouts.join(skipped.view());
     } else {
@@ -310,8 +311,8 @@ public final class Replica implements Input.Visitor {
     commitVotes.consider();
     committer.decideWhatCanBe();
     proposals.of(state.view()).ifPresent(availability::vouch);
-    observerBlocks.consider();
-    if (!observerBlocks.delaysVote() && voter.consider()) {
+    observerBlockFetcher.consider();
+    if (!observerBlockFetcher.delaysVote() && voter.consider()) {
       catchUp.onVoted();
     }
     leader.consider();
@@ -330,7 +331,7 @@ public final class Replica implements Input.Visitor {
 
   /** Returns the current status. */
   public ReplicaStatus status() {
-    return state.status(safetyRecovery.progress());
+    return state.status(recordRecovery.progress());
   }
 
   /** Returns whether the replica has the block of its highest quorum certificate. */
@@ -354,7 +355,7 @@ public final class Replica implements Input.Visitor {
         availability.votes(),
         availability.certificates(),
         synchronizer.fetches(),
-        laggards.size(),
+        peerUpdater.size(),
         catchUp.earlyBytes());
   }
 
@@ -382,7 +383,7 @@ public final class Replica implements Input.Visitor {
     schedule.onViewEntered();
     reminders.onViewEntered();
     timeoutRouting.onViewEntered();
-    laggards.onViewEntered();
+    peerUpdater.onViewEntered();
     retransmitter.onViewEntered();
     state.emit(new InternalEffect.EnterView(view, reason == EntryReason.QC));
     state.trace(new TraceEvent.ViewEntered(view, state.leader(), reason));
@@ -391,7 +392,7 @@ public final class Replica implements Input.Visitor {
       timeouts.giveUp();
     }
     leader.onViewEntered(reason);
-    safetyRecovery.giveUpToFloor();
+    recordRecovery.giveUpToFloor();
   }
 
   /** Evicts the data of old views, so that memory is bounded even if nothing is decided. */
@@ -411,10 +412,10 @@ public final class Replica implements Input.Visitor {
   @Override
   public void onStarted(Input.Started input) {
     presence.start(state.now);
-    observerBlocks.onStarted();
+    observerBlockFetcher.onStarted();
     enter(state.config.rules().restart().resume(state.record), EntryReason.RESTART);
     retransmitter.restate();
-    safetyRecovery.ask();
+    recordRecovery.ask();
     catchUp.begin();
   }
 
@@ -425,7 +426,7 @@ public final class Replica implements Input.Visitor {
       return; // It was verified for another epoch, whose certificates do not count here.
     }
     presence.hear(message, state.leaders, state.view());
-    if (observerBlocks.takes(input.message().from(), message)) {
+    if (observerBlockFetcher.takes(input.message().from(), message)) {
       return;
     }
     if (message instanceof RangeResponse response) {
@@ -438,10 +439,10 @@ public final class Replica implements Input.Visitor {
   private void hear(PeerId from, Message message) {
     if (message instanceof Proposal proposal) {
       onProposal(proposal);
-      laggards.answerIfOld(from, proposal.view());
+      peerUpdater.answerIfOld(from, proposal.view());
     } else if (message instanceof Vote vote) {
       certifier.onVote(vote);
-      laggards.onVote(from, vote.view());
+      peerUpdater.onVote(from, vote.view());
     } else if (message instanceof CommitVote vote) {
       commitVotes.add(vote);
     } else if (message instanceof Timeout timeout) {
@@ -452,17 +453,17 @@ public final class Replica implements Input.Visitor {
       availability.learn(news.certificate(), proposals.of(news.certificate().view()).orElse(null));
     } else if (message instanceof Certificates pair) {
       certifier.onCertificates(from, pair);
-      observerBlocks.onPeer(from, true);
+      observerBlockFetcher.onPeer(from, true);
     } else if (message instanceof BlockResponse response) {
       if (synchronizer.onBlock(from, response)) {
         certifier.learn(response.justify());
         schedule.onBlock(response.block().commitment());
       }
     } else if (message instanceof ReportRequest request) {
-      safetyRecovery.answer(from, request.nonce());
+      recordRecovery.answer(from, request.nonce());
     } else if (message instanceof Report report) {
       certifier.learn(report.highQc(), report.highTc());
-      safetyRecovery.onReport(report);
+      recordRecovery.onReport(report);
     }
   }
 
@@ -478,7 +479,7 @@ public final class Replica implements Input.Visitor {
     if (input.view().equals(View.GENESIS)) {
       state.member(input.from()).ifPresent(schedule::onCertificates);
     } else {
-      laggards.answerIfOld(input.from(), input.view());
+      peerUpdater.answerIfOld(input.from(), input.view());
     }
   }
 
@@ -487,7 +488,7 @@ public final class Replica implements Input.Visitor {
     retransmitter.remember(input.message());
     if (input.message() instanceof Vote vote) {
       routing.onVoted(vote);
-      laggards.onVoted(vote);
+      peerUpdater.onVoted(vote);
     }
     hear(state.config.self().toPeerId(), input.message());
   }
@@ -498,8 +499,8 @@ public final class Replica implements Input.Visitor {
     if (state.ending.isKnown() || state.memberIndex.isEmpty()) {
       return; // The record is for a later epoch.
     }
-    if (state.hold.isPresent()) {
-      state.hold = Optional.of(state.memberIndex);
+    if (state.signingHold.isPresent()) {
+      state.signingHold = Optional.of(state.memberIndex);
       return;
     }
     state.self = state.memberIndex;
@@ -507,7 +508,7 @@ public final class Replica implements Input.Visitor {
     state.pacemaker.enter(state.view(), state.now);
     schedule.onViewEntered();
     leader.onViewEntered(EntryReason.RESTART);
-    safetyRecovery.giveUpToFloor();
+    recordRecovery.giveUpToFloor();
   }
 
   @Override
@@ -534,7 +535,7 @@ public final class Replica implements Input.Visitor {
           timeouts.giveUp();
         }
       }
-      case REPORTS -> safetyRecovery.ask();
+      case REPORTS -> recordRecovery.ask();
       case CATCH_UP -> catchUp.onTimer();
       case PROPOSE, FETCH -> {} // Both timers are checked after every input anyway.
     }
@@ -542,12 +543,12 @@ public final class Replica implements Input.Visitor {
 
   @Override
   public void onPayloadAvailable(Input.PayloadAvailable input) {
-    state.hold(input);
+    state.markAvailable(input);
   }
 
   @Override
   public void onShareAvailable(Input.ShareAvailable input) {
-    state.hold(input);
+    state.markAvailable(input);
   }
 
   @Override
@@ -579,10 +580,10 @@ public final class Replica implements Input.Visitor {
   public void onPeerChanged(Input.PeerChanged input) {
     state.member(input.peer()).ifPresent(member -> schedule.onPresence(member, input.present()));
     catchUp.onPeer(input.peer(), input.present());
-    observerBlocks.onPeer(input.peer(), input.present());
+    observerBlockFetcher.onPeer(input.peer(), input.present());
     if (input.present()) {
       retransmitter.greet(input.peer());
-      safetyRecovery.ask(input.peer());
+      recordRecovery.ask(input.peer());
     }
   }
 }

@@ -13,7 +13,7 @@ import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.internal.EffectList;
 import io.hotshot4j.core.internal.InternalEffect;
-import io.hotshot4j.core.internal.Responders;
+import io.hotshot4j.core.internal.ResponderSelector;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.pacemaker.Pacemaker;
@@ -45,7 +45,7 @@ final class ReplicaState {
   final LeafTree tree;
   final ForkDetector forkDetector = new ForkDetector(this);
   final DoubleSignDetector own = new DoubleSignDetector(this);
-  final Ending ending = new Ending(this);
+  final EpochEndTracker ending = new EpochEndTracker(this);
   private final List<PeerId> peers;
   private final DaCommittee daCommittee;
   private final PayloadKey.Kind kept;
@@ -60,7 +60,7 @@ final class ReplicaState {
    * Present while the host keeps the replica from signing. Contains the value that {@link #self}
    * would have otherwise.
    */
-  Optional<OptionalInt> hold = Optional.empty();
+  Optional<OptionalInt> signingHold = Optional.empty();
 
   /** The safety record after all attests emitted so far, with the latest known certificates. */
   SafetyRecord record;
@@ -71,7 +71,7 @@ final class ReplicaState {
    */
   View lastCommitView;
 
-  /** Whether this member gives up its turns as leader; see {@link OwnTurns}. */
+  /** Whether this member gives up its turns as leader; see {@link LeaderTurnSkipPolicy}. */
   boolean standsBack;
 
   /**
@@ -171,8 +171,8 @@ final class ReplicaState {
    * prevented it.
    */
   boolean endHold() {
-    boolean signs = hold.filter(OptionalInt::isPresent).isPresent() && !ending.isKnown();
-    hold = Optional.empty();
+    boolean signs = signingHold.filter(OptionalInt::isPresent).isPresent() && !ending.isKnown();
+    signingHold = Optional.empty();
     return signs;
   }
 
@@ -256,9 +256,9 @@ final class ReplicaState {
     return committee.size() <= Limits.VOTE_TO_EVERYONE_MEMBERS;
   }
 
-  /** Whether this node is one of the {@link Responders} for a task. */
+  /** Whether this node is one of the {@link ResponderSelector} for a task. */
   boolean isResponder(long task, int attempt) {
-    return Responders.include(committee.size(), memberIndex.orElse(-1), task, attempt);
+    return ResponderSelector.include(committee.size(), memberIndex.orElse(-1), task, attempt);
   }
 
   /** Checks a verified certificate for a fork, and for an unrecorded signature of this member. */
@@ -335,8 +335,8 @@ final class ReplicaState {
   }
 
   /** Records that a block's payload, or this node's share of it, is held. */
-  void hold(View view, BlockHeader header) {
-    hold(view, kept.of(header));
+  void markAvailable(View view, BlockHeader header) {
+    markAvailable(view, kept.of(header));
   }
 
   /** Asks the application to build a block on this parent. */
@@ -365,23 +365,24 @@ final class ReplicaState {
 
   /** Records the payload of this member's block as held, and sends it. */
   void disseminate(View view, BlockHeader header) {
-    hold(view, header);
+    markAvailable(view, header);
     emit(new Effect.Disseminate(view, header.payloadCommitment()));
   }
 
-  void hold(Input.PayloadAvailable payload) {
+  void markAvailable(Input.PayloadAvailable payload) {
     PayloadKey key =
         new PayloadKey(
             payload.commitment(), payload.vid(), payload.length(), payload.transactions());
-    hold(payload.view(), dispersed() ? key : new PayloadKey(payload.commitment(), Hash.ZERO));
+    markAvailable(
+        payload.view(), dispersed() ? key : new PayloadKey(payload.commitment(), Hash.ZERO));
   }
 
-  void hold(Input.ShareAvailable share) {
-    hold(share.view(), new PayloadKey(Hash.ZERO, share.vid()));
+  void markAvailable(Input.ShareAvailable share) {
+    markAvailable(share.view(), new PayloadKey(Hash.ZERO, share.vid()));
   }
 
   /** Records that a payload or share is held, and stores the blocks that waited for it. */
-  private void hold(View view, PayloadKey key) {
+  private void markAvailable(View view, PayloadKey key) {
     tree.payloadHeld(view, key).forEach(this::store);
   }
 

@@ -26,9 +26,9 @@ final class Retransmitter {
   private final ReplicaState state;
   private final SafetyRecord stored;
   private final DataAvailability availability;
-  private final ViewSchedule schedule;
+  private final ViewTimeoutSchedule schedule;
   private final TimeoutRouting routing;
-  private final Laggards laggards;
+  private final LaggingPeerUpdater peerUpdater;
   private Optional<Proposal> proposal = Optional.empty();
   private Optional<Vote> vote = Optional.empty();
   private Optional<DaVote> daVote = Optional.empty();
@@ -45,13 +45,13 @@ final class Retransmitter {
   Retransmitter(
       ReplicaState state,
       DataAvailability availability,
-      ViewSchedule schedule,
+      ViewTimeoutSchedule schedule,
       TimeoutRouting routing,
-      Laggards laggards,
+      LaggingPeerUpdater peerUpdater,
       SafetyRecord stored) {
     this.schedule = schedule;
     this.routing = routing;
-    this.laggards = laggards;
+    this.peerUpdater = peerUpdater;
     this.state = state;
     this.availability = availability;
     this.stored = stored;
@@ -123,7 +123,7 @@ final class Retransmitter {
       routing.repeat().forEach(member -> sendTimeout(Recipients.only(state.peer(member))));
     } else {
       sayAgain(Recipients.EVERYONE);
-      vote.ifPresent(any -> laggards.onVoteRepeated());
+      vote.ifPresent(any -> peerUpdater.onVoteRepeated());
     }
     if (!state.votesGoToEveryone() && (vote.isPresent() || timeout.isPresent())) {
       state.emit(new InternalEffect.Overdue());
@@ -139,7 +139,7 @@ final class Retransmitter {
         || routing.collects(state.memberIndex.orElse(-1))) {
       sendTimeout(Recipients.only(peer));
     }
-    laggards.greet(peer);
+    peerUpdater.greet(peer);
   }
 
   private void sayAgain(Recipients to) {

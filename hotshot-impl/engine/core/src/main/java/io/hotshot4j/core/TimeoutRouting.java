@@ -1,8 +1,8 @@
 package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.Responders;
-import io.hotshot4j.core.internal.Transit;
+import io.hotshot4j.core.internal.ResponderSelector;
+import io.hotshot4j.core.internal.TransitTime;
 import io.hotshot4j.core.pacemaker.Presence;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -27,7 +27,7 @@ final class TimeoutRouting {
 
   private final ReplicaState state;
   private final Presence presence;
-  private final TimeoutRule rule;
+  private final AdaptiveTimeoutRule rule;
 
   /** How often this member has repeated its timeout in this view. */
   private int repeats;
@@ -42,7 +42,7 @@ final class TimeoutRouting {
    */
   private @Nullable View failedToCollect;
 
-  TimeoutRouting(ReplicaState state, Presence presence, TimeoutRule rule) {
+  TimeoutRouting(ReplicaState state, Presence presence, AdaptiveTimeoutRule rule) {
     this.state = state;
     this.presence = presence;
     this.rule = rule;
@@ -74,7 +74,7 @@ final class TimeoutRouting {
    * traffic that the last transmission causes.
    */
   long waitNanos() {
-    long transit = BROADCASTS * Transit.certificateBroadcastNanos(state.committee.size());
+    long transit = BROADCASTS * TransitTime.certificateBroadcastNanos(state.committee.size());
     long first = rule.overdueNanos() * 5 / 4;
     long wait = Math.min(first << Math.min(repeats, 8), Math.max(LONGEST_WAIT_NANOS, 4 * first));
     return wait + collectors(repeats).size() * transit;
@@ -103,15 +103,18 @@ final class TimeoutRouting {
   private List<Integer> collectors(int repetitions) {
     int size = state.committee.size();
     long view = state.view().value();
-    int regular = repetitions == 0 ? 1 : repetitions == 1 ? Responders.FIRST : Responders.REGULAR;
+    int regular =
+        repetitions == 0
+            ? 1
+            : repetitions == 1 ? ResponderSelector.FIRST : ResponderSelector.REGULAR;
     IntStream chosen = preferred().limit(regular);
     if (repetitions > 2) {
       // Adds collectors drawn by stake to those chosen in rotation: faulty members may hold many
       // consecutive indices, but not most of the stake.
-      IntStream byStake = draws(-view - repetitions).limit(Responders.FIRST);
+      IntStream byStake = draws(-view - repetitions).limit(ResponderSelector.FIRST);
       IntStream inTurn =
           IntStream.range(0, size)
-              .filter(member -> Responders.isRotatedIn(size, member, view, repetitions - 1));
+              .filter(member -> ResponderSelector.isRotatedIn(size, member, view, repetitions - 1));
       chosen = IntStream.concat(chosen, IntStream.concat(byStake, inTurn));
     }
     return chosen.distinct().boxed().toList();
@@ -119,7 +122,8 @@ final class TimeoutRouting {
 
   private IntStream draws(long seed) {
     return IntStream.range(0, DRAWS)
-        .map(i -> state.leaders.leader(new View(1L + Responders.scramble(seed * DRAWS + i))));
+        .map(
+            i -> state.leaders.leader(new View(1L + ResponderSelector.scramble(seed * DRAWS + i))));
   }
 
   /**

@@ -118,8 +118,8 @@ final class ViewClock {
     if (dueNanos.isEmpty() || isValidating()) {
       return otherwise;
     }
-    long most = Math.max(mostSpreadNanos, validatedNanos / TimeoutRule.FACTOR);
-    long spread = Math.min((TimeoutRule.FACTOR - 1) * validatedNanos, most);
+    long most = Math.max(mostSpreadNanos, validatedNanos / AdaptiveTimeoutRule.FACTOR);
+    long spread = Math.min((AdaptiveTimeoutRule.FACTOR - 1) * validatedNanos, most);
     return dueNanos.getAsLong() + timeoutNanos + validatedNanos + (isRejected ? 0 : spread);
   }
 }

@@ -8,9 +8,9 @@ import io.hotshot4j.core.pacemaker.Presence;
 final class VoteRouting {
   private final ReplicaState state;
   private final Presence presence;
-  private final TimeoutRule rule;
+  private final AdaptiveTimeoutRule rule;
 
-  VoteRouting(ReplicaState state, Presence presence, TimeoutRule rule) {
+  VoteRouting(ReplicaState state, Presence presence, AdaptiveTimeoutRule rule) {
     this.state = state;
     this.presence = presence;
     this.rule = rule;

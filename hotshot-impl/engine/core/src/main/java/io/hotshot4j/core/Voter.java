@@ -19,16 +19,16 @@ import java.util.Optional;
  */
 final class Voter {
   private final ReplicaState state;
-  private final Synchronizer synchronizer;
-  private final ViewSchedule schedule;
+  private final BlockSynchronizer synchronizer;
+  private final ViewTimeoutSchedule schedule;
   private final DataAvailability availability;
   private final MisbehaviourReporter misbehaviour;
   private Optional<Proposal> candidate = Optional.empty();
 
   Voter(
       ReplicaState state,
-      Synchronizer synchronizer,
-      ViewSchedule schedule,
+      BlockSynchronizer synchronizer,
+      ViewTimeoutSchedule schedule,
       DataAvailability availability,
       MisbehaviourReporter misbehaviour) {
     this.state = state;

@@ -174,8 +174,8 @@ class CatchUpRateTest {
   @Test
   void turnsFollowTheStakeAndEveryMemberHasOne() {
     long[] stakes = {1, 1, 60, 30, 1};
-    Rotation rotation =
-        new Rotation(
+    CatchUpPeerRotation rotation =
+        new CatchUpPeerRotation(
             new Cluster(stakes, 0, Fixture.fastTiming(), Availability.ALL).genesis.committee(), 0);
     List<Integer> order = new ArrayList<>();
     while (order.size() < 10 && rotation.advance(member -> true)) {

@@ -2,7 +2,7 @@ package io.hotshot4j.core;
 
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.core.internal.Pacing;
+import io.hotshot4j.core.internal.BlockPacing;
 import java.util.Optional;
 
 /** What goes wrong with one node of a cluster, as a test sets it. */
@@ -20,7 +20,7 @@ abstract class Foibles {
   int voteBroadcastLimit = Limits.VOTE_TO_EVERYONE_MEMBERS;
 
   /** How it paces blocks, from its next restart on. */
-  Pacing pacing = Pacing.NONE;
+  BlockPacing pacing = BlockPacing.NONE;
 
   /** The timing that it has instead of the cluster's, from its next restart on. */
   Optional<Timing> ownTiming = Optional.empty();

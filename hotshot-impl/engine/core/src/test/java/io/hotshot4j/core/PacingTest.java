@@ -8,7 +8,7 @@ import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.core.internal.Pacing;
+import io.hotshot4j.core.internal.BlockPacing;
 import io.hotshot4j.core.message.Certificates;
 import java.time.Duration;
 import java.util.Arrays;
@@ -23,13 +23,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limit on the rate of blocks, and the trailing block. */
 class PacingTest {
-  private static final Pacing USUAL = spacing(55);
+  private static final BlockPacing USUAL = spacing(55);
   private static final int LARGE_BYTES = Genesis.DEFAULT_MAX_BLOCK_BYTES / 32;
 
   private int submitted;
 
-  private static Pacing spacing(long millis) {
-    return new Pacing(Duration.ofMillis(millis), true);
+  private static BlockPacing spacing(long millis) {
+    return new BlockPacing(Duration.ofMillis(millis), true);
   }
 
   private static Cluster start(
@@ -42,7 +42,7 @@ class PacingTest {
     return cluster;
   }
 
-  private static Cluster start(int members, Pacing pacing) {
+  private static Cluster start(int members, BlockPacing pacing) {
     return start(members, Timing.defaults(), 1, node -> node.pacing = pacing);
   }
 
@@ -79,7 +79,7 @@ class PacingTest {
   @Tag("slow")
   void aSteadyLoadGetsOneBlockPerInterval(int members, int version) {
     Cluster cluster = start(members, Timing.defaults(), version, node -> node.pacing = USUAL);
-    assertBetween(5_000 / 55, 5_000 / 55 + BlockRate.BURST + 1, load(cluster, 5));
+    assertBetween(5_000 / 55, 5_000 / 55 + BlockRateLimiter.BURST + 1, load(cluster, 5));
     assertBetween(0, 2 * 55 + 10, drain(cluster));
     assertEquals(0, Outcomes.timeouts(cluster));
   }
@@ -95,16 +95,18 @@ class PacingTest {
     load(cluster, 1);
     cluster.run(20_000);
     assertBetween(
-        1_000 / 55 + BlockRate.BURST - 2, 1_000 / 55 + BlockRate.BURST + 1, load(cluster, 1));
+        1_000 / 55 + BlockRateLimiter.BURST - 2,
+        1_000 / 55 + BlockRateLimiter.BURST + 1,
+        load(cluster, 1));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {110, 200, 300, 5_000})
   @Tag("slow")
   void aLoneTransactionIsAsFastAsWithoutPacing(int pauseMillis) {
-    long[][] millis = new long[2][3 * BlockRate.BURST];
+    long[][] millis = new long[2][3 * BlockRateLimiter.BURST];
     for (int paced = 0; paced < 2; paced++) {
-      Cluster cluster = start(4, paced == 1 ? USUAL : Pacing.NONE);
+      Cluster cluster = start(4, paced == 1 ? USUAL : BlockPacing.NONE);
       Client client = new Client(cluster);
       for (int i = 0; i < millis[paced].length; i++) {
         millis[paced][i] = client.decide(1);
@@ -139,7 +141,11 @@ class PacingTest {
   @Test
   void blocksThatDidNotWaitLeaveNoDebt() {
     Cluster cluster =
-        start(4, Timing.defaults(), 1, node -> node.pacing = node.index == 0 ? USUAL : Pacing.NONE);
+        start(
+            4,
+            Timing.defaults(),
+            1,
+            node -> node.pacing = node.index == 0 ? USUAL : BlockPacing.NONE);
     load(cluster, 3);
     assertBetween(0, 55 + 10, drain(cluster));
   }
@@ -182,7 +188,7 @@ class PacingTest {
             timing,
             1,
             node -> {
-              node.pacing = node.index % 4 == 1 ? spacing(spacing) : Pacing.NONE;
+              node.pacing = node.index % 4 == 1 ? spacing(spacing) : BlockPacing.NONE;
               node.ownTiming = Optional.of(node.index % 4 == 1 ? timing : old);
             });
     load(cluster, 4);
@@ -208,7 +214,7 @@ class PacingTest {
             members,
             Timing.defaults(),
             version,
-            node -> node.pacing = new Pacing(Duration.ZERO, node.index < trailing));
+            node -> node.pacing = new BlockPacing(Duration.ZERO, node.index < trailing));
     Client client = new Client(cluster);
     for (int round = 0; round < 5; round++) {
       client.decide(1);
@@ -233,7 +239,7 @@ class PacingTest {
 
   @Test
   void thereIsNoTrailingBlockByDefault() {
-    Cluster cluster = start(4, Pacing.NONE);
+    Cluster cluster = start(4, BlockPacing.NONE);
     new Client(cluster).decide(1);
     cluster.run(20_000);
     assertEquals(1, cluster.node(0).height());

@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.Transit;
+import io.hotshot4j.core.internal.TransitTime;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
@@ -74,7 +74,7 @@ class PayloadTimeoutTest {
   @Test
   void theTransitTimeLimitsIt() {
     failInSeparateRounds(1, 2, 1, 2);
-    assertEquals(4 * Transit.nanos(LARGE.encoded().length()), timeout(LARGE));
+    assertEquals(4 * TransitTime.nanos(LARGE.encoded().length()), timeout(LARGE));
   }
 
   @Test
@@ -97,10 +97,10 @@ class PayloadTimeoutTest {
     failInSeparateRounds(1, 2);
     propose(LARGE);
     while (!hasRequested && now < 4 * SECOND) {
-      now += TimeoutRule.SHORTEST_NANOS;
+      now += AdaptiveTimeoutRule.SHORTEST_NANOS;
       step(new Input.TimerFired(TimerKind.FETCH));
     }
-    assertEquals(3 * SECOND + TimeoutRule.SHORTEST_NANOS, now);
+    assertEquals(3 * SECOND + AdaptiveTimeoutRule.SHORTEST_NANOS, now);
   }
 
   private static Payload payload(int bytes) {

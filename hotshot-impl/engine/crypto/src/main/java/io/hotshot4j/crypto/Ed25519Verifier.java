@@ -47,24 +47,26 @@ final class Ed25519Verifier implements Verifier, SignatureList.Check {
     if (signature.length() != SIGNATURE_LENGTH) {
       return false;
     }
-    KnownKey known = keys.find(key);
+    CachingKeyVerifier known = keys.find(key);
     return known != null && known.verify(message, signature);
   }
 
   @Override
   public BitSet verifyAll(List<Claim> claims) {
-    List<Batch.Signed> all = new ArrayList<>(claims.size());
+    List<Ed25519VerificationBatch.Signed> all = new ArrayList<>(claims.size());
     for (Claim each : claims) {
-      all.add(new Batch.Signed(each.key(), each.statement().encoded(), each.signature().encoded()));
+      all.add(
+          new Ed25519VerificationBatch.Signed(
+              each.key(), each.statement().encoded(), each.signature().encoded()));
     }
     return valid(all, false);
   }
 
   @Override
   public boolean verifyAll(List<PublicKey> signers, Bytes message, List<Bytes> signatures) {
-    List<Batch.Signed> all = new ArrayList<>(signers.size());
+    List<Ed25519VerificationBatch.Signed> all = new ArrayList<>(signers.size());
     for (int i = 0; i < signers.size(); i++) {
-      all.add(new Batch.Signed(signers.get(i), message, signatures.get(i)));
+      all.add(new Ed25519VerificationBatch.Signed(signers.get(i), message, signatures.get(i)));
     }
     return valid(all, true).cardinality() == all.size();
   }
@@ -73,19 +75,22 @@ final class Ed25519Verifier implements Verifier, SignatureList.Check {
    * Returns the indices of the valid signatures. If {@code untilInvalid}, stops at the first
    * invalid one.
    */
-  BitSet valid(List<Batch.Signed> all, boolean untilInvalid) {
+  BitSet valid(List<Ed25519VerificationBatch.Signed> all, boolean untilInvalid) {
     BitSet valid = new BitSet(all.size());
-    // Clients use the larger batches of CombinedCheck, because most sign too rarely to have a
+    // Clients use the larger batches of BatchEquationVerifier, because most sign too rarely to have
+    // a
     // table.
-    int size = keys.isForClients ? CombinedCheck.MAX_SIGNATURES : Batch.SIZE;
+    int size =
+        keys.isForClients ? BatchEquationVerifier.MAX_SIGNATURES : Ed25519VerificationBatch.SIZE;
     for (int from = 0; from < all.size(); from += size) {
-      List<Batch.Signed> batch = all.subList(from, Math.min(all.size(), from + size));
-      BitSet accepted = Batch.accepted(keys, batch);
+      List<Ed25519VerificationBatch.Signed> batch =
+          all.subList(from, Math.min(all.size(), from + size));
+      BitSet accepted = Ed25519VerificationBatch.accepted(keys, batch);
       if (keys.isForClients) {
-        accepted.or(CombinedCheck.accepted(keys, batch, accepted));
+        accepted.or(BatchEquationVerifier.accepted(keys, batch, accepted));
       }
       for (int i = 0; i < batch.size(); i++) {
-        Batch.Signed each = batch.get(i);
+        Ed25519VerificationBatch.Signed each = batch.get(i);
         if (accepted.get(i) || verify(each.key(), each.message(), each.signature())) {
           valid.set(from + i);
         } else if (untilInvalid) {

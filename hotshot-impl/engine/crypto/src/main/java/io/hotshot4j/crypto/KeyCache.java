@@ -32,7 +32,7 @@ final class KeyCache {
    */
   static final int LARGE_TABLES = 100;
 
-  private final ConcurrentHashMap<PublicKey, KnownKey> keys = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<PublicKey, CachingKeyVerifier> keys = new ConcurrentHashMap<>();
 
   // Guarded by this. Whether the table of a key is large, and how many of each size are in use.
   private final Map<Bytes, Boolean> owners = new HashMap<>();
@@ -40,7 +40,7 @@ final class KeyCache {
   private int small;
 
   final boolean isForClients;
-  final ClientKeys clients;
+  final ClientKeyCache clients;
 
   KeyCache() {
     this(false);
@@ -48,12 +48,13 @@ final class KeyCache {
 
   private KeyCache(boolean isForClients) {
     this.isForClients = isForClients;
-    this.clients = new ClientKeys(isForClients ? ClientKeys.BUCKETS : 1);
+    this.clients = new ClientKeyCache(isForClients ? ClientKeyCache.BUCKETS : 1);
   }
 
   /**
    * Returns a cache that holds more keys in less memory, 35 MB at most: it remembers no signatures,
-   * its tables are small, and a key whose signatures come in batches is only in {@link ClientKeys}.
+   * its tables are small, and a key whose signatures come in batches is only in {@link
+   * ClientKeyCache}.
    */
   static KeyCache forClients() {
     return new KeyCache(true);
@@ -63,8 +64,8 @@ final class KeyCache {
    * Returns the cached key, decoding and adding it if necessary, or null unless it is a canonical
    * encoding of a point of prime order.
    */
-  @Nullable KnownKey find(PublicKey key) {
-    KnownKey known = keys.get(key);
+  @Nullable CachingKeyVerifier find(PublicKey key) {
+    CachingKeyVerifier known = keys.get(key);
     if (known != null) {
       return known;
     }
@@ -80,16 +81,18 @@ final class KeyCache {
     }
     return keys.computeIfAbsent(
         key,
-        first -> new KnownKey(new KeyCheck(first.encoded(), point, this::newTable), !isForClients));
+        first ->
+            new CachingKeyVerifier(
+                new SingleKeyVerifier(first.encoded(), point, this::newTable), !isForClients));
   }
 
   /** Returns the key if it is already cached, and null otherwise. */
-  @Nullable KnownKey known(PublicKey key) {
+  @Nullable CachingKeyVerifier known(PublicKey key) {
     return keys.get(key);
   }
 
   /** Builds a precomputed table for a key, or returns empty if {@code MAX_TABLES} are in use. */
-  Optional<KeyTable> newTable(Bytes key) {
+  Optional<PrecomputedKeyTable> newTable(Bytes key) {
     boolean isLarge;
     synchronized (this) {
       if (large + small >= MAX_TABLES) {
@@ -99,7 +102,7 @@ final class KeyCache {
       count(isLarge, 1);
       owners.put(key, isLarge);
     }
-    return Optional.of(isLarge ? KeyTable.large(key) : KeyTable.small(key));
+    return Optional.of(isLarge ? PrecomputedKeyTable.large(key) : PrecomputedKeyTable.small(key));
   }
 
   /** Drops a key, which makes room for the table of another. */

@@ -1,7 +1,7 @@
 package io.hotshot4j.crypto;
 
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -47,7 +47,7 @@ public final class KeyFiles {
       throw new KeyFileException(
           file, "it already exists and will not be overwritten; choose another name or move it", e);
     } catch (IOException e) {
-      throw new KeyFileException(file, "it cannot be written: " + Problems.describe(e), e);
+      throw new KeyFileException(file, "it cannot be written: " + FailureText.describe(e), e);
     } finally {
       Arrays.fill(pem, (byte) 0);
     }
@@ -140,7 +140,7 @@ public final class KeyFiles {
     } catch (NoSuchFileException e) {
       throw new KeyFileException(file, "it does not exist", e);
     } catch (IOException e) {
-      throw new KeyFileException(file, "it cannot be read: " + Problems.describe(e), e);
+      throw new KeyFileException(file, "it cannot be read: " + FailureText.describe(e), e);
     }
   }
 }

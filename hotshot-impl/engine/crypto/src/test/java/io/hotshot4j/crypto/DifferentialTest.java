@@ -44,8 +44,8 @@ class DifferentialTest {
           Bytes.EMPTY,
           Bytes.ofUtf8("a message"),
           Bytes.ofUtf8("another one"),
-          Bytes.wrap(new byte[KnownKey.LONGEST_MESSAGE]),
-          Bytes.wrap(new byte[KnownKey.LONGEST_MESSAGE + 1]));
+          Bytes.wrap(new byte[CachingKeyVerifier.LONGEST_MESSAGE]),
+          Bytes.wrap(new byte[CachingKeyVerifier.LONGEST_MESSAGE + 1]));
 
   private static final List<PublicKey> KEYS = keys();
   private static final List<Claim> CLAIMS = claims();
@@ -159,7 +159,7 @@ class DifferentialTest {
     long compared = 0;
     long valid = 0;
     for (int round = Integer.getInteger("ed25519.batches", 15); round > 0; round--) {
-      List<Batch.Signed> batch = new ArrayList<>();
+      List<Ed25519VerificationBatch.Signed> batch = new ArrayList<>();
       BitSet expected = new BitSet();
       for (int left = random.nextInt(25); left > 0; left--) {
         Claim claim =
@@ -167,7 +167,8 @@ class DifferentialTest {
                 random.nextBoolean() ? fresh(random) : CLAIMS.get(random.nextInt(CLAIMS.size())),
                 random);
         expected.set(batch.size(), claim.isTrue());
-        batch.add(new Batch.Signed(claim.key(), claim.message(), claim.signature()));
+        batch.add(
+            new Ed25519VerificationBatch.Signed(claim.key(), claim.message(), claim.signature()));
       }
       boolean untilInvalid = random.nextInt(20) == 0;
       if (untilInvalid) {
@@ -186,13 +187,19 @@ class DifferentialTest {
   void aBatchOfUsualSignaturesNeedsNoSecondOpinion(@ForAll long seed) {
     Random random = new Random(seed);
     KeyCache keys = new KeyCache();
-    List<Batch.Signed> all =
+    List<Ed25519VerificationBatch.Signed> all =
         Stream.generate(() -> fresh(random))
             .limit(150)
-            .map(each -> new Batch.Signed(each.key(), each.message(), each.signature()))
+            .map(
+                each ->
+                    new Ed25519VerificationBatch.Signed(
+                        each.key(), each.message(), each.signature()))
             .toList();
-    new Ed25519Verifier(keys).valid(all.subList(Batch.SIZE, all.size()), false);
-    assertEquals(Batch.SIZE, Batch.accepted(keys, all.subList(0, Batch.SIZE)).cardinality());
+    new Ed25519Verifier(keys).valid(all.subList(Ed25519VerificationBatch.SIZE, all.size()), false);
+    assertEquals(
+        Ed25519VerificationBatch.SIZE,
+        Ed25519VerificationBatch.accepted(keys, all.subList(0, Ed25519VerificationBatch.SIZE))
+            .cardinality());
   }
 
   private static Claim fresh(Random random) {

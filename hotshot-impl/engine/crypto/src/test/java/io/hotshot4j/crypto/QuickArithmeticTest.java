@@ -155,8 +155,8 @@ class QuickArithmeticTest {
     EdwardsPoint point = EdwardsPoint.BASE.times(new BigInteger(250, random));
     int width = 4 + random.nextInt(5);
     int spacing = 1 + random.nextInt(4);
-    Multiples multiples =
-        new Multiples(Edwards25519.decode(words(point.encoded())), width, spacing);
+    PointMultiplesTable multiples =
+        new PointMultiplesTable(Edwards25519.decode(words(point.encoded())), width, spacing);
     for (BigInteger scalar :
         List.of(
             new BigInteger(253, random),

@@ -15,15 +15,15 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.core.Limits;
 import io.hotshot4j.runtime.internal.NodeRuntime;
+import io.hotshot4j.runtime.internal.context.JointRecoveryPlan;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
-import io.hotshot4j.runtime.internal.context.RecoveryPlan;
 import io.hotshot4j.runtime.internal.context.RetainedHistory;
-import io.hotshot4j.runtime.internal.context.Voting;
+import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.runtime.internal.net.DenyingTransport;
-import io.hotshot4j.support.internal.time.SpacedTiming;
+import io.hotshot4j.support.internal.time.BlockSpacingCodec;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
 import java.time.Duration;
@@ -51,7 +51,7 @@ public final class NodeBuilder {
   public static final Duration LONGEST_SPIN_WAIT = Duration.ofMillis(10);
 
   /** The maximum value for {@link #blockSpacing}. */
-  public static final Duration LONGEST_BLOCK_SPACING = SpacedTiming.LONGEST;
+  public static final Duration LONGEST_BLOCK_SPACING = BlockSpacingCodec.LONGEST;
 
   /** The default and minimum value for {@link #voteBroadcastLimit}. */
   public static final int DEFAULT_VOTE_BROADCAST_LIMIT = Limits.VOTE_TO_EVERYONE_MEMBERS;
@@ -59,7 +59,7 @@ public final class NodeBuilder {
   /** The default for {@link #changePatience}: 10 minutes. */
   public static final Duration DEFAULT_CHANGE_PATIENCE = EpochSettings.DEFAULT_CHANGE_TIMEOUT;
 
-  private static final Duration LONGEST_CHANGE_PATIENCE = Duration.ofDays(365);
+  private static final Duration MAX_CHANGE_TIMEOUT = Duration.ofDays(365);
 
   private final Genesis genesis;
   private @Nullable CryptoSuite crypto;
@@ -71,9 +71,9 @@ public final class NodeBuilder {
   private Duration blockSpacing = Duration.ZERO;
   private boolean trailingBlock;
   private int voteBroadcastLimit = DEFAULT_VOTE_BROADCAST_LIMIT;
-  private boolean commitVotes = Voting.DEFAULT.commitVotes();
+  private boolean commitVotes = VoteBroadcastPolicy.DEFAULT.commitVotes();
   private boolean forceRejoin;
-  private Optional<RecoveryPlan> recovery = Optional.empty();
+  private Optional<JointRecoveryPlan> recovery = Optional.empty();
   private int protocolVersion = SigningDomain.PROTOCOL_VERSION;
   private Duration changePatience = DEFAULT_CHANGE_PATIENCE;
   private Optional<EpochSettings.Checkpoint> checkpoint = Optional.empty();
@@ -253,7 +253,7 @@ public final class NodeBuilder {
       BlockHeight height, Hash leaf, Collection<PublicKey> absent, boolean isFromBackups) {
     recovery =
         Optional.of(
-            new RecoveryPlan(
+            new JointRecoveryPlan(
                 Objects.requireNonNull(height, "height"),
                 Objects.requireNonNull(leaf, "leaf"),
                 List.copyOf(absent),
@@ -290,7 +290,7 @@ public final class NodeBuilder {
    * @param patience from zero to one year
    */
   public NodeBuilder changePatience(Duration patience) {
-    if (patience.isNegative() || patience.compareTo(LONGEST_CHANGE_PATIENCE) > 0) {
+    if (patience.isNegative() || patience.compareTo(MAX_CHANGE_TIMEOUT) > 0) {
       throw new IllegalArgumentException(
           "change patience is " + patience + ", but must be 0 to 365 days");
     }
@@ -440,7 +440,7 @@ public final class NodeBuilder {
                 memory,
                 stateMachine,
                 options,
-                new Voting(voteBroadcastLimit, commitVotes),
+                new VoteBroadcastPolicy(voteBroadcastLimit, commitVotes),
                 forceRejoin,
                 new EpochSettings(
                     SigningDomain.highestVersion(),

@@ -11,13 +11,13 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
+import io.hotshot4j.runtime.internal.apply.ApplicationStatesByBlock;
 import io.hotshot4j.runtime.internal.apply.ApplyCursor;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
-import io.hotshot4j.runtime.internal.apply.States;
-import io.hotshot4j.runtime.internal.apply.WholeBlocks;
+import io.hotshot4j.runtime.internal.apply.WholeBlockExecution;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.record.BlockLog;
-import io.hotshot4j.runtime.internal.record.ParentLeaves;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
+import io.hotshot4j.runtime.internal.record.ParentLeafLookup;
 import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ class ApplyCursorTest {
   private final Genesis genesis = Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)));
   private final History history = new History(genesis, keys, 3, LENGTH, "true");
   private final MisreadingStorage storage = new MisreadingStorage();
-  private final ParentLeaves parents = new ParentLeaves(storage, genesis);
+  private final ParentLeafLookup parents = new ParentLeafLookup(storage, genesis);
   private final Ledger ledger = new Ledger();
   private final List<Long> asked = new ArrayList<>();
   private final List<Throwable> failures = new ArrayList<>();
@@ -58,14 +58,14 @@ class ApplyCursorTest {
   private ApplyCursor cursor(BlockHeight applied) {
     Lane lane = new Inline();
     return new ApplyCursor(
-        new WholeBlocks(
+        new WholeBlockExecution(
             ledger,
             new WholeSnapshots(
                 storage, ledger, NodeOptions.defaults(), 1024, lane, lane, () -> 5, text -> {}),
-            new States(history.block(LENGTH), applied),
+            new ApplicationStatesByBlock(history.block(LENGTH), applied),
             lane,
             Optional.empty()),
-        new BlockLog(storage, history.block(LENGTH)),
+        new BlockLogReader(storage, history.block(LENGTH)),
         (height, again, why) -> {
           asked.add(height.value());
           return given;

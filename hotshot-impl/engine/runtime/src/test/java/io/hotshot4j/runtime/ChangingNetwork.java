@@ -20,7 +20,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
-import io.hotshot4j.runtime.internal.context.Voting;
+import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.runtime.internal.wire.EpochFrames;
@@ -102,7 +102,7 @@ final class ChangingNetwork implements AutoCloseable {
                           ? new Roster.Restorable(all, () -> wanted)
                           : new Roster(all, () -> wanted)),
               options,
-              new Voting(keys.size(), true),
+              new VoteBroadcastPolicy(keys.size(), true),
               forcesRejoin,
               settings);
       starting.put(

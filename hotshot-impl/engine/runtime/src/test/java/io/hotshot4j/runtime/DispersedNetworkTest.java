@@ -18,7 +18,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.vid.VidCommon;
@@ -163,7 +163,7 @@ class DispersedNetworkTest {
         file.write(0);
       }
       Assertions.assertThrows(UncheckedIOException.class, () -> node.decided(height));
-      BlockLog blocks = new BlockLog(storage, network.genesis.block());
+      BlockLogReader blocks = new BlockLogReader(storage, network.genesis.block());
       Await.until("it is repaired", () -> !blocks.isDamaged(height));
       assertTrue(node.decided(height).isPresent());
     }

@@ -103,7 +103,7 @@ class DivergenceAtStartTest {
   /** Keeps the default {@code onStart} and {@code stateCommitmentAtStart}. */
   static class Database implements DurableApplication {
     final Tally tally;
-    final AtomicInteger reports = new AtomicInteger();
+    final AtomicInteger reporter = new AtomicInteger();
 
     Database(Tally tally) {
       this.tally = tally;
@@ -111,7 +111,7 @@ class DivergenceAtStartTest {
 
     @Override
     public Optional<DurableState> durableState() {
-      reports.incrementAndGet();
+      reporter.incrementAndGet();
       return Optional.of(new DurableState(new BlockHeight(tally.height), tally.state.commitment()));
     }
 
@@ -130,7 +130,7 @@ class DivergenceAtStartTest {
   void aDatabaseIsAskedForItsStateOnce() throws IOException {
     var database = new Database(at(3, new Tally()));
     start(database, database.tally);
-    assertEquals(1, database.reports.get());
+    assertEquals(1, database.reporter.get());
   }
 
   @Test
@@ -150,7 +150,7 @@ class DivergenceAtStartTest {
           }
         };
     start(rewinding, rewinding.tally);
-    assertEquals(2, rewinding.reports.get());
+    assertEquals(2, rewinding.reporter.get());
   }
 
   @Test

@@ -12,12 +12,12 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.runtime.internal.apply.ApplicationStatesByBlock;
+import io.hotshot4j.runtime.internal.apply.BlockExecution;
+import io.hotshot4j.runtime.internal.apply.DecidedBlockValidations;
 import io.hotshot4j.runtime.internal.apply.DivergenceCheck;
-import io.hotshot4j.runtime.internal.apply.Execution;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
-import io.hotshot4j.runtime.internal.apply.LateValidations;
-import io.hotshot4j.runtime.internal.apply.Resumption;
-import io.hotshot4j.runtime.internal.apply.States;
+import io.hotshot4j.runtime.internal.apply.StartupAppliedRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,8 +37,8 @@ class LateValidationTest {
   private final List<CompletableFuture<Verdict>> verdicts = new ArrayList<>();
   private final List<Long> applied = new ArrayList<>();
   private final List<String> troubles = new ArrayList<>();
-  private final Execution application =
-      new Execution() {
+  private final BlockExecution application =
+      new BlockExecution() {
         @Override
         public CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parent) {
           CompletableFuture<Verdict> verdict = new CompletableFuture<>();
@@ -60,14 +60,14 @@ class LateValidationTest {
   private final DivergenceCheck check =
       new DivergenceCheck(
           application,
-          new States(NETWORK.genesis.block(), BlockHeight.GENESIS),
+          new ApplicationStatesByBlock(NETWORK.genesis.block(), BlockHeight.GENESIS),
           time.lane("app", Assertions::fail),
           new DivergenceCheck.Setting(
               true,
               NETWORK.genesis.initialState(),
-              Resumption.verified(BlockHeight.GENESIS),
+              StartupAppliedRange.verified(BlockHeight.GENESIS),
               height -> Optional.of(NETWORK.genesis.block()),
-              new LateValidations(time, Assertions::fail),
+              new DecidedBlockValidations(time, Assertions::fail),
               troubles::add,
               Assertions::fail));
 

@@ -27,32 +27,32 @@ import io.hotshot4j.core.message.ShareRequest;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.NoApplication;
-import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.custody.PayloadMemory;
-import io.hotshot4j.runtime.internal.disperse.Inventory;
-import io.hotshot4j.runtime.internal.disperse.Retrieval;
+import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
+import io.hotshot4j.runtime.internal.disperse.PayloadRetrieval;
+import io.hotshot4j.runtime.internal.disperse.StoredPayloadScanner;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
-import io.hotshot4j.runtime.internal.inbox.Frame;
+import io.hotshot4j.runtime.internal.inbox.InboxFrame;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Turn;
-import io.hotshot4j.runtime.internal.net.AnswerBuilder;
 import io.hotshot4j.runtime.internal.net.NonMemberLimits;
-import io.hotshot4j.runtime.internal.net.Outbound;
+import io.hotshot4j.runtime.internal.net.OutboundSender;
 import io.hotshot4j.runtime.internal.net.RequestServer;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.net.ResponseBuilder;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.BlockRecord.StoredShare;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
 import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
-import io.hotshot4j.runtime.internal.verify.EpochSink;
+import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
 import io.hotshot4j.runtime.internal.verify.FrameReader;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
-import io.hotshot4j.runtime.internal.verify.Rejections;
+import io.hotshot4j.runtime.internal.verify.RejectedFrameCounter;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
 import io.hotshot4j.runtime.internal.verify.RequestSink;
 import io.hotshot4j.runtime.internal.wire.Samples;
@@ -105,16 +105,16 @@ class RetrievalTest {
   private String padding = "";
 
   /** A member's log, with the parts that serve and complete it. */
-  private final class Site implements Transport, Retrieval.Destination, RequestSink {
+  private final class Site implements Transport, PayloadRetrieval.Destination, RequestSink {
     final MemoryStorage storage = MemoryStorage.create(0);
-    final BlockLog log = new BlockLog(storage, genesis.block());
+    final BlockLogReader log = new BlockLogReader(storage, genesis.block());
     final Map<Long, Payload> applied = new TreeMap<>();
     final List<BlockHeight> missing = new ArrayList<>();
     final List<Long> pruned = new ArrayList<>();
     final List<Long> unsupplied = new ArrayList<>();
     final PeerId id;
-    final Custody custody;
-    final Retrieval retrieval;
+    final PayloadAssignment assignment;
+    final PayloadRetrieval retrieval;
     final RequestServer server;
     final FrameReader reader;
     long latency = 5 * MILLI;
@@ -125,14 +125,14 @@ class RetrievalTest {
     Site(PublicKey key) throws IOException {
       storage.recover();
       id = key.toPeerId();
-      custody = Custody.of(genesis, key);
+      assignment = PayloadAssignment.of(genesis, key);
       var epochs =
           new EpochTable(
-              genesis, Ed25519.quorumScheme(), storage, custody, EpochSettings.defaults());
+              genesis, Ed25519.quorumScheme(), storage, assignment, EpochSettings.defaults());
       var codec = new WireCodec(WireLimits.of(genesis, Ed25519.quorumScheme()));
       var pending = new PendingRequests();
       var nonMembers = new NonMemberLimits(epochs.current().peers(), time::nanoTime);
-      var outbound = new Outbound(this, codec, id, pending, nonMembers, () -> 0);
+      var outbound = new OutboundSender(this, codec, id, pending, nonMembers, () -> 0);
       Lane lane = time.lane("unused", Assertions::fail);
       var snapshots =
           new WholeSnapshots(
@@ -144,10 +144,10 @@ class RetrievalTest {
               lane,
               time::nanoTime,
               Assertions::fail);
-      var answers = new AnswerBuilder(log, epoch -> custody, epochs::standInRoot, snapshots);
+      var answers = new ResponseBuilder(log, epoch -> assignment, epochs::standInRoot, snapshots);
       server = new RequestServer(answers, outbound, nonMembers, time, Assertions::fail);
       retrieval =
-          new Retrieval(
+          new PayloadRetrieval(
               epochs,
               log,
               outbound,
@@ -164,13 +164,13 @@ class RetrievalTest {
               codec,
               APPLICATION,
               Ed25519.verifier(),
-              new PayloadMemory(APPLICATION, custody, genesis.maxBlockBytes()),
+              new PayloadAndShareCache(APPLICATION, assignment, genesis.maxBlockBytes()),
               retrieval,
               pending,
-              new Rejections(time::nanoTime),
+              new RejectedFrameCounter(time::nanoTime),
               () -> new ReplicaProgress(view, view, view, log.lastDecided()),
               this,
-              new EpochSink() {});
+              new EpochMessageSink() {});
       reader = new FrameReader(shared, max -> List.of());
     }
 
@@ -238,7 +238,7 @@ class RetrievalTest {
       Site target = sites.stream().filter(it -> it.id.equals(to)).findAny().orElseThrow();
       var inbox = new MessageInbox(List.of(), InboxLimits.of(1, 1 << 20));
       inbox.offer(id, Bytes.wrap(bytes));
-      Frame frame = Objects.requireNonNull(inbox.poll());
+      InboxFrame frame = Objects.requireNonNull(inbox.poll());
       inFlight.add(
           new Delivery(time.nanoTime() + latency, frames++, () -> target.reader.read(frame)));
       network.wake();
@@ -294,21 +294,22 @@ class RetrievalTest {
             payload.merkleRoot(),
             payload.encoded().length() + extraBytes,
             1 + extraTransactions,
-            leader.custody.disperse(payload),
+            leader.assignment.disperse(payload),
             0,
             Hash.ZERO,
             Bytes.EMPTY);
     Block block = Block.extending(leader.log.last().leaf(), view, Epoch.FIRST, header);
     for (Site site : sites) {
-      VidShare own = leader.custody.share(view, payload, site.custody.self());
-      boolean isWhole = site.custody.storesPayloads() && extraBytes == 0 && extraTransactions == 0;
+      VidShare own = leader.assignment.share(view, payload, site.assignment.self());
+      boolean isWhole =
+          site.assignment.storesPayloads() && extraBytes == 0 && extraTransactions == 0;
       site.write(
           new BlockRecord(
               block,
               Optional.empty(),
               isWhole ? payload.encoded() : Bytes.EMPTY,
               Optional.of(new StoredShare(own.common(), own.share()))
-                  .filter(any -> site.custody.keepsShares())));
+                  .filter(any -> site.assignment.keepsShares())));
       site.log.onDurable(block);
     }
     return block;
@@ -324,7 +325,7 @@ class RetrievalTest {
     Site site = start(1);
     Block block = decide(0, 1);
     site.missing.add(block.height());
-    new Inventory(site.log, site.retrieval).complete(block.height());
+    new StoredPayloadScanner(site.log, site.retrieval).complete(block.height());
     time.advance(20 * SECOND);
     assertEquals(Map.of(1L, Payload.EMPTY), site.applied);
   }
@@ -336,7 +337,7 @@ class RetrievalTest {
     List<Boolean> retrieved = new ArrayList<>();
     for (int read = 0; read < 4; read++) {
       sites.forEach(each -> each.requests = 0);
-      new Inventory(site.log, site.retrieval).complete(height);
+      new StoredPayloadScanner(site.log, site.retrieval).complete(height);
       time.advance(25 * SECOND);
       retrieved.add(sites.stream().anyMatch(each -> each.requests > 0));
     }
@@ -350,9 +351,9 @@ class RetrievalTest {
       long height = block.height().value();
       Payload expected = height == 2 ? payload(2) : Payload.EMPTY;
       sites.forEach(site -> site.isSilent = false);
-      PayloadShare own = witness.custody.ownShare(witness.record(block)).orElseThrow();
+      PayloadShare own = witness.assignment.ownShare(witness.record(block)).orElseThrow();
       retrieve(witness, block);
-      assertEquals(Optional.of(own), witness.custody.ownShare(witness.record(block)));
+      assertEquals(Optional.of(own), witness.assignment.ownShare(witness.record(block)));
 
       sites.subList(0, 9).forEach(site -> site.isSilent = true);
       Site late = sites.get(4);
@@ -367,13 +368,13 @@ class RetrievalTest {
   void evidenceCountsInReceiptsAndMustBeHandedOver() throws IOException {
     Site site = start(3);
     decide(0, 1);
-    Inventory inventory = new Inventory(site.log, site.retrieval);
+    StoredPayloadScanner scanner = new StoredPayloadScanner(site.log, site.retrieval);
     List<Long> reached = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
-      inventory.skipStored(1, 1, sites.get(0).id, true, found -> reached.add(found.until()));
+      scanner.skipStored(1, 1, sites.get(0).id, true, found -> reached.add(found.until()));
       time.advance(20 * SECOND);
     }
-    inventory.skipAbsent(1, 1, found -> reached.add(found.until()));
+    scanner.skipAbsent(1, 1, found -> reached.add(found.until()));
     time.advance(SECOND);
     assertEquals(List.of(1L, 2L, 1L), reached);
   }
@@ -409,7 +410,7 @@ class RetrievalTest {
               ? 1
               : 0;
     }
-    assertEquals(site.custody.sharesNeeded(), admitted);
+    assertEquals(site.assignment.sharesNeeded(), admitted);
   }
 
   /** The chain grows by 50 blocks a second. 490 ms is just within a request's timeout. */
@@ -462,7 +463,7 @@ class RetrievalTest {
     time.advance(SECOND / 10);
     assertEquals(Map.of(), site.applied);
 
-    new Inventory(site.log, site.retrieval).complete(new BlockHeight(50));
+    new StoredPayloadScanner(site.log, site.retrieval).complete(new BlockHeight(50));
     time.advance(SECOND / 10);
     assertEquals(Map.of(50L, payload(50)), site.applied);
   }

@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.runtime.internal.net.Outbound;
+import io.hotshot4j.runtime.internal.net.OutboundSender;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.transport.Admission;
@@ -38,12 +38,12 @@ final class ScriptedPeer<Q extends Message> implements InboundHandler, AutoClose
     this.answer = answer;
     codec = new WireCodec(WireLimits.of(network.genesis, Ed25519.suite(key).quorums()));
     transport = network.network.endpoint(key.publicKey().toPeerId());
-    transport.start(Set.of(Outbound.TOPIC), this).toCompletableFuture().join();
+    transport.start(Set.of(OutboundSender.TOPIC), this).toCompletableFuture().join();
   }
 
   /** Says something to all nodes. */
   void say(Message message) {
-    transport.broadcast(Outbound.TOPIC, codec.encode(message).toFrame());
+    transport.broadcast(OutboundSender.TOPIC, codec.encode(message).toFrame());
   }
 
   @Override

@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Recipients;
-import io.hotshot4j.core.internal.Transit;
+import io.hotshot4j.core.internal.TransitTime;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
@@ -19,14 +19,14 @@ import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.net.AnswerBuilder;
 import io.hotshot4j.runtime.internal.net.NonMemberLimits;
-import io.hotshot4j.runtime.internal.net.Outbound;
+import io.hotshot4j.runtime.internal.net.OutboundSender;
 import io.hotshot4j.runtime.internal.net.RequestServer;
-import io.hotshot4j.runtime.internal.record.BlockLog;
-import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.net.ResponseBuilder;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
@@ -72,8 +72,8 @@ class ServingTest {
   private final NonMemberLimits nonMembers =
       new NonMemberLimits(
           keys.subList(0, MEMBERS).stream().map(ServingTest::peer).toList(), scheduling::nanoTime);
-  private final Outbound outbound =
-      new Outbound(
+  private final OutboundSender outbound =
+      new OutboundSender(
           network,
           new WireCodec(WireLimits.of(genesis, Ed25519.quorumScheme())),
           peer(keys.get(0)),
@@ -135,7 +135,7 @@ class ServingTest {
   private RequestServer server() {
     Lane lane = scheduling.lane("test", ServingTest::fail);
     Tally tally = new Tally();
-    Snapshots snapshots =
+    SnapshotManager snapshots =
         new WholeSnapshots(
             storage,
             tally,
@@ -153,11 +153,11 @@ class ServingTest {
     return server(snapshots);
   }
 
-  private RequestServer server(Snapshots snapshots) {
+  private RequestServer server(SnapshotManager snapshots) {
     return new RequestServer(
-        new AnswerBuilder(
-            new BlockLog(storage, history.block(LENGTH)),
-            epoch -> Custody.of(genesis, keys.get(0).publicKey()),
+        new ResponseBuilder(
+            new BlockLogReader(storage, history.block(LENGTH)),
+            epoch -> PayloadAssignment.of(genesis, keys.get(0).publicKey()),
             epoch -> Optional.empty(),
             snapshots),
         outbound,
@@ -316,7 +316,7 @@ class ServingTest {
     for (int i = 0; i < 100; i++) {
       server.onRequest(peer(1), new RangeRequest(new BlockHeight(2)));
     }
-    scheduling.advance(Transit.MAX_NANOS);
+    scheduling.advance(TransitTime.MAX_NANOS);
     long one = network.toAll();
     server.onRequest(peer(1), new RangeRequest(new BlockHeight(2)));
     scheduling.advance(SECOND);
@@ -349,7 +349,7 @@ class ServingTest {
       long before = network.toAll();
       server.onRequest(peer(1), request);
       scheduling.advance(SECOND / 100);
-      assertTrue(network.toAll() - before > Transit.PROMPT_BYTES);
+      assertTrue(network.toAll() - before > TransitTime.PROMPT_BYTES);
     }
   }
 

@@ -164,7 +164,7 @@ class SnapshotJoinTest {
     database.tally.state = states.get(LEFT);
     network.builder(0).application(database).storage(storage(0)).start().close();
     assertEquals(ANCHOR, database.tally.restoredAt);
-    assertEquals(2, database.reports.get());
+    assertEquals(2, database.reporter.get());
   }
 
   enum Lie {

@@ -13,9 +13,9 @@ import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.CommitProofVerifier;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
-import io.hotshot4j.runtime.internal.snapshot.Downloads;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotDownloads;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
-import io.hotshot4j.runtime.internal.snapshot.Sources;
+import io.hotshot4j.runtime.internal.snapshot.SourcePeers;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.transport.PeerId;
@@ -143,7 +143,7 @@ final class SnapshotLinks {
     SnapshotFetch[] fetch = new SnapshotFetch[1];
     fetch[0] =
         new SnapshotFetch(
-            new Sources(stakes, Math.max(1, stakes.size() / 3) + 1),
+            new SourcePeers(stakes, Math.max(1, stakes.size() / 3) + 1),
             true,
             BlockHeight.GENESIS,
             CODEC,
@@ -154,7 +154,7 @@ final class SnapshotLinks {
                         Thresholds.of(NETWORK.genesis.committee()),
                         Ed25519.quorumScheme()))
                 ::isValid,
-            Downloads.whole(
+            SnapshotDownloads.whole(
                 CODEC.limits().chunkBytes(),
                 NodeOptions.defaults().maxSnapshotBytes(),
                 record -> CompletableFuture.completedFuture(true)),

@@ -23,9 +23,9 @@ import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
-import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
@@ -61,21 +61,21 @@ class SnapshotsTest {
     storage.recover();
   }
 
-  private Snapshots snapshots(NodeOptions options) {
+  private SnapshotManager snapshots(NodeOptions options) {
     return new WholeSnapshots(
         storage, tally, options, CHUNK, new Inline(), new Inline(), () -> now, troubles::add);
   }
 
-  private Snapshots everyTen() {
+  private SnapshotManager everyTen() {
     return snapshots(NodeOptions.defaults().withSnapshotEvery(10));
   }
 
-  private BlockLog log() {
-    return new BlockLog(storage, history.block(LENGTH));
+  private BlockLogReader log() {
+    return new BlockLogReader(storage, history.block(LENGTH));
   }
 
   /** The application has applied these heights, the last one as decided as the others. */
-  private void apply(Snapshots snapshots, int from, int to, int decided) {
+  private void apply(SnapshotManager snapshots, int from, int to, int decided) {
     for (int height = from; height <= to; height++) {
       DecidedBlock block =
           new DecidedBlock(history.block(height), payload(height), history.proof(height));
@@ -103,7 +103,7 @@ class SnapshotsTest {
 
   @Test
   void oneIsTakenEverySoManyBlocks() {
-    Snapshots snapshots = everyTen();
+    SnapshotManager snapshots = everyTen();
     apply(snapshots, 1, 9, 0);
     assertEquals(0, snapshots.neededFrom());
     assertEquals(SnapshotResponse.NONE, snapshots.answer(SnapshotRequest.OFFER, log()));
@@ -116,7 +116,7 @@ class SnapshotsTest {
 
   @Test
   void noneIsTakenThatTheNextReplacesAtOnce() {
-    Snapshots snapshots = everyTen();
+    SnapshotManager snapshots = everyTen();
     apply(snapshots, 1, 35, 35);
     assertEquals(1, tally.snapshots.get());
     assertEquals(30, snapshots.neededFrom());
@@ -142,7 +142,7 @@ class SnapshotsTest {
           }
         };
     NodeOptions options = NodeOptions.defaults().withSnapshotEvery(10);
-    Snapshots snapshots =
+    SnapshotManager snapshots =
         new WholeSnapshots(
             storage, tally, options, CHUNK, new Inline(), disk, () -> now, troubles::add);
     apply(snapshots, 1, 10, 0);
@@ -164,7 +164,7 @@ class SnapshotsTest {
           @Override
           public void keepSnapshot(Bytes snapshot) {}
         };
-    Snapshots snapshots =
+    SnapshotManager snapshots =
         new WholeSnapshots(
             forgetful,
             tally,
@@ -181,10 +181,10 @@ class SnapshotsTest {
   /** Somebody asks while the application looks at one of another member, which it then refuses. */
   @Test
   void whatTheApplicationRefusesIsNotHandedOut() throws IOException {
-    Snapshots snapshots = everyTen();
+    SnapshotManager snapshots = everyTen();
     apply(snapshots, 1, 15, 0);
     Optional<SnapshotRecord> own = snapshots.replaceBy(ofAnother(40));
-    BlockLog below = new BlockLog(MemoryStorage.create(), history.block(15));
+    BlockLogReader below = new BlockLogReader(MemoryStorage.create(), history.block(15));
     assertEquals(SnapshotResponse.NONE, snapshots.answer(SnapshotRequest.OFFER, below));
     snapshots.putBack(own);
     assertEquals(10, snapshots.neededFrom());
@@ -193,7 +193,7 @@ class SnapshotsTest {
 
   @Test
   void withoutSnapshotsNothingIsNeeded() {
-    Snapshots snapshots = snapshots(NodeOptions.defaults());
+    SnapshotManager snapshots = snapshots(NodeOptions.defaults());
     apply(snapshots, 1, 35, 0);
     assertEquals(0, tally.snapshots.get());
     assertEquals(Long.MAX_VALUE, snapshots.neededFrom());
@@ -201,7 +201,7 @@ class SnapshotsTest {
 
   @Test
   void whatCannotBeTakenIsReportedAndTheNextOneIsTried() {
-    Snapshots small =
+    SnapshotManager small =
         snapshots(NodeOptions.defaults().withSnapshotEvery(10).withMaxSnapshotBytes(9));
     apply(small, 1, 12, 0);
     assertEquals(1, troubles.size());
@@ -217,7 +217,7 @@ class SnapshotsTest {
                 : super.snapshot(at);
           }
         };
-    Snapshots failing = everyTen();
+    SnapshotManager failing = everyTen();
     apply(failing, 11, 29, 0);
     assertTrue(troubles.get(1).contains("cannot take a snapshot at height 20"), troubles.get(1));
     assertEquals(21, failing.neededFrom());
@@ -238,7 +238,7 @@ class SnapshotsTest {
                 : super.snapshot(at);
           }
         };
-    Snapshots snapshots = snapshots(NodeOptions.defaults().withSnapshotEvery(20));
+    SnapshotManager snapshots = snapshots(NodeOptions.defaults().withSnapshotEvery(20));
     for (long height = 1; height <= LENGTH; height++) {
       Block block = blocks.apply(height);
       CommitProof real = history.proof((int) height);
@@ -280,7 +280,7 @@ class SnapshotsTest {
    */
   @Test
   void whatSomebodyFetchesStaysUntilItCanBeThere() {
-    Snapshots snapshots = everyTen();
+    SnapshotManager snapshots = everyTen();
     apply(snapshots, 1, 10, 0);
     SnapshotResponse first = snapshots.answer(SnapshotRequest.OFFER, log());
     Hash hash = first.offer().orElseThrow().hash();
@@ -297,7 +297,7 @@ class SnapshotsTest {
   /** A peer that never finishes must not keep the snapshot and the blocks above it for ever. */
   @Test
   void aSlowDownloadExtendsTheHoldUpToALimit() {
-    Snapshots snapshots = everyTen();
+    SnapshotManager snapshots = everyTen();
     apply(snapshots, 1, 10, 0);
     SnapshotResponse first = snapshots.answer(SnapshotRequest.OFFER, log());
     SnapshotRequest chunk = new SnapshotRequest(first.offer().orElseThrow().hash(), 1);
@@ -313,7 +313,7 @@ class SnapshotsTest {
 
   @Test
   void theBlocksAboveWhatSomebodyFetchesAreNeeded() {
-    Snapshots snapshots = everyTen();
+    SnapshotManager snapshots = everyTen();
     apply(snapshots, 1, 10, 0);
     snapshots.answer(SnapshotRequest.OFFER, log());
     apply(snapshots, 11, 20, 0);
@@ -326,7 +326,7 @@ class SnapshotsTest {
   /** Whoever got the last chunk of one still restores it when there is a newer one. */
   @Test
   void theyAreNeededAlsoOnceThereIsANewerOne() {
-    Snapshots snapshots = everyTen();
+    SnapshotManager snapshots = everyTen();
     apply(snapshots, 1, 10, 0);
     now += held(snapshots.answer(SnapshotRequest.OFFER, log())) - 1;
     snapshots.answer(SnapshotRequest.OFFER, log());
@@ -341,7 +341,7 @@ class SnapshotsTest {
 
   @Test
   void aChunkThatThereIsNotIsAnsweredWithTheOffer() {
-    Snapshots snapshots = everyTen();
+    SnapshotManager snapshots = everyTen();
     apply(snapshots, 1, 10, 0);
     Hash hash = snapshots.answer(SnapshotRequest.OFFER, log()).offer().orElseThrow().hash();
     for (int chunk : new int[] {3, 1 << 14, Integer.MAX_VALUE}) {
@@ -361,7 +361,7 @@ class SnapshotsTest {
             return at.height().value() == 10 ? late : super.snapshot(at);
           }
         };
-    Snapshots snapshots = everyTen();
+    SnapshotManager snapshots = everyTen();
     snapshots.onApplied(
         new DecidedBlock(history.block(10), Payload.EMPTY, history.proof(10)), new BlockHeight(10));
     apply(snapshots, 11, 20, 0);
@@ -374,7 +374,7 @@ class SnapshotsTest {
 
   @Test
   void aSnapshotWithoutTheBlocksAboveItIsNotOffered() {
-    Snapshots snapshots = everyTen();
+    SnapshotManager snapshots = everyTen();
     apply(snapshots, 1, 10, 0);
     storage.prune(history.block(11).view(), new BlockHeight(11));
     assertEquals(SnapshotResponse.NONE, snapshots.answer(SnapshotRequest.OFFER, log()));
@@ -394,7 +394,7 @@ class SnapshotsTest {
           }
         };
     NodeOptions options = NodeOptions.defaults().withSnapshotEvery(10);
-    Snapshots snapshots =
+    SnapshotManager snapshots =
         new WholeSnapshots(
             flaky, tally, options, CHUNK, new Inline(), new Inline(), () -> now, troubles::add);
     apply(snapshots, 1, 10, 0);

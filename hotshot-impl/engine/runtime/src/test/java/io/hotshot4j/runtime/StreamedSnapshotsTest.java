@@ -17,8 +17,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
+import io.hotshot4j.runtime.internal.record.SnapshotFileName;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
-import io.hotshot4j.runtime.internal.record.StreamName;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -144,8 +144,8 @@ class StreamedSnapshotsTest {
   @Test
   void deletesWhatACrashLeftButKeepsADownloadUntilItsHeight() throws IOException {
     node.snapshotUpTo(1).snapshots.close();
-    node.store().write(new StreamName(false, 2, Hash.ZERO).toString(), 0, Bytes.ofLong(1));
-    node.store().write(new StreamName(true, 3, Hash.ZERO).toString(), 0, Bytes.ofLong(1));
+    node.store().write(new SnapshotFileName(false, 2, Hash.ZERO).toString(), 0, Bytes.ofLong(1));
+    node.store().write(new SnapshotFileName(true, 3, Hash.ZERO).toString(), 0, Bytes.ofLong(1));
 
     StreamingNode restarted = new StreamingNode(time, node.tally, node.storage);
     time.advance(600 * SECOND);

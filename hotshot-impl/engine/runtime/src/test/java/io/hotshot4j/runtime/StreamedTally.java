@@ -12,7 +12,7 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.support.internal.chain.AttachedChunks;
+import io.hotshot4j.support.internal.chain.SnapshotWithAttachment;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +70,7 @@ class StreamedTally extends Tally implements StreamingSnapshotApplication {
             open.decrementAndGet();
           }
         };
-    return AttachedChunks.attach(attachment, chunks);
+    return SnapshotWithAttachment.attach(attachment, chunks);
   }
 
   Bytes produce(State of, int index) {
@@ -97,7 +97,7 @@ class StreamedTally extends Tally implements StreamingSnapshotApplication {
   @Override
   public CompletionStage<Void> restore(Block at, SnapshotChunks chunks) {
     restores.incrementAndGet();
-    attachment = AttachedChunks.of(chunks);
+    attachment = SnapshotWithAttachment.of(chunks);
     try {
       State restored = decode(chunks.next().orElseThrow());
       for (int index = 1; index <= lengths.size(); index++) {

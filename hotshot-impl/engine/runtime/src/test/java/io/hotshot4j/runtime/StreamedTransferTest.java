@@ -17,7 +17,7 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
-import io.hotshot4j.runtime.internal.snapshot.Sources;
+import io.hotshot4j.runtime.internal.snapshot.SourcePeers;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -147,7 +147,7 @@ class StreamedTransferTest {
     members.keySet().forEach(peer -> stakes.put(peer, 1L));
     SnapshotFetch fetch =
         new SnapshotFetch(
-            new Sources(stakes, 2),
+            new SourcePeers(stakes, 2),
             false,
             BlockHeight.GENESIS,
             CODEC,

@@ -10,10 +10,10 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.record.BlockLog;
-import io.hotshot4j.runtime.internal.record.StreamName;
-import io.hotshot4j.runtime.internal.snapshot.Downloads;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
+import io.hotshot4j.runtime.internal.record.SnapshotFileName;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotDownloads;
 import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
@@ -129,7 +129,7 @@ final class StreamingNode {
 
   /** The heights of the stored files. */
   List<Long> files() throws IOException {
-    return StreamName.list(store()).stream().map(StreamName::height).toList();
+    return SnapshotFileName.list(store()).stream().map(SnapshotFileName::height).toList();
   }
 
   /** Applies the next block. Its snapshot is written once time advances. */
@@ -150,8 +150,8 @@ final class StreamingNode {
     return this;
   }
 
-  BlockLog blocks() {
-    return new BlockLog(storage, HISTORY.block(LENGTH));
+  BlockLogReader blocks() {
+    return new BlockLogReader(storage, HISTORY.block(LENGTH));
   }
 
   SnapshotResponse answer(SnapshotRequest request) {
@@ -162,9 +162,10 @@ final class StreamingNode {
     return answer(SnapshotRequest.OFFER).offer().orElseThrow();
   }
 
-  Downloads downloads() {
-    Custody custody = Custody.of(NETWORK.genesis, NETWORK.keys.get(0).publicKey());
+  SnapshotDownloads downloads() {
+    PayloadAssignment assignment =
+        PayloadAssignment.of(NETWORK.genesis, NETWORK.keys.get(0).publicKey());
     return snapshots.downloads(
-        BlockHeight.GENESIS, CommitmentCheck.of(tally, NETWORK.genesis, custody), 0);
+        BlockHeight.GENESIS, CommitmentCheck.of(tally, NETWORK.genesis, assignment), 0);
   }
 }

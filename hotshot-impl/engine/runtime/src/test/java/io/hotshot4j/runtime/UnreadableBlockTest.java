@@ -29,7 +29,7 @@ import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
@@ -317,7 +317,8 @@ class UnreadableBlockTest {
 
     for (BlockHeight each : damaged) {
       assertThrows(UncheckedIOException.class, () -> node.decided(each));
-      Await.until("it is repaired", () -> !new BlockLog(storage, history.block(1)).isDamaged(each));
+      Await.until(
+          "it is repaired", () -> !new BlockLogReader(storage, history.block(1)).isDamaged(each));
     }
     // The members' proof leads through all their blocks, but this one ends at the next intact
     // block.

@@ -10,11 +10,11 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.genesis.GenesisRules;
+import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonObject;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -112,10 +112,10 @@ public final class GenesisFile {
   /** Like {@link #read(Path)}, for an extended format. */
   public static Genesis read(Path file, Extension extension) {
     try {
-      return parse(UserText.read(file, MAX_BYTES), extension);
+      return parse(TextFileDecoder.read(file, MAX_BYTES), extension);
     } catch (IOException e) {
       throw new HotShotException(
-          "cannot read the genesis file " + file + ": " + Problems.describe(e), e);
+          "cannot read the genesis file " + file + ": " + FailureText.describe(e), e);
     } catch (IllegalArgumentException e) {
       throw new HotShotException(
           "the genesis file " + file + " is not valid: " + e.getMessage(), e);
@@ -132,7 +132,7 @@ public final class GenesisFile {
       DurableFiles.write(file, Bytes.ofUtf8(format(genesis)).toByteArray());
     } catch (IOException e) {
       throw new HotShotException(
-          "cannot write the genesis file " + file + ": " + Problems.describe(e), e);
+          "cannot write the genesis file " + file + ": " + FailureText.describe(e), e);
     }
   }
 
@@ -155,9 +155,9 @@ public final class GenesisFile {
     if (genesis.availability().isDispersed()) {
       fields.add("\"daCommittee\" : " + genesis.availability().committeeSize());
     }
-    GenesisRules rules = GenesisRules.of(genesis);
+    GenesisStateVersions rules = GenesisStateVersions.of(genesis);
     boolean hasRules = rules.isSupported() && rules.rules() > 1;
-    Bytes application = hasRules ? GenesisRules.otherData(genesis) : genesis.application();
+    Bytes application = hasRules ? GenesisStateVersions.otherData(genesis) : genesis.application();
     fields.add("\"application\" : \"" + application.toHex() + '"');
     if (hasRules) {
       fields.add("\"stateRules\" : " + rules.rules());
@@ -193,9 +193,9 @@ public final class GenesisFile {
         plain.withApplication(
             extension.application(plain, entries.stream().map(Entry::additions).toList()));
     if (root.has("stateRules") || root.has("machineVersion")) {
-      int rules = (int) root.number("stateRules", 1, 1, GenesisRules.LATEST);
+      int rules = (int) root.number("stateRules", 1, 1, GenesisStateVersions.LATEST);
       int version = (int) root.number("machineVersion", rules < 3 ? 1 : 0, 1, Integer.MAX_VALUE);
-      genesis = new GenesisRules(rules, version).applyTo(genesis);
+      genesis = new GenesisStateVersions(rules, version).applyTo(genesis);
     }
     String hash = root.text("hash");
     if (!hash.isEmpty() && !hash.equalsIgnoreCase(genesis.hash().toString())) {

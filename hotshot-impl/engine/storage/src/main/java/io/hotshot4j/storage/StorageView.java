@@ -4,9 +4,9 @@ import io.hotshot4j.api.storage.RecoveredState;
 import io.hotshot4j.api.storage.StoredBlock;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.storage.internal.ClosedLog;
+import io.hotshot4j.storage.internal.ClosedSegmentVerifier;
 import io.hotshot4j.storage.internal.DiskStorage;
-import io.hotshot4j.storage.internal.ViewDisk;
+import io.hotshot4j.storage.internal.ReadOnlyDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,11 +28,12 @@ public final class StorageView implements AutoCloseable {
   private static final int ATTEMPTS = 20;
 
   private final Path directory;
-  private final ViewDisk disk;
+  private final ReadOnlyDisk disk;
   private final DiskStorage storage;
   private final RecoveredState state;
 
-  private StorageView(Path directory, ViewDisk disk, DiskStorage storage, RecoveredState state) {
+  private StorageView(
+      Path directory, ReadOnlyDisk disk, DiskStorage storage, RecoveredState state) {
     this.directory = directory;
     this.disk = disk;
     this.storage = storage;
@@ -67,7 +68,7 @@ public final class StorageView implements AutoCloseable {
   }
 
   private static StorageView open(Path directory, boolean inUse) throws IOException {
-    ViewDisk disk = new ViewDisk(directory);
+    ReadOnlyDisk disk = new ReadOnlyDisk(directory);
     DiskStorage storage = DiskStorage.openStrictly(disk);
     if (inUse) {
       storage.discardSafetyRecord();
@@ -120,7 +121,7 @@ public final class StorageView implements AutoCloseable {
 
   /** Returns the number of bytes that {@link #checkLog} has to read. */
   public long logBytes() throws IOException {
-    return new ClosedLog(disk).size();
+    return new ClosedSegmentVerifier(disk).size();
   }
 
   /**
@@ -131,11 +132,11 @@ public final class StorageView implements AutoCloseable {
    * @throws IOException if the log is damaged; the message gives the first file and offset affected
    */
   public void checkLog(LongConsumer done) throws IOException {
-    new ClosedLog(disk).check(storage, done);
+    new ClosedSegmentVerifier(disk).check(storage, done);
     // Check the index files through a fresh view of the disk, because this view has its own copies
     // of the indexes that it has rebuilt.
-    try (ViewDisk unchanged = new ViewDisk(directory)) {
-      new ClosedLog(unchanged).checkIndexes();
+    try (ReadOnlyDisk unchanged = new ReadOnlyDisk(directory)) {
+      new ClosedSegmentVerifier(unchanged).checkIndexes();
     }
   }
 

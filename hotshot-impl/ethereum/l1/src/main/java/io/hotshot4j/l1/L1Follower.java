@@ -13,7 +13,7 @@ import io.hotshot4j.ethereum.internal.l1.L1Setting;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.genesis.Ed25519Only;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.support.internal.time.WaitLog;
@@ -307,7 +307,7 @@ public final class L1Follower implements L1Source {
 
     Duration failed(RuntimeException failure) {
       run.fail(failure);
-      waits.warn(Problems.text(failure));
+      waits.warn(FailureText.text(failure));
       return pollInterval;
     }
   }

@@ -13,7 +13,7 @@ import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.Provider.Terms;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -80,7 +80,7 @@ record RpcProvider(Rpc rpc, EthereumAddress inbox) {
       }
       return messages(new CanonicalReader(result), first);
     } catch (DecodeException e) {
-      throw Contract.malformed(rpc.server(), READ, Problems.text(e));
+      throw Contract.malformed(rpc.server(), READ, FailureText.text(e));
     } catch (RpcErrorException e) {
       throw e.withMessage(e.getMessage() + advice(e));
     }

@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -109,7 +109,7 @@ final class Signing {
 
   /** Reports a failure until the next poll succeeds. */
   void fail(Exception failure) {
-    fail(Problems.text(failure));
+    fail(FailureText.text(failure));
   }
 
   void fail(String cause) {
@@ -156,7 +156,7 @@ final class Signing {
           crypto.signer().sign(L1Batch.statement(domain, batch)).toCompletableFuture(),
           SIGNER_TIMEOUT);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("the node's signer did not sign the batch: " + Problems.describe(e));
+      throw new IOException("the node's signer did not sign the batch: " + FailureText.describe(e));
     }
   }
 

@@ -19,7 +19,7 @@ import io.hotshot4j.ethereum.internal.l1.WriterSettings;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.settlement.LightClientCalls;
 import io.hotshot4j.support.internal.lifecycle.Resources;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -74,7 +74,7 @@ final class ContractLink {
       try {
         answers.add(Identity.read(provider, address, "check the address and the provider's chain"));
       } catch (IOException e) {
-        problems.add(Problems.text(e));
+        problems.add(FailureText.text(e));
       }
     }
     if (answers.size() != 1) {

@@ -4,7 +4,7 @@ import io.hotshot4j.adaptor.internal.AdaptorClients;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.ethereum.internal.l1.L1Setting;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
@@ -63,7 +63,8 @@ final class NetworkLink implements AutoCloseable {
     } catch (RuntimeException e) {
       // Failure policy: the status shows the reason, and other nodes may come up later.
       boolean isOutage = AdaptorClients.isOutage(e);
-      String reason = (isOutage ? "waiting for" : "cannot use") + " HotShot: " + Problems.text(e);
+      String reason =
+          (isOutage ? "waiting for" : "cannot use") + " HotShot: " + FailureText.text(e);
       if (!closed && !reason.equals(problem)) {
         LOG.warn(
             "not ready: {}. If the sequencers are running, check {}", reason, L1Setting.NODE_URLS);

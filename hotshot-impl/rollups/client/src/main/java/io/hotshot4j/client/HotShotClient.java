@@ -11,7 +11,7 @@ import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.light.NamespacedTransaction;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Futures;
 import java.net.URI;
 import java.util.List;
@@ -432,7 +432,7 @@ public final class HotShotClient implements AutoCloseable {
   static ClientException unanswered(URI node, Throwable cause) {
     return cause instanceof CancellationException
         ? new ClientException(node, "the client was closed during the request", cause)
-        : new ClientException(node, "the request failed: " + Problems.describe(cause), cause);
+        : new ClientException(node, "the request failed: " + FailureText.describe(cause), cause);
   }
 
   /**

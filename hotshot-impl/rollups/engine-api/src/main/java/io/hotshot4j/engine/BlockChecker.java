@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  * resulting execution block, and rejects one only for a broken rule or for INVALID. Everything else
  * is a failure, which says nothing about the block. On the worker thread.
  */
-record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
+record BlockChecker(Parts parts, Consumer<EmbeddedExecutionBlock> onAccepted) {
   Verdict validate(ProposedBlock proposed, Proposer proposer, boolean isForVote)
       throws JsonException {
     Block block = proposed.block();
@@ -76,14 +76,14 @@ record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
     if (isForVote && misdated.isPresent()) {
       throw new EngineException("not voting: " + misdated.get());
     }
-    Carried carried = new Carried(decoded.get(), block);
-    Optional<String> obstacle = parts.rules().fees().onProposed(parent, carried.tip());
+    EmbeddedExecutionBlock embedded = new EmbeddedExecutionBlock(decoded.get(), block);
+    Optional<String> obstacle = parts.rules().fees().onProposed(parent, embedded.tip());
     if (isForVote && obstacle.isPresent()) {
       throw new EngineException(
           "not voting: %s switches to fee addresses, but %s"
               .formatted(decoded.get(), obstacle.get()));
     }
-    return execute(carried, after);
+    return execute(embedded, after);
   }
 
   /** An application around this one may resume lower, and have decided blocks replayed. */
@@ -93,7 +93,7 @@ record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
   }
 
   /** INVALID counts only if the client repeats it once it is known to be on this chain. */
-  private Verdict execute(Carried proposed, StateRef after) throws JsonException {
+  private Verdict execute(EmbeddedExecutionBlock proposed, StateRef after) throws JsonException {
     Optional<Status> first = firstAttempt(proposed);
     Status status = first.isPresent() && first.get().isValid() ? first.get() : retry(proposed);
     if (status.isInvalid() && first.filter(Status::isInvalid).isEmpty()) {
@@ -111,7 +111,7 @@ record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
     return Verdict.accept(after);
   }
 
-  private Optional<Status> firstAttempt(Carried proposed) throws JsonException {
+  private Optional<Status> firstAttempt(EmbeddedExecutionBlock proposed) throws JsonException {
     try {
       return Optional.of(parts.follower().execute(proposed));
     } catch (JsonException e) {
@@ -123,7 +123,7 @@ record BlockChecker(Parts parts, Consumer<Carried> onAccepted) {
     }
   }
 
-  private Status retry(Carried proposed) throws JsonException {
+  private Status retry(EmbeddedExecutionBlock proposed) throws JsonException {
     parts.worker().resynchronize();
     return parts.follower().executeWithAncestors(proposed);
   }

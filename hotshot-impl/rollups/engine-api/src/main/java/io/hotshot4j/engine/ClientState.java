@@ -229,7 +229,7 @@ final class ClientState {
   }
 
   /** Returns whether the client is ahead of the node, and has a block as safe already. */
-  boolean hasPassed(Carried decided) throws JsonException {
+  boolean hasPassed(EmbeddedExecutionBlock decided) throws JsonException {
     if (decided.number() > confirmed.safe().number()) {
       return false;
     }
@@ -306,7 +306,7 @@ final class ClientState {
     return "answers " + status + "; its latest valid block is " + latest;
   }
 
-  Refusal diverged(Carried decided, String what, Optional<Hash> actual) {
+  Refusal diverged(EmbeddedExecutionBlock decided, String what, Optional<Hash> actual) {
     String message =
         ("The execution client has diverged: the network decided %s at height %s, but the client at"
                 + " %s %s. Check that it runs the same version and genesis as the other members'"

@@ -9,9 +9,10 @@ import java.util.function.Function;
 /** Finds execution blocks among the node's decided blocks. */
 record DecidedChain(Function<BlockHeight, Optional<DecidedBlock>> blocks) {
   /** Returns the execution block of a decided block, unless that is empty. */
-  static Optional<Carried> carried(DecidedBlock decided) {
+  static Optional<EmbeddedExecutionBlock> carried(DecidedBlock decided) {
     try {
-      return ExecutionBlock.of(decided.payload()).map(block -> new Carried(block, decided.block()));
+      return ExecutionBlock.of(decided.payload())
+          .map(block -> new EmbeddedExecutionBlock(block, decided.block()));
     } catch (DecodeException e) {
       throw new EngineException(
           "the network is not an EVM chain, or needs a newer release: block %s cannot be read: %s"
@@ -21,9 +22,9 @@ record DecidedChain(Function<BlockHeight, Optional<DecidedBlock>> blocks) {
   }
 
   /** Returns the latest execution block up to a height, unless there is none or it is pruned. */
-  Optional<Carried> upTo(BlockHeight height) {
+  Optional<EmbeddedExecutionBlock> upTo(BlockHeight height) {
     for (long at = height.value(); at > 0 && has(at); at--) {
-      Optional<Carried> found = carried(block(at));
+      Optional<EmbeddedExecutionBlock> found = carried(block(at));
       if (found.isPresent()) {
         return found;
       }
@@ -37,7 +38,7 @@ record DecidedChain(Function<BlockHeight, Optional<DecidedBlock>> blocks) {
   }
 
   /** Returns the execution block after one that is not the latest. */
-  Carried after(Carried previous) {
+  EmbeddedExecutionBlock after(EmbeddedExecutionBlock previous) {
     return from(previous.carrier().height().value() + 1);
   }
 
@@ -46,7 +47,7 @@ record DecidedChain(Function<BlockHeight, Optional<DecidedBlock>> blocks) {
    *
    * @param tip a stored block with at least that number
    */
-  Carried numbered(long number, Tip tip) {
+  EmbeddedExecutionBlock numbered(long number, Tip tip) {
     // Start at the tip, where most searches end and where nothing is pruned.
     long high = tip.height().value();
     long low = high;
@@ -65,9 +66,9 @@ record DecidedChain(Function<BlockHeight, Optional<DecidedBlock>> blocks) {
     return from(low);
   }
 
-  private Carried from(long height) {
+  private EmbeddedExecutionBlock from(long height) {
     for (long at = height; ; at++) {
-      Optional<Carried> found = carried(block(at));
+      Optional<EmbeddedExecutionBlock> found = carried(block(at));
       if (found.isPresent()) {
         return found.get();
       }

@@ -90,15 +90,15 @@ final class Decisions {
     if (!block.height().isAfter(follower.height())) {
       return CompletableFuture.completedFuture(null);
     }
-    Optional<Carried> carried = DecidedChain.carried(block);
-    follower.record(block.height(), carried);
+    Optional<EmbeddedExecutionBlock> embedded = DecidedChain.carried(block);
+    follower.record(block.height(), embedded);
     positions.onDecided(block.block());
-    carried.ifPresent(any -> stalls.onProgress());
-    carried.flatMap(it -> it.block().l1Entry()).ifPresent(pool::force);
+    embedded.ifPresent(any -> stalls.onProgress());
+    embedded.flatMap(it -> it.block().l1Entry()).ifPresent(pool::force);
     return worker.ensure(
         () -> {
-          if (carried.isPresent()) {
-            follower.announce(carried.get());
+          if (embedded.isPresent()) {
+            follower.announce(embedded.get());
             headStart.consider();
           }
           settle();

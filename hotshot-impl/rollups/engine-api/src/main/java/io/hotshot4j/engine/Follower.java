@@ -33,7 +33,7 @@ final class Follower {
   private final Consumer<String> progress;
 
   /** The blocks above the tip that the client has executed, by hash. */
-  private final Map<Hash, Carried> executed = new HashMap<>();
+  private final Map<Hash, EmbeddedExecutionBlock> executed = new HashMap<>();
 
   /** What L1 has settled; empty if blocks are finalized when they are decided. */
   private Optional<BlockId> settled;
@@ -84,14 +84,14 @@ final class Follower {
   Optional<Tip> find(Hash hash) {
     return tip()
         .filter(decided -> decided.id().hash().equals(hash))
-        .or(() -> Optional.ofNullable(executed.get(hash)).map(Carried::tip));
+        .or(() -> Optional.ofNullable(executed.get(hash)).map(EmbeddedExecutionBlock::tip));
   }
 
   /** Records that the blocks up to a height are decided, without telling the client. */
-  void record(BlockHeight decided, Optional<Carried> carried) {
+  void record(BlockHeight decided, Optional<EmbeddedExecutionBlock> embedded) {
     height = decided;
-    carried.ifPresent(latest -> tip = latest.tip());
-    Optional<Hash> kept = carried.map(latest -> latest.block().hash());
+    embedded.ifPresent(latest -> tip = latest.tip());
+    Optional<Hash> kept = embedded.map(latest -> latest.block().hash());
     executed
         .values()
         .removeIf(
@@ -108,8 +108,8 @@ final class Follower {
   }
 
   /** Executes the block that was just recorded, if necessary, and makes it safe. */
-  void announce(Carried decided) throws JsonException {
-    Carried validated = executed.remove(decided.block().hash());
+  void announce(EmbeddedExecutionBlock decided) throws JsonException {
+    EmbeddedExecutionBlock validated = executed.remove(decided.block().hash());
     Status status =
         validated != null && decided.number() > client.confirmed().safe().number()
             ? advance(decided.block().id())
@@ -136,7 +136,7 @@ final class Follower {
    */
   void synchronize() throws JsonException {
     if (tip == null) {
-      tip = chain.upTo(height).map(Carried::tip).orElse(null);
+      tip = chain.upTo(height).map(EmbeddedExecutionBlock::tip).orElse(null);
     }
     Tip anchor = identify();
     if (tip == null) {
@@ -223,8 +223,8 @@ final class Follower {
   }
 
   private PeerSync.Underway syncFromPeers(String lack) throws JsonException {
-    Optional<Carried> stored = tip().flatMap(known -> chain.upTo(known.height()));
-    return peers.request(decidedHash(), stored.map(Carried::block), lack);
+    Optional<EmbeddedExecutionBlock> stored = tip().flatMap(known -> chain.upTo(known.height()));
+    return peers.request(decidedHash(), stored.map(EmbeddedExecutionBlock::block), lack);
   }
 
   /** Checks that the client has executed a decided block that the node does not have. */
@@ -240,14 +240,14 @@ final class Follower {
 
   private void catchUp(BlockId latest, long first, Tip target) throws JsonException {
     long start = Math.max(first, Math.min(latest.number(), target.id().number()));
-    Carried block = chain.numbered(start, target);
+    EmbeddedExecutionBlock block = chain.numbered(start, target);
     if (block.number() > Math.max(first, latest.number() + 1)) {
       throw syncFromPeers(latest);
     }
     client.locate(latest);
     Status status = send(block, block.number() == first);
     for (long step = 1; !status.isValid() && block.number() > first; step *= 2) {
-      Carried lower = chain.numbered(Math.max(first, block.number() - step), target);
+      EmbeddedExecutionBlock lower = chain.numbered(Math.max(first, block.number() - step), target);
       if (lower.number() == block.number()) {
         if (status.isInvalid()) {
           break;
@@ -270,7 +270,7 @@ final class Follower {
   }
 
   /** Executes a decided block and makes it safe. */
-  private Status send(Carried decided, boolean hasParent) throws JsonException {
+  private Status send(EmbeddedExecutionBlock decided, boolean hasParent) throws JsonException {
     if (!client.hasPassed(decided)) {
       Status status =
           hasParent ? client.executeOnParent(decided.block()) : client.execute(decided.block());
@@ -289,7 +289,7 @@ final class Follower {
    * The client is identified and has the parent, so a rejection shows that it has diverged. One is
    * not enough, because some clients answer INVALID to a fault of their own.
    */
-  private void requireExecuted(Status status, Carried decided) throws JsonException {
+  private void requireExecuted(Status status, EmbeddedExecutionBlock decided) throws JsonException {
     if (status.isInvalid()) {
       if (rejected.equals(Optional.of(decided.block().id()))) {
         throw client.diverged(decided, client.rejection(status), Optional.empty());
@@ -305,7 +305,7 @@ final class Follower {
     require(status, decided);
   }
 
-  private static void require(Status status, Carried block) throws JsonException {
+  private static void require(Status status, EmbeddedExecutionBlock block) throws JsonException {
     if (!status.isValid()) {
       throw new RpcException(
           "the client answers %s for %s%s"
@@ -319,26 +319,26 @@ final class Follower {
   }
 
   /** Executes a proposed block. */
-  Status execute(Carried proposed) throws JsonException {
+  Status execute(EmbeddedExecutionBlock proposed) throws JsonException {
     return remember(proposed, client.execute(proposed.block()));
   }
 
   /** Executes a proposed block after its undecided ancestors, on a synchronized client. */
-  Status executeWithAncestors(Carried proposed) throws JsonException {
-    Deque<Carried> ancestors = new ArrayDeque<>();
+  Status executeWithAncestors(EmbeddedExecutionBlock proposed) throws JsonException {
+    Deque<EmbeddedExecutionBlock> ancestors = new ArrayDeque<>();
     long decided = Objects.requireNonNull(tip).id().number();
-    for (Carried at = executed.get(proposed.block().parentHash());
+    for (EmbeddedExecutionBlock at = executed.get(proposed.block().parentHash());
         at != null && at.number() > decided;
         at = executed.get(at.block().parentHash())) {
       ancestors.push(at);
     }
-    for (Carried ancestor : ancestors) {
+    for (EmbeddedExecutionBlock ancestor : ancestors) {
       require(client.executeOnParent(ancestor.block()), ancestor);
     }
     return remember(proposed, client.executeOnParent(proposed.block()));
   }
 
-  private Status remember(Carried block, Status status) {
+  private Status remember(EmbeddedExecutionBlock block, Status status) {
     if (status.isValid()) {
       executed.put(block.block().hash(), block);
     }

@@ -16,7 +16,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Rules;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.l1.internal.L1Step;
-import io.hotshot4j.support.internal.chain.PositionSearch;
+import io.hotshot4j.support.internal.chain.L1PositionSearch;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +81,7 @@ final class Positions {
 
   /** Returns whether a node can start from a block without those below it. Any thread. */
   boolean canStartAt(Block block) {
-    return following.isEmpty() || PositionSearch.showsPosition(block);
+    return following.isEmpty() || L1PositionSearch.showsPosition(block);
   }
 
   /** Returns the height of the block that the next start has to read. Any thread. */
@@ -103,7 +103,7 @@ final class Positions {
   /** Records the next decided block, or that of a snapshot. */
   void onDecided(Block block) {
     height = block.height();
-    if (following.isPresent() && PositionSearch.showsPosition(block)) {
+    if (following.isPresent() && L1PositionSearch.showsPosition(block)) {
       show(new Shown(height, read(block)));
     }
   }
@@ -133,8 +133,8 @@ final class Positions {
   private Shown find() {
     Optional<Block> found =
         stored(height.value())
-            .map(top -> PositionSearch.from(top, at -> stored(at.height().value() - 1)))
-            .filter(PositionSearch::showsPosition);
+            .map(top -> L1PositionSearch.from(top, at -> stored(at.height().value() - 1)))
+            .filter(L1PositionSearch::showsPosition);
     return new Shown(
         found.map(Block::height).orElse(BlockHeight.GENESIS), found.flatMap(Positions::read));
   }
@@ -203,7 +203,7 @@ final class Positions {
       return entry.map(any -> "the payload has an L1 entry, but this node does not follow L1 (X1)");
     }
     Optional<L1Position> expected =
-        L1Step.after(entry, parent).filter(any -> PositionSearch.showsPosition(block));
+        L1Step.after(entry, parent).filter(any -> L1PositionSearch.showsPosition(block));
     try {
       if (!L1Position.ofHeader(block.header().application()).equals(expected)) {
         return Optional.of(

@@ -1,6 +1,6 @@
 package io.hotshot4j.engine;
 
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -13,7 +13,7 @@ final class TextFiles {
   /** Returns the text of a file in UTF-8, or in UTF-16 with a byte order mark. */
   static String read(Path file, String what, int maxBytes) {
     try {
-      return UserText.read(file, maxBytes);
+      return TextFileDecoder.read(file, maxBytes);
     } catch (IOException e) {
       String reason =
           e instanceof NoSuchFileException

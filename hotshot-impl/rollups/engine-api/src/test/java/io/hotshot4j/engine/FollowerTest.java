@@ -153,7 +153,7 @@ class FollowerTest {
   @Test
   void aClientThatHasFinalizedAnotherBranchIsNamedWithBothHashes() throws JsonException {
     decideChain(1);
-    Carried ours = child(first);
+    EmbeddedExecutionBlock ours = child(first);
     store(ours);
     restartAt(1, false);
 
@@ -166,7 +166,7 @@ class FollowerTest {
 
   @Test
   void anAbandonedBlockIsDroppedOnAnIdleChain() throws JsonException {
-    Carried abandoned = child(first);
+    EmbeddedExecutionBlock abandoned = child(first);
     follower.execute(abandoned);
     assertTrue(follower.find(abandoned.block().hash()).isPresent());
 
@@ -179,7 +179,7 @@ class FollowerTest {
   @Tag("slow")
   void aFaultyLeadersBranchOnAnUndecidedBlockIsNeverSafeAndCanBeAbandoned() throws JsonException {
     BlockId tip = decideChain(1);
-    Carried certified = child(tip);
+    EmbeddedExecutionBlock certified = child(tip);
     assertTrue(follower.execute(certified).isValid());
     client.restart();
     assertTrue(follower.executeWithAncestors(child(certified.block().id())).isValid());
@@ -187,7 +187,7 @@ class FollowerTest {
     follower.synchronize();
     assertLabels(1, 1);
 
-    Carried winner = child(tip);
+    EmbeddedExecutionBlock winner = child(tip);
     store(winner);
     follower.synchronize();
 
@@ -213,7 +213,7 @@ class FollowerTest {
   private BlockId decideChain(int length) throws JsonException {
     BlockId tip = first;
     while (tip.number() < length) {
-      Carried next = child(tip);
+      EmbeddedExecutionBlock next = child(tip);
       store(next);
       follower.announce(next);
       tip = next.block().id();
@@ -221,7 +221,7 @@ class FollowerTest {
     return tip;
   }
 
-  private void store(Carried block) {
+  private void store(EmbeddedExecutionBlock block) {
     Leaf leaf = block.carrier().leaf();
     CommitProof unchecked = new CommitProof(List.of(leaf), leaf, genesis.quorumCertificate());
     decided.put(
@@ -230,7 +230,7 @@ class FollowerTest {
   }
 
   /** Builds a new block on the leader's client. Its HotShot height is its number. */
-  private Carried child(BlockId parent) throws JsonException {
+  private EmbeddedExecutionBlock child(BlockId parent) throws JsonException {
     View view = new View(++views);
     EngineApi api = toLeader.api();
     Bytes id =
@@ -243,7 +243,7 @@ class FollowerTest {
     assertTrue(api.newPayload(block, Fork.PRAGUE).isValid());
     BlockHeader header = genesis.header().withStateCommitment(block.hash());
     BlockHeight height = new BlockHeight(block.number());
-    return new Carried(
+    return new EmbeddedExecutionBlock(
         block,
         new Block(new Leaf(view, Epoch.FIRST, height, Hash.ZERO, header.commitment()), header));
   }

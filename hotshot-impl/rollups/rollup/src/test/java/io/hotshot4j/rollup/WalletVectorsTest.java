@@ -39,8 +39,8 @@ import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
 import io.hotshot4j.state.internal.trie.Trie;
-import io.hotshot4j.state.internal.wire.Envelope;
-import io.hotshot4j.state.internal.wire.EthereumForm;
+import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.support.internal.json.Json;
 import java.nio.file.Files;
@@ -112,7 +112,7 @@ class WalletVectorsTest {
     var vector =
         request(
             request,
-            EthereumForm.signingHash(
+            Eip712RequestCodec.signingHash(
                 GENESIS.hash(), account, SEQUENCE, MILLIS, request.transaction()));
     vector.put(
         "typedData",
@@ -147,7 +147,8 @@ class WalletVectorsTest {
 
   private static Map<String, Object> request(Request request, Object signed)
       throws DecodeException {
-    Bytes signature = Envelope.decode(Transaction.of(request.encoded())).signature().encoded();
+    Bytes signature =
+        RequestEnvelope.decode(Transaction.of(request.encoded())).signature().encoded();
     return object(
         "secret",
         SECRET,

@@ -9,7 +9,7 @@ import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -94,7 +94,7 @@ final class Monitor {
 
   void failed(Exception failure) {
     pause = 1;
-    unreadable = Optional.of("cannot read the contracts on L1: " + Problems.text(failure));
+    unreadable = Optional.of("cannot read the contracts on L1: " + FailureText.text(failure));
     status();
   }
 

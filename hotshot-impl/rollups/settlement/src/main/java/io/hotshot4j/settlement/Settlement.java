@@ -42,9 +42,9 @@ import io.hotshot4j.settlement.internal.signing.SignatureFile;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.settlement.types.SettlementTree;
-import io.hotshot4j.support.internal.chain.HomeNames;
+import io.hotshot4j.support.internal.chain.HomeFileNames;
 import io.hotshot4j.support.internal.genesis.Ed25519Only;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
@@ -184,7 +184,7 @@ public final class Settlement implements NodeExtension {
     EthereumKey own = EthereumKey.ofMember(key(run)::deriveSecret);
     SignatureFile file = read(run.file("end-signatures"));
     guard.open(run);
-    gasBudget = run.file(HomeNames.GAS_BUDGET);
+    gasBudget = run.file(HomeFileNames.GAS_BUDGET);
     SharedTransport shared = new SharedTransport(inner);
     Scheduler time = run.find(Scheduler.class).orElse(Scheduler.SYSTEM);
     KeyCheck check = new KeyCheck(run.crypto().signer().publicKey(), own.address(), rosters(run));
@@ -212,7 +212,8 @@ public final class Settlement implements NodeExtension {
     try {
       return new SignatureFile(file);
     } catch (IOException e) {
-      throw new NodeException("cannot read " + file.orElseThrow() + ": " + Problems.describe(e), e);
+      throw new NodeException(
+          "cannot read " + file.orElseThrow() + ": " + FailureText.describe(e), e);
     }
   }
 

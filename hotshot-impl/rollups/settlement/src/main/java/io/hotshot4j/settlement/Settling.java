@@ -9,7 +9,7 @@ import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
-import io.hotshot4j.node.internal.ProviderWait;
+import io.hotshot4j.node.internal.L1StartupTimeBudget;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -62,7 +62,9 @@ final class Settling implements NodeExtension {
     // Once the chain follows the bridge, a provider that contradicts it must not stop a start.
     if (!hasStarted && !isFollowed()) {
       rounds.kind.ifPresent(
-          kind -> kind.checkAtStart(ProviderWait.limit(run.find(ProviderWait.class), CHECK_LIMIT)));
+          kind ->
+              kind.checkAtStart(
+                  L1StartupTimeBudget.limit(run.find(L1StartupTimeBudget.class), CHECK_LIMIT)));
     }
     hasStarted = true;
     monitor.watch(run);

@@ -8,8 +8,8 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.node.internal.CertifiedTree;
-import io.hotshot4j.node.internal.TreeFiles;
+import io.hotshot4j.node.internal.CertifiedSettlementTree;
+import io.hotshot4j.node.internal.SettlementTreeFiles;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -17,7 +17,8 @@ import java.util.concurrent.CompletionStage;
 final class SnapshotTreeApplication extends TreeApplication implements SnapshotApplication {
   private final SnapshotApplication inner;
 
-  SnapshotTreeApplication(SnapshotApplication inner, ConsensusStorage storage, TreeFiles files) {
+  SnapshotTreeApplication(
+      SnapshotApplication inner, ConsensusStorage storage, SettlementTreeFiles files) {
     super((DispersedApplication) inner, storage, files);
     this.inner = inner;
   }
@@ -49,7 +50,7 @@ final class SnapshotTreeApplication extends TreeApplication implements SnapshotA
     return split(at, snapshot).thenCompose(parts -> restore(at, parts));
   }
 
-  private CompletionStage<Hash> restore(Block at, CertifiedTree.Parts parts) {
+  private CompletionStage<Hash> restore(Block at, CertifiedSettlementTree.SplitSnapshot parts) {
     return inner
         .restore(at, parts.own())
         .thenApply(
@@ -61,9 +62,10 @@ final class SnapshotTreeApplication extends TreeApplication implements SnapshotA
             });
   }
 
-  private CompletionStage<CertifiedTree.Parts> split(Block at, Bytes snapshot) {
+  private CompletionStage<CertifiedSettlementTree.SplitSnapshot> split(Block at, Bytes snapshot) {
     try {
-      return CompletableFuture.completedStage(CertifiedTree.split(at, snapshot, tree().epochs()));
+      return CompletableFuture.completedStage(
+          CertifiedSettlementTree.split(at, snapshot, tree().epochs()));
     } catch (DecodeException e) {
       return CompletableFuture.failedStage(e);
     }

@@ -15,7 +15,7 @@ import io.hotshot4j.l1.L1Follower;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
-import io.hotshot4j.node.internal.ProviderWait;
+import io.hotshot4j.node.internal.L1StartupTimeBudget;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Members;
@@ -25,7 +25,7 @@ import io.hotshot4j.settlement.internal.seats.Sealed;
 import io.hotshot4j.settlement.internal.seats.SeatChannel;
 import io.hotshot4j.settlement.internal.seats.TableReader;
 import io.hotshot4j.support.internal.genesis.Ed25519Only;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.support.internal.time.WaitLog;
@@ -125,7 +125,11 @@ public final class StakedMembers implements NodeExtension {
     TableReader.Source source = sources.apply(l1);
     Hash genesis = run.genesis().hash();
     if (!hasStarted) {
-      checkAtStart(l1, source, genesis, ProviderWait.limit(run.find(ProviderWait.class), TIMEOUT));
+      checkAtStart(
+          l1,
+          source,
+          genesis,
+          L1StartupTimeBudget.limit(run.find(L1StartupTimeBudget.class), TIMEOUT));
       hasStarted = true;
     }
     LOG.info("taking the members from the stake table {}", table);
@@ -142,7 +146,7 @@ public final class StakedMembers implements NodeExtension {
         };
     Function<RuntimeException, Duration> failed =
         failure -> {
-          reader.fail(Problems.describe(failure));
+          reader.fail(FailureText.describe(failure));
           return pollInterval.orElseGet(l1::pace);
         };
     run.own(new Worker(l1.scheduler(), "hotshot-stake-table", poll, failed)).start();
@@ -233,7 +237,7 @@ public final class StakedMembers implements NodeExtension {
               last.notReady(),
               last.isCurrent(),
               last.detail(),
-              Optional.of(Problems.describe(failure))));
+              Optional.of(FailureText.describe(failure))));
       return LONGEST_ROUND;
     }
 

@@ -16,8 +16,8 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.PayloadVerifier;
-import io.hotshot4j.node.internal.CertifiedTree;
-import io.hotshot4j.node.internal.TreeFiles;
+import io.hotshot4j.node.internal.CertifiedSettlementTree;
+import io.hotshot4j.node.internal.SettlementTreeFiles;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.settlement.internal.signing.OwnTree;
 import io.hotshot4j.support.internal.chain.ForwardingApplication;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 class TreeApplication extends ForwardingApplication implements DispersedApplication, OwnTree.Log {
   private final DispersedApplication inner;
   private final ConsensusStorage storage;
-  private final TreeFiles files;
+  private final SettlementTreeFiles files;
   private volatile @Nullable OwnTree tree;
   private volatile @Nullable HotShotNode engine;
 
@@ -50,7 +50,7 @@ class TreeApplication extends ForwardingApplication implements DispersedApplicat
 
   private long requestUntil;
 
-  TreeApplication(DispersedApplication inner, ConsensusStorage storage, TreeFiles files) {
+  TreeApplication(DispersedApplication inner, ConsensusStorage storage, SettlementTreeFiles files) {
     super(inner);
     this.inner = inner;
     this.storage = storage;
@@ -81,7 +81,8 @@ class TreeApplication extends ForwardingApplication implements DispersedApplicat
         StoredRecords.Snapshot snapshot = StoredRecords.snapshot(stored.get());
         tree()
             .remember(
-                CertifiedTree.split(snapshot.block(), snapshot.state(), tree().epochs()).tree());
+                CertifiedSettlementTree.split(snapshot.block(), snapshot.state(), tree().epochs())
+                    .tree());
       }
     } catch (IOException | DecodeException e) {
       // The engine reports an unreadable snapshot, and takes another.

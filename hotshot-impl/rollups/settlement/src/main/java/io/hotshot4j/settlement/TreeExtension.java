@@ -7,7 +7,7 @@ import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
-import io.hotshot4j.node.internal.TreeFiles;
+import io.hotshot4j.node.internal.SettlementTreeFiles;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.settlement.internal.signing.OwnTree;
 import io.hotshot4j.support.internal.thread.Worker;
@@ -35,7 +35,7 @@ final class TreeExtension implements NodeExtension {
         || !(application instanceof DispersedApplication dispersed)) {
       return application;
     }
-    TreeFiles files = new TreeFiles(run.file(TreeFiles.NAME));
+    SettlementTreeFiles files = new SettlementTreeFiles(run.file(SettlementTreeFiles.NAME));
     TreeApplication wrapped =
         application instanceof SnapshotApplication able
             ? new SnapshotTreeApplication(able, run.storage(), files)

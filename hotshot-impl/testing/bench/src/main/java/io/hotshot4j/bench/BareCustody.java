@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.VidShare;
-import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.custody.ProvenShare;
 import io.hotshot4j.vid.NamespaceRanges;
 import io.hotshot4j.vid.VidCommon;
@@ -18,7 +18,7 @@ import java.util.Optional;
  * What a committee would cost without dispersal: shares are empty and prove nothing, so payloads
  * are lost with the committee. For comparison alone.
  */
-final class BareCustody extends Custody {
+final class BareCustody extends PayloadAssignment {
   BareCustody(Genesis genesis, PublicKey self) {
     super(genesis, self);
   }

@@ -12,12 +12,12 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.bench.load.Counters;
 import io.hotshot4j.bench.load.LoadTransaction;
 import io.hotshot4j.bench.load.Outcomes;
-import io.hotshot4j.core.internal.Pacing;
+import io.hotshot4j.core.internal.BlockPacing;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
-import io.hotshot4j.runtime.internal.context.Voting;
+import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.storage.FileStorage;
@@ -68,10 +68,10 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
                     application,
                     OPTIONS,
                     new BareCustody(genesis, key),
-                    Voting.DEFAULT,
+                    VoteBroadcastPolicy.DEFAULT,
                     false,
                     EpochSettings.defaults(),
-                    Pacing.NONE,
+                    BlockPacing.NONE,
                     Optional.empty(),
                     Optional.empty()),
                 new SystemScheduling(key.toPeerId().toString(), settings.spinWait()))

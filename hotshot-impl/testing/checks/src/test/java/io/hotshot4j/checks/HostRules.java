@@ -80,7 +80,7 @@ final class HostRules {
                     "orTimeout|completeOnTimeout|delayedExecutor|commonPool|onExit|parallel.*"));
   }
 
-  /** The modules that a warm-up runs in the host's JVM log through {@code NodeLog}. */
+  /** The modules that a warm-up runs in the host's JVM log through {@code WarmUpAwareLog}. */
   static ArchRule throwawayNodesAreSilent(String root) {
     return noClasses()
         .that()
@@ -98,7 +98,7 @@ final class HostRules {
                 .toArray(String[]::new))
         .should()
         .dependOnClassesThat(Types.named("org.slf4j.LoggerFactory"))
-        .because("the host's log must show no throwaway node: use NodeLog");
+        .because("the host's log must show no throwaway node: use WarmUpAwareLog");
   }
 
   /** Java serialization is never read. */
@@ -156,7 +156,7 @@ final class HostRules {
         || name.equals(root + ".runtimesim.internal.rollup.Liar")
         || name.startsWith(root + ".testkit.")
         // A request to a state machine counts nowhere in consensus.
-        || name.equals(root + ".state.internal.wire.Envelope")
+        || name.equals(root + ".state.internal.wire.RequestEnvelope")
         // An operator's approval of a change of members is not a vote.
         || name.equals(root + ".node.members.Change")
         // Nor is a signature on what L1 has finalized: true batches never conflict.
@@ -165,9 +165,9 @@ final class HostRules {
         || name.equals(root + ".settlement.internal.seats.Agreement")
         // Nor is a staker's registration, whose hash has a tag of its own.
         || name.equals(root + ".settlement.internal.l1.Registration")
-        || name.equals(root + ".state.internal.app.LocalInbox")
-        || name.equals(root + ".transport.nats.internal.Identity")
-        || name.equals(root + ".transport.tcp.internal.mesh.Identity")
+        || name.equals(root + ".state.internal.app.SimulatedL1Inbox")
+        || name.equals(root + ".transport.nats.internal.LocalSessionKeys")
+        || name.equals(root + ".transport.tcp.internal.mesh.MeshAuthenticator")
         || name.equals(root + ".transport.cdn.internal.client.ClientHandshake");
   }
 
@@ -188,7 +188,7 @@ final class HostRules {
             // A registration in a stake table, whose digest has a tag of its own.
             settlement + "l1.Registration",
             // A wallet's request, which is typed data of its own type.
-            root + ".state.internal.wire.EthereumForm",
+            root + ".state.internal.wire.Eip712RequestCodec",
             // L1 transactions, with the payer's key.
             ethereum + "EthereumTransaction",
             root + ".ethereum.internal.l1.Attempt");

@@ -26,7 +26,7 @@ enum SharedCode {
           + "|[cC]hannel\\w*(\\(\\))?\\s*\\.(tryLock|lock)\\(",
       Map.of()),
   DECODE(
-      "UserText, which reports the line of an invalid byte",
+      "TextFileDecoder, which reports the line of an invalid byte",
       "\\bCharsetDecoder\\b|\\.newDecoder\\(|\\bUTF_16",
       Map.of(
           "crypto/Pem.java",

@@ -18,7 +18,7 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519.PublicPoint;
 
 /**
  * B-20: signatures as only the holder of a key can make them, the odd ones included. A verifier
- * with a {@link KeyTable} says to each what BouncyCastle says alone.
+ * with a {@link PrecomputedKeyTable} says to each what BouncyCastle says alone.
  *
  * <p>An input says what is odd, which point of small order R has as a part, the nonce in 32 bytes,
  * and the message.
@@ -43,12 +43,13 @@ public final class KeyTableFuzz {
   private static final BigInteger SECRET = secret();
   private static final PublicPoint POINT =
       org.bouncycastle.math.ec.rfc8032.Ed25519.validatePublicKeyFullExport(KEY.toByteArray(), 0);
-  private static final KeyTable TABLE = KeyTable.large(KEY);
-  private static final KeyCheck CHECK = withTable();
+  private static final PrecomputedKeyTable TABLE = PrecomputedKeyTable.large(KEY);
+  private static final SingleKeyVerifier CHECK = withTable();
 
-  private static final Multiples OF_BASE = new Multiples(Edwards25519.base(), 4, 1);
-  private static final Multiples OF_ORDER_EIGHT =
-      new Multiples(
+  private static final PointMultiplesTable OF_BASE =
+      new PointMultiplesTable(Edwards25519.base(), 4, 1);
+  private static final PointMultiplesTable OF_ORDER_EIGHT =
+      new PointMultiplesTable(
           Edwards25519.decode(
               Scalars.read(
                   Bytes.ofHex("26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05")
@@ -63,11 +64,14 @@ public final class KeyTableFuzz {
 
   /** Behind a valid signature that is not remembered, whose answer it must not change. */
   private static boolean inABatch(Bytes message, Bytes signature) {
-    Batch.Signed good =
-        new Batch.Signed(PAIR.publicKey(), signature, PAIR.sign(signature).encoded());
+    Ed25519VerificationBatch.Signed good =
+        new Ed25519VerificationBatch.Signed(
+            PAIR.publicKey(), signature, PAIR.sign(signature).encoded());
     BitSet valid =
         VERIFIER.valid(
-            List.of(good, new Batch.Signed(PAIR.publicKey(), message, signature)), false);
+            List.of(
+                good, new Ed25519VerificationBatch.Signed(PAIR.publicKey(), message, signature)),
+            false);
     require(valid.get(0), "a neighbour is blamed");
     return valid.get(1);
   }
@@ -130,9 +134,10 @@ public final class KeyTableFuzz {
     return Bytes.wrap(signature);
   }
 
-  private static KeyCheck withTable() {
-    KeyCheck check = new KeyCheck(KEY, POINT, key -> Optional.of(KeyTable.small(key)));
-    for (int i = 0; i < KeyCheck.TABLE_AFTER; i++) {
+  private static SingleKeyVerifier withTable() {
+    SingleKeyVerifier check =
+        new SingleKeyVerifier(KEY, POINT, key -> Optional.of(PrecomputedKeyTable.small(key)));
+    for (int i = 0; i < SingleKeyVerifier.TABLE_AFTER; i++) {
       require(check.test(KEY, PAIR.sign(KEY).encoded()), "a signature is not valid");
     }
     return check;

@@ -40,7 +40,8 @@ class KeyTableFuzzTest {
   /** The equation without the cofactor. */
   @Test
   void aTableThatDecidesAloneIsFound() {
-    KeyTable table = KeyTable.large(Ed25519.insecureKeyPair(1).publicKey().encoded());
+    PrecomputedKeyTable table =
+        PrecomputedKeyTable.large(Ed25519.insecureKeyPair(1).publicKey().encoded());
     assertEquals(List.of("small-order", "small-part"), findings(table::accepts));
   }
 

@@ -25,7 +25,7 @@ import io.hotshot4j.ethereum.internal.types.TreeCertificate;
 import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.SettlementProof;
-import io.hotshot4j.node.internal.CertifiedTree;
+import io.hotshot4j.node.internal.CertifiedSettlementTree;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,8 @@ public final class SettlementFuzz {
   private static final Block BLOCK = Samples.block(2, Samples.hash(1), Payload.EMPTY);
   private static final BlockTree BELOW =
       BlockTree.of(BLOCK.height().value(), (level, index) -> Samples.hash(level));
-  private static final CertifiedTree SIGNED = new CertifiedTree(BELOW, certificate());
+  private static final CertifiedSettlementTree SIGNED =
+      new CertifiedSettlementTree(BELOW, certificate());
   private static final SettlementProof.Tree ABOVE =
       new SettlementProof.Tree(
           BELOW.size() + 1, Hash.ZERO, BELOW.append(BLOCK.commitment()).root());
@@ -100,7 +101,9 @@ public final class SettlementFuzz {
                           it.objectionOfClient(EPOCHS.latest()).isEmpty()
                               == it.equals(SIGNED.certificate()),
                           "exactly the signed certificate is valid"));
-      case 1 -> Laws.canonical(body, 64, CertifiedTree::decode, CertifiedTree::encoded);
+      case 1 ->
+          Laws.canonical(
+              body, 64, CertifiedSettlementTree::decode, CertifiedSettlementTree::encoded);
       case 2 -> snapshot(Bytes.wrap(body));
       case 3 ->
           Laws.canonical(
@@ -127,7 +130,9 @@ public final class SettlementFuzz {
   private static void snapshot(Bytes snapshot) {
     try {
       require(
-          SIGNED.appendedTo(CertifiedTree.split(BLOCK, snapshot, EPOCHS).own()).equals(snapshot),
+          SIGNED
+              .appendedTo(CertifiedSettlementTree.split(BLOCK, snapshot, EPOCHS).own())
+              .equals(snapshot),
           "a tree that nobody signed");
     } catch (DecodeException e) {
       Laws.requireReason(e);

@@ -10,11 +10,11 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.SignerCache;
-import io.hotshot4j.state.internal.trie.ChunkReader;
-import io.hotshot4j.state.internal.trie.ChunkWriter;
+import io.hotshot4j.state.internal.trie.SnapshotChunkReader;
+import io.hotshot4j.state.internal.trie.SnapshotChunkWriter;
 import io.hotshot4j.state.internal.trie.Trie;
-import io.hotshot4j.state.internal.wire.Envelope;
-import io.hotshot4j.state.internal.wire.EthereumForm;
+import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,7 +32,7 @@ public final class StateFuzz {
 
   private static final Verifier VERIFIER = Ed25519.verifier();
   private static final Bytes REQUEST =
-      Envelope.sign(
+      RequestEnvelope.sign(
               DOMAIN,
               Ed25519.signer(Samples.KEYS.get(0)),
               3,
@@ -43,7 +43,7 @@ public final class StateFuzz {
           .encoded()
           .bytes();
   private static final Bytes ETHEREUM =
-      EthereumForm.sign(
+      Eip712RequestCodec.sign(
               DOMAIN.genesis(), EthereumKey.of(Bytes.ofHex("11".repeat(32))), -3, 60_000, "5 €")
           .encoded()
           .bytes();
@@ -60,7 +60,10 @@ public final class StateFuzz {
     if (data[0] == 0 || data[0] == 2) {
       boolean isSigned =
           Laws.canonical(
-                  body, 64, it -> Envelope.decode(Transaction.of(it)), it -> it.encoded().bytes())
+                  body,
+                  64,
+                  it -> RequestEnvelope.decode(Transaction.of(it)),
+                  it -> it.encoded().bytes())
               .filter(StateFuzz::isSigned)
               .isPresent();
       Laws.require(
@@ -71,9 +74,9 @@ public final class StateFuzz {
     }
   }
 
-  private static boolean isSigned(Envelope request) {
+  private static boolean isSigned(RequestEnvelope request) {
     if (request.isEthereum()) {
-      return EthereumForm.isSigned(DOMAIN.genesis(), request, new SignerCache(0));
+      return Eip712RequestCodec.isSigned(DOMAIN.genesis(), request, new SignerCache(0));
     }
     List<Claim> claims = List.of(request.claim(DOMAIN));
     Laws.allocatesAtMost(VERIFICATION_BYTES, () -> VERIFIER.verifyAll(claims));
@@ -81,7 +84,7 @@ public final class StateFuzz {
   }
 
   private static boolean secondChunk(Bytes chunk) throws DecodeException {
-    ChunkReader reader = new ChunkReader(Sha256.hash(CHUNKS.get(0)));
+    SnapshotChunkReader reader = new SnapshotChunkReader(Sha256.hash(CHUNKS.get(0)));
     reader.accept(CHUNKS.get(0));
     return reader.accept(chunk);
   }
@@ -92,7 +95,7 @@ public final class StateFuzz {
         .map(Bytes::ofUtf8)
         .forEach(key -> content.put(key, Optional.of(key)));
     Trie empty = new Trie(ref -> Objects.requireNonNull(ref.unsaved()), null);
-    ChunkWriter writer = new ChunkWriter(empty.with(content, none -> {}));
+    SnapshotChunkWriter writer = new SnapshotChunkWriter(empty.with(content, none -> {}));
     return List.of(writer.next().orElseThrow(), writer.next().orElseThrow());
   }
 

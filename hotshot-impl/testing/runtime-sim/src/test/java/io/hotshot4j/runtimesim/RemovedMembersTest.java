@@ -15,7 +15,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.message.TransactionForward;
-import io.hotshot4j.runtime.internal.context.Submitters;
+import io.hotshot4j.runtime.internal.context.SubmitterPolicy;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.runtimesim.net.SimTransport;
@@ -106,7 +106,7 @@ class RemovedMembersTest {
   @Test
   void aMemberThatMissedItsRemovalLongAgoRefuses() {
     removeWhileOffline();
-    network.run(Submitters.HANDOVER);
+    network.run(SubmitterPolicy.HANDOVER);
     network.start(LEAVER);
     var answer = network.node(LEAVER).submit(Transaction.ofUtf8("late")).toCompletableFuture();
     assertTrue(network.runUntil(answer::isDone, SOON));
@@ -122,7 +122,7 @@ class RemovedMembersTest {
     network.decide(0);
     network.run(SOON);
     network.kill(0, 1, 2);
-    network.run(Submitters.HANDOVER);
+    network.run(SubmitterPolicy.HANDOVER);
     network.start(0);
     var alone = network.node(0).submit(Transaction.ofUtf8("alone")).toCompletableFuture();
     assertTrue(network.runUntil(alone::isDone, SOON.multipliedBy(2)));
@@ -142,13 +142,13 @@ class RemovedMembersTest {
   void aRejoiningMemberOfALongIdleNetworkAcceptsTransactions() {
     network.start(0, 1, 2, 3);
     network.decide(0);
-    network.run(Submitters.HANDOVER);
+    network.run(SubmitterPolicy.HANDOVER);
     network.options = network.options.withStartMode(StartMode.REJOINING);
     for (int member = 0; member < 4; member++) {
       network.kill(member);
       network.start(member);
       network.decide(member);
-      network.run(Submitters.HANDOVER);
+      network.run(SubmitterPolicy.HANDOVER);
     }
   }
 
@@ -160,7 +160,7 @@ class RemovedMembersTest {
     network.start(LEAVER);
     var receipt =
         network.node(LEAVER).submitForReceipt(Transaction.ofUtf8("lost")).toCompletableFuture();
-    network.run(Submitters.HANDOVER.plus(SOON));
+    network.run(SubmitterPolicy.HANDOVER.plus(SOON));
     assertFalse(receipt.isDone(), receipt::toString);
     List<String> troubles = network.troublesOf(LEAVER);
     network.start(0, 1, 2);
@@ -195,7 +195,7 @@ class RemovedMembersTest {
     var unused = network.node(LEAVER).resubmit(Transaction.ofUtf8("stored"));
     assertTrue(network.runUntil(() -> isDecided("stored"), SOON));
     assertRefuses();
-    network.run(Submitters.HANDOVER);
+    network.run(SubmitterPolicy.HANDOVER);
     var late = network.node(LEAVER).resubmit(Transaction.ofUtf8("late"));
     assertTrue(late.toCompletableFuture().isCompletedExceptionally());
   }
@@ -207,7 +207,7 @@ class RemovedMembersTest {
     forward(former, "as an earlier release sends it");
     forward(former);
     forward(former, "handed over");
-    network.run(Submitters.HANDOVER);
+    network.run(SubmitterPolicy.HANDOVER);
     network.kill(0, 1, 2);
     network.start(0, 1, 2);
     forward(former);
@@ -225,7 +225,7 @@ class RemovedMembersTest {
   void aKeyThatIsAddedAgainSubmitsAgain() {
     removeWhileOffline();
     network.start(LEAVER);
-    network.run(Submitters.HANDOVER);
+    network.run(SubmitterPolicy.HANDOVER);
     changeTo(0, 1, 2, LEAVER);
     network.require("the return", () -> network.epoch(LEAVER) == 3);
     network.decide(LEAVER);
@@ -236,7 +236,7 @@ class RemovedMembersTest {
   void aRemovedKeyWhoseReturnIsWithdrawnReportsWhatItAcceptedMeanwhile() {
     removeWhileOffline();
     network.start(LEAVER);
-    network.run(Submitters.HANDOVER.plus(SOON));
+    network.run(SubmitterPolicy.HANDOVER.plus(SOON));
     network.name(network.committee(0, 1, 2, LEAVER, 4)); // The last one never starts.
     network.require("the change", () -> network.node(LEAVER).epochStatus().change().isPresent());
     network.decide(LEAVER);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtimesim.QuietNetwork.Ledger;
-import io.hotshot4j.support.internal.time.SpacedTiming;
+import io.hotshot4j.support.internal.time.BlockSpacingCodec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ class SpacedBlocksTest {
     network.blockSpacing = Duration.ofMillis(spacingMillis);
     network.options =
         network.options.withTiming(
-            SpacedTiming.of(network.options.timing(), Duration.ofMillis(serversMillis)));
+            BlockSpacingCodec.of(network.options.timing(), Duration.ofMillis(serversMillis)));
     network.start(0, 1, 2, 3);
     network.decide(0);
     return network;

@@ -7,7 +7,7 @@ import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.file.FileFaults;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +28,7 @@ record Allocation(BigInteger total, Bytes stateRoot) {
   /** Reads a file in the format of Geth and Besu. */
   static Allocation read(Path file) {
     try {
-      byte[] text = UserText.read(file, MAX_FILE_BYTES).getBytes(StandardCharsets.UTF_8);
+      byte[] text = TextFileDecoder.read(file, MAX_FILE_BYTES).getBytes(StandardCharsets.UTF_8);
       return of(Json.parseFields("the file", text, "alloc").field("alloc"));
     } catch (JsonException | IllegalArgumentException e) {
       throw new ProgramException(

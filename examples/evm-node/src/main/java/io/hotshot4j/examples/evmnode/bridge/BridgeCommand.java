@@ -19,7 +19,7 @@ import io.hotshot4j.program.internal.cli.PaymentArguments;
 import io.hotshot4j.program.internal.cli.Progress;
 import io.hotshot4j.program.internal.cli.Subcommand;
 import io.hotshot4j.settlement.L1Contracts;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -139,7 +139,7 @@ abstract class BridgeCommand extends Subcommand {
                 .formatted(provider().server(), address, Contract.lagAdvice(provider())),
             e);
       }
-      throw new IOException(noBridge + " (" + Problems.text(e) + ")", e);
+      throw new IOException(noBridge + " (" + FailureText.text(e) + ")", e);
     }
     Hash ofBridge = new MessageQueue(provider(), address).genesis();
     Hash ofNodes = nodes().ask(NodeApi::genesis);

@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.L1Bridge;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public final class Funding {
                   .formatted(address, Ether.format(lacking), Ether.format(coins)));
     } catch (Exception e) {
       // A defect must not activate the bridge either, but keeps the name of its class.
-      String why = e instanceof RuntimeException ? Problems.describe(e) : Problems.text(e);
+      String why = e instanceof RuntimeException ? FailureText.describe(e) : FailureText.text(e);
       return Optional.of("cannot check the funding of the bridge %s: %s".formatted(address, why));
     }
   }

@@ -10,7 +10,7 @@ import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.Progress;
 import io.hotshot4j.settlement.L1Contracts;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -132,7 +132,7 @@ public final class WithdrawProgram extends BridgeCommand {
     try {
       say("paid in L1 transaction " + contracts.withdraw(bridge(), call.get()));
     } catch (IOException e) {
-      throw new IOException(Problems.describe(e) + ". " + next, e);
+      throw new IOException(FailureText.describe(e) + ". " + next, e);
     }
   }
 
@@ -169,7 +169,7 @@ public final class WithdrawProgram extends BridgeCommand {
     } catch (IOException e) {
       throw new IOException(
           "on the EVM chain: %s. To claim a transfer that was sent, run: evm-node withdraw HASH"
-              .formatted(Problems.describe(e)),
+              .formatted(FailureText.describe(e)),
           e);
     }
   }

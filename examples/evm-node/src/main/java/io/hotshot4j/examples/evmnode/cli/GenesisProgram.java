@@ -14,8 +14,8 @@ import io.hotshot4j.program.internal.cli.Program;
 import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -152,7 +152,7 @@ final class GenesisProgram extends Program {
         single = parse(List.of(entry));
         entries.add(entry);
       } catch (IOException e) {
-        throw new ProgramException("cannot read " + file + ": " + Problems.describe(e), e);
+        throw new ProgramException("cannot read " + file + ": " + FailureText.describe(e), e);
       } catch (IllegalArgumentException e) {
         throw new ProgramException(
             "%s is not an entry from 'keygen --member': %s"
@@ -175,7 +175,7 @@ final class GenesisProgram extends Program {
   }
 
   private static String entry(Path file) throws IOException {
-    String text = UserText.read(file, MAX_ENTRY_BYTES);
+    String text = TextFileDecoder.read(file, MAX_ENTRY_BYTES);
     if (text.contains("PRIVATE KEY")) {
       throw new IllegalArgumentException(
           "it is a private key; 'keygen --member " + file + "' prints its entry");

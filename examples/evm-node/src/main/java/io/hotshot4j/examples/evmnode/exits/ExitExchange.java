@@ -9,7 +9,7 @@ import io.hotshot4j.examples.evmnode.exits.ExitFrame.Request;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.transport.SideChannels;
 import io.hotshot4j.transport.PeerId;
@@ -128,7 +128,7 @@ public final class ExitExchange implements NodeExtension {
     try {
       fetch.tick(members);
     } catch (IOException | DecodeException | QueryException e) {
-      LOG.debug("cannot ask for the proofs of withdrawals: {}", Problems.text(e));
+      LOG.debug("cannot ask for the proofs of withdrawals: {}", FailureText.text(e));
     }
     return TICK.plus(work.multipliedBy(3));
   }
@@ -142,7 +142,7 @@ public final class ExitExchange implements NodeExtension {
         fetch.onPage(from, page);
       }
     } catch (IOException | DecodeException | QueryException e) {
-      LOG.debug("cannot exchange proofs of withdrawals with {}: {}", from, Problems.text(e));
+      LOG.debug("cannot exchange proofs of withdrawals with {}: {}", from, FailureText.text(e));
     }
   }
 

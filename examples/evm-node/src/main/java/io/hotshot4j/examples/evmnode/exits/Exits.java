@@ -17,7 +17,7 @@ import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.Pruner;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.WaitLog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,7 +96,7 @@ public final class Exits implements Pruner.Guard {
       waits.end();
       return true;
     } catch (IOException | DecodeException | QueryException e) {
-      waits.warn(Problems.text(e));
+      waits.warn(FailureText.text(e));
       return false;
     }
   }

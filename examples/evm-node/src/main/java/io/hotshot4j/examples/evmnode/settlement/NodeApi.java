@@ -14,9 +14,9 @@ import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.TransactionProof;
-import io.hotshot4j.support.internal.chain.PositionSearch;
+import io.hotshot4j.support.internal.chain.L1PositionSearch;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -92,7 +92,7 @@ public final class NodeApi {
     long number = latest.field("number").integer();
     Block block = block(latest.field("height").integer());
     // The header that ends an epoch has no position, and keeps that of its parent.
-    for (int back = 1; !PositionSearch.showsPosition(block); back++) {
+    for (int back = 1; !L1PositionSearch.showsPosition(block); back++) {
       if (back > MAX_ENDS) {
         throw new IOException("each of the latest execution blocks ends an epoch; try again");
       }
@@ -133,7 +133,7 @@ public final class NodeApi {
         if (e.status() == HTTP_GONE) {
           throw new ProofLostException(e);
         }
-        throw new IOException(Problems.text(missing) + "; " + Problems.text(e), e);
+        throw new IOException(FailureText.text(missing) + "; " + FailureText.text(e), e);
       }
       return new Transfer(
           new Settled(

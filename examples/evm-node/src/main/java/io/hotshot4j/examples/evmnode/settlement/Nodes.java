@@ -3,7 +3,7 @@ package io.hotshot4j.examples.evmnode.settlement;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.text.Urls;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.net.URI;
 import java.util.LinkedHashMap;
@@ -41,7 +41,7 @@ public final class Nodes {
       } catch (IOException | DecodeException | IllegalArgumentException e) {
         isLost &= e instanceof NodeApi.ProofLostException;
         nodesByProblem.merge(
-            Problems.text(e), Urls.origins(node.getKey().toString()), (a, b) -> a + ", " + b);
+            FailureText.text(e), Urls.origins(node.getKey().toString()), (a, b) -> a + ", " + b);
       }
     }
     String problems =

@@ -9,7 +9,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.Subcommand;
 import io.hotshot4j.settlement.L1Contracts;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ public final class ProveProgram extends Subcommand {
     } catch (Contract.Refused e) {
       throw new IOException(
           "%s does not name a light client (%s); check --execution-blocks"
-              .formatted(contract, Problems.text(e)),
+              .formatted(contract, FailureText.text(e)),
           e);
     }
   }

@@ -123,7 +123,7 @@ public final class LocalChain implements AutoCloseable {
       NodeHome home = NodeHome.of(node.storage());
       if (home.hasRun()) {
         Assertions.assertEquals(
-            List.of(), ChainTools.of(home).unknownFiles(), "add them to HomeTable");
+            List.of(), ChainTools.of(home).unknownFiles(), "add them to HomeFileBackupPolicy");
       }
     }
   }

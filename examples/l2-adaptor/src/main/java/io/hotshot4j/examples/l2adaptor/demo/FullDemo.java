@@ -21,7 +21,7 @@ import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.lifecycle.Resources;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
 import java.net.URI;
@@ -306,7 +306,7 @@ public final class FullDemo {
           try {
             return source.run();
           } catch (IOException | ClientException e) {
-            failure.set(Problems.text(e));
+            failure.set(FailureText.text(e));
             return Optional.empty();
           }
         };

@@ -5,7 +5,7 @@ import io.hotshot4j.examples.l2adaptor.chain.Derivation;
 import io.hotshot4j.examples.l2adaptor.chain.RollupId;
 import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ final class RulesOneRange {
 
   private void read(Path path) {
     try {
-      String[] fields = UserText.read(path, MAX_FILE).strip().split(" ", 3);
+      String[] fields = TextFileDecoder.read(path, MAX_FILE).strip().split(" ", 3);
       if (fields.length == 3 && fields[2].equals(rollup)) {
         long from = Long.parseLong(fields[0]);
         last = Long.parseLong(fields[1]);

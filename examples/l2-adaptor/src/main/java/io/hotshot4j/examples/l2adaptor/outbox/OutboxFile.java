@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.types.SignedTransaction;
 import io.hotshot4j.program.internal.file.Directories;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ final class OutboxFile implements OutboxLog.Codec<SignedTransaction> {
       return new OutboxLog<>(directory, new OutboxFile());
     } catch (IOException e) {
       throw new UncheckedIOException(
-          "cannot use the directory " + directory.get() + ": " + Problems.describe(e), e);
+          "cannot use the directory " + directory.get() + ": " + FailureText.describe(e), e);
     }
   }
 

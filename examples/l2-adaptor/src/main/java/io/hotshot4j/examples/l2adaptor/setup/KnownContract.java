@@ -7,8 +7,8 @@ import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.examples.l2adaptor.writer.Deployment;
 import io.hotshot4j.program.internal.file.Directories;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,7 +113,7 @@ public final class KnownContract {
       } catch (IOException e) {
         boolean unreachable =
             e instanceof RpcException rpc && rpc.kind() == RpcException.Kind.UNREACHABLE;
-        problems.add(unreachable ? "cannot connect to " + provider : Problems.text(e));
+        problems.add(unreachable ? "cannot connect to " + provider : FailureText.text(e));
       }
     }
     return answers;
@@ -151,7 +151,7 @@ public final class KnownContract {
   /** The file is one line: address, namespace, genesis hash, first height. */
   private static Identity load(Path file) {
     try {
-      String[] fields = UserText.read(file, MAX_FILE).strip().split(" ", -1);
+      String[] fields = TextFileDecoder.read(file, MAX_FILE).strip().split(" ", -1);
       if (fields.length != 4) {
         throw new IllegalArgumentException("it has " + fields.length + " fields instead of 4");
       }

@@ -43,7 +43,7 @@ import io.hotshot4j.examples.l2adaptor.chain.Stage;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.settlement.LightClientCalls;
 import io.hotshot4j.settlement.types.FinalizedState;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -302,7 +302,7 @@ class EpochEndsTest {
   private void assertProblem(StateBatches batches, int epoch, String... parts) {
     IOException problem = assertThrows(IOException.class, () -> next(batches, epoch, 0));
     for (String part : parts) {
-      assertTrue(Problems.text(problem).contains(part), problem::getMessage);
+      assertTrue(FailureText.text(problem).contains(part), problem::getMessage);
     }
   }
 

@@ -2,7 +2,7 @@ package io.hotshot4j.examples.sequencer.cli;
 
 import com.google.common.net.HostAndPort;
 import io.hotshot4j.examples.sequencer.node.SequencerSettings;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -33,7 +33,8 @@ final class ApiPort {
     try {
       Files.writeString(storage.resolve(FILE), port + "\n");
     } catch (IOException e) {
-      LOG.info("cannot store the port, so the next start takes another: {}", Problems.describe(e));
+      LOG.info(
+          "cannot store the port, so the next start takes another: {}", FailureText.describe(e));
     }
   }
 

@@ -11,7 +11,7 @@ import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.program.internal.cli.ServiceArguments;
 import io.hotshot4j.program.internal.http.PortFault;
 import io.hotshot4j.program.internal.members.GenesisFile;
-import io.hotshot4j.support.internal.time.ProposeLimit;
+import io.hotshot4j.support.internal.time.ProposeDelayCheck;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.io.IOException;
@@ -93,7 +93,7 @@ public final class CdnServerProgram extends Program {
             .withMaxTransactions(arguments.maxTransactions)
             .withAvailability(arguments.availability().orElse(Availability.ALL))
             .withApplicationGenesis(new MemberAddresses());
-    ProposeLimit.warning(options.timing()).ifPresent(LOG::warn);
+    ProposeDelayCheck.warning(options.timing()).ifPresent(LOG::warn);
     if (arguments.host != null) {
       options = options.withAddress(arguments.host);
     }

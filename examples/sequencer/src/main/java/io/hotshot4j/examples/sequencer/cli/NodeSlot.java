@@ -5,7 +5,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.file.Directories;
 import io.hotshot4j.support.internal.file.DirectoryLock;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,9 +14,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A numbered data directory for a node that has neither {@code --port} nor {@code --storage}.
- * Nodes that start together get different directories, and a restarted node gets that of a stopped
- * one, with its key. The operating system releases the lock if the process is killed.
+ * A numbered data directory for a node that has neither {@code --port} nor {@code --storage}. Nodes
+ * that start together get different directories, and a restarted node gets that of a stopped one,
+ * with its key. The operating system releases the lock if the process is killed.
  */
 record NodeSlot(Path directory, DirectoryLock lock) implements AutoCloseable {
   /** Returns the parent of the directories of a CDN server's nodes. Each network has its own. */
@@ -45,7 +45,7 @@ record NodeSlot(Path directory, DirectoryLock lock) implements AutoCloseable {
     } catch (IOException | NodeException e) {
       throw new ProgramException(
           "cannot use %s: %s; choose a data directory with --storage"
-              .formatted(network, Problems.describe(e)),
+              .formatted(network, FailureText.describe(e)),
           e);
     }
   }

@@ -17,7 +17,7 @@ import io.hotshot4j.program.internal.cli.Passwords;
 import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.program.internal.commands.MembersNode;
 import io.hotshot4j.program.internal.commands.StateProgram;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -81,7 +81,7 @@ final class ResubmitProgram extends StateProgram {
           "submitted %d transactions; %d were decided already"
               .formatted(submitted, accepted.size() - submitted));
     } catch (ClientException | CompletionException | IllegalArgumentException | DecodeException e) {
-      throw new ProgramException("cannot resubmit: " + Problems.message(e), e);
+      throw new ProgramException("cannot resubmit: " + FailureText.message(e), e);
     }
   }
 
@@ -94,7 +94,7 @@ final class ResubmitProgram extends StateProgram {
         say(file + " is damaged, or is being written: " + damage.describe());
       }
     } catch (IOException e) {
-      throw new ProgramException("cannot read " + file + ": " + Problems.describe(e), e);
+      throw new ProgramException("cannot read " + file + ": " + FailureText.describe(e), e);
     }
     return all;
   }
@@ -130,7 +130,7 @@ final class ResubmitProgram extends StateProgram {
     } catch (ClientException e) {
       throw new ProgramException(
           "cannot tell whether transaction %s is decided, so nothing was submitted; try again, or use another member: %s"
-              .formatted(transaction, Problems.message(e)),
+              .formatted(transaction, FailureText.message(e)),
           e);
     }
   }

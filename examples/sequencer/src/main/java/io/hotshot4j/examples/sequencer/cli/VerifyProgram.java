@@ -19,8 +19,8 @@ import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.Program;
 import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.program.internal.members.GenesisFile;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -273,9 +273,9 @@ public final class VerifyProgram extends Program {
       if (bytes.length == 0) {
         throw new ProgramException(name + " is empty: expected a response from a node");
       }
-      return parser.parse(UserText.decode(bytes).getBytes(StandardCharsets.UTF_8));
+      return parser.parse(TextFileDecoder.decode(bytes).getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw new ProgramException("cannot read " + name + ": " + Problems.describe(e), e);
+      throw new ProgramException("cannot read " + name + ": " + FailureText.describe(e), e);
     } catch (DocumentException e) {
       throw new ProgramException(name + ": " + e.getMessage(), e);
     }

@@ -1,7 +1,7 @@
 package io.hotshot4j.examples.sequencer.demo;
 
 import io.hotshot4j.program.internal.file.Directories;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -27,7 +27,7 @@ record DemoFiles(Path state) {
     } catch (NoSuchFileException e) {
       return List.of();
     } catch (IOException e) {
-      throw new DemoException("cannot read " + list() + ": " + Problems.describe(e), e);
+      throw new DemoException("cannot read " + list() + ": " + FailureText.describe(e), e);
     }
   }
 
@@ -36,7 +36,7 @@ record DemoFiles(Path state) {
       Files.writeString(
           list(), process.toLine() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
-      throw new DemoException("cannot write " + list() + ": " + Problems.describe(e), e);
+      throw new DemoException("cannot write " + list() + ": " + FailureText.describe(e), e);
     }
   }
 
@@ -46,7 +46,7 @@ record DemoFiles(Path state) {
     try {
       Files.write(list(), others);
     } catch (IOException e) {
-      throw new DemoException("cannot write " + list() + ": " + Problems.describe(e), e);
+      throw new DemoException("cannot write " + list() + ": " + FailureText.describe(e), e);
     }
   }
 
@@ -55,7 +55,7 @@ record DemoFiles(Path state) {
       Directories.create(directory());
       Files.deleteIfExists(list());
     } catch (IOException e) {
-      throw new DemoException("cannot use " + directory() + ": " + Problems.describe(e), e);
+      throw new DemoException("cannot use " + directory() + ": " + FailureText.describe(e), e);
     }
   }
 

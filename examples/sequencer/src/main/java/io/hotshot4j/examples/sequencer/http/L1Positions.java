@@ -5,7 +5,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.members.ChainFormat;
 import io.hotshot4j.program.internal.http.ApiError;
 import io.hotshot4j.query.ChainReader;
-import io.hotshot4j.support.internal.chain.PositionSearch;
+import io.hotshot4j.support.internal.chain.L1PositionSearch;
 import java.util.Optional;
 
 /** Reads the L1 position of stored blocks. It depends only on the chain, so it never changes. */
@@ -41,7 +41,7 @@ record L1Positions(ChainReader reader) {
 
   private Optional<L1Position> inherited(Block block) {
     return namedBy(
-        PositionSearch.from(
+        L1PositionSearch.from(
             block,
             at -> namedBy(at).isPresent() ? Optional.empty() : Optional.of(below(at, block))));
   }
@@ -64,7 +64,7 @@ record L1Positions(ChainReader reader) {
     while (step > 0) {
       long height = first.height().value() - step;
       Optional<Block> lower = height < 0 ? Optional.empty() : reader.headerAt(height);
-      if (lower.isPresent() && PositionSearch.hasSameState(block, lower.get())) {
+      if (lower.isPresent() && L1PositionSearch.hasSameState(block, lower.get())) {
         first = lower.get();
         step *= 2;
       } else {

@@ -13,7 +13,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.program.internal.http.ApiError;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -91,7 +91,7 @@ final class SubmitBody {
     InputStream bytes =
         new ByteArrayInputStream(
             body.array(), body.arrayOffset() + body.position(), body.remaining());
-    try (JsonParser parser = JSON.createParser(new StrictText(UserText.reader(bytes)))) {
+    try (JsonParser parser = JSON.createParser(new StrictText(TextFileDecoder.reader(bytes)))) {
       parser.nextToken();
       T read = value.read(parser);
       if (parser.nextToken() != null) {

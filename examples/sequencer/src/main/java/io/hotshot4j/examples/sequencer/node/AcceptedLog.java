@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.sequencer.node.AcceptedPart.Entry;
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,7 +92,7 @@ public final class AcceptedLog implements AutoCloseable {
       throw new SequencerException(
           ("cannot use %s: %s. Check the disk and the permissions; if you move the file away,"
                   + " clients must resubmit the transactions that are not decided")
-              .formatted(file, Problems.describe(e)),
+              .formatted(file, FailureText.describe(e)),
           e);
     }
   }

@@ -7,7 +7,7 @@ import static io.hotshot4j.examples.sequencer.node.AcceptedSegment.STATE;
 
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.examples.sequencer.node.AcceptedPart.Entry;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -202,7 +202,7 @@ final class AcceptedRecords {
           "refusing transactions, because {} cannot be written: {}. Clients get status 429,"
               + " and the node tries again every second; check the file and the disk",
           path,
-          Problems.describe(cause));
+          FailureText.describe(cause));
     }
     warned = true;
   }

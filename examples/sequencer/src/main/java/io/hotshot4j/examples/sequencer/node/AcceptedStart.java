@@ -5,7 +5,7 @@ import static io.hotshot4j.examples.sequencer.node.AcceptedSegment.BYTES;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -148,7 +148,7 @@ final class AcceptedStart {
         if (isOfRelease2(in)) {
           throw new IOException(
               "converting it needs up to %s MiB of free space; free them and start again (%s)"
-                  .formatted(((2 * in.size() + BYTES) >> 20) + 1, Problems.describe(e)),
+                  .formatted(((2 * in.size() + BYTES) >> 20) + 1, FailureText.describe(e)),
               e);
         }
       }

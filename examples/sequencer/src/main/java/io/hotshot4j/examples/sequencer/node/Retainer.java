@@ -12,8 +12,8 @@ import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.Retention;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.runtime.NodeBuilder;
-import io.hotshot4j.support.internal.chain.BlockAge;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.chain.RetentionAgeSearch;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -97,7 +97,7 @@ final class Retainer implements AutoCloseable {
 
   static boolean fetches(Retention retention, long blocksAbove, Duration timeAbove) {
     return retention.isByAge()
-        ? BlockAge.mayCover(retention.age(), blocksAbove, timeAbove)
+        ? RetentionAgeSearch.mayCover(retention.age(), blocksAbove, timeAbove)
         : blocksAbove <= retention.blocks();
   }
 
@@ -169,7 +169,7 @@ final class Retainer implements AutoCloseable {
         LOG.warn(
             "cannot apply the retention; trying again: {}. Old blocks may not be pruned"
                 + " meanwhile; check the disk and the query database",
-            Problems.describe(e));
+            FailureText.describe(e));
         isFailing = true;
       }
     }

@@ -26,7 +26,7 @@ import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.query.store.SequencerApplication;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.storage.MemoryStorage;
-import io.hotshot4j.support.internal.time.SpacedTiming;
+import io.hotshot4j.support.internal.time.BlockSpacingCodec;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.nats.NatsOptions;
 import java.io.IOException;
@@ -269,7 +269,7 @@ final class SequencerExtension implements NodeExtension {
     treeCheck.ifPresent(check -> run.own(check.begin(this::confirmTree)));
     LOG.info("node is running in view {}", node.status().view());
     gate.follow(node.epochs());
-    gateway.started(node, SpacedTiming.withoutSpacing(run.options().timing()));
+    gateway.started(node, BlockSpacingCodec.withoutSpacing(run.options().timing()));
     run.own(
         new Watch(gateway.state(), gateway.submissions())
             .sampling(writer::flush)

@@ -13,8 +13,8 @@ import io.hotshot4j.program.internal.loopback.LoopbackClient;
 import io.hotshot4j.program.internal.loopback.LoopbackToken;
 import io.hotshot4j.program.internal.options.EpochOptions;
 import io.hotshot4j.program.internal.options.MeshSettings;
-import io.hotshot4j.support.internal.time.SpacedTiming;
-import io.hotshot4j.support.internal.warmup.Workload;
+import io.hotshot4j.support.internal.time.BlockSpacingCodec;
+import io.hotshot4j.support.internal.warmup.WarmUpWorkload;
 import io.hotshot4j.transport.cdn.CdnAddress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Warms up a sequencer with these settings through its HTTP API, with submissions and look-ups. */
-record SequencerWorkload(SequencerSettings real) implements Workload, NodeExtension {
+record SequencerWorkload(SequencerSettings real) implements WarmUpWorkload, NodeExtension {
   @Override
   public Client start(Network network) throws IOException, InterruptedException {
     if (real.queryServer().isPresent()) { // Only the throwaway members need SQLite.
@@ -33,7 +33,7 @@ record SequencerWorkload(SequencerSettings real) implements Workload, NodeExtens
     }
     var cdn =
         new CdnAddress(
-            HOST, network.startCdn(SpacedTiming.of(Timing.defaults(), Duration.ofMillis(1))));
+            HOST, network.startCdn(BlockSpacingCodec.of(Timing.defaults(), Duration.ofMillis(1))));
     var token = new LoopbackToken();
     List<LoopbackClient> clients = new ArrayList<>();
     for (Path home : network.homes()) {
@@ -44,8 +44,8 @@ record SequencerWorkload(SequencerSettings real) implements Workload, NodeExtens
       client.await("/readyz");
     }
     return number -> {
-      byte[] transaction = Workload.transaction(number);
-      Workload.choose(clients, number)
+      byte[] transaction = WarmUpWorkload.transaction(number);
+      WarmUpWorkload.choose(clients, number)
           .post("/v0/submit/wait", transaction)
           .orElseThrow(() -> new IOException("a submission has failed"));
       // The other member may not have it yet, as with a client that polls.

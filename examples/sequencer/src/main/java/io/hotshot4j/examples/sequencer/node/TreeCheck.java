@@ -8,7 +8,7 @@ import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -89,7 +89,7 @@ final class TreeCheck {
       try {
         confirm(0);
       } catch (IOException e) {
-        throw new UncheckedIOException(Problems.describe(e), e);
+        throw new UncheckedIOException(FailureText.describe(e), e);
       }
     }
   }

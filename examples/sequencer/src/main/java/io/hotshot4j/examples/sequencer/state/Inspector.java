@@ -25,7 +25,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -251,7 +251,7 @@ public final class Inspector {
           ? Optional.of(StoredRecords.block(stored.get().block()))
           : Optional.empty();
     } catch (DecodeException | UncheckedIOException e) {
-      problems.add("block " + height + " cannot be read: " + Problems.message(e));
+      problems.add("block " + height + " cannot be read: " + FailureText.message(e));
       return Optional.empty();
     }
   }
@@ -280,7 +280,7 @@ public final class Inspector {
             "accepted.log is damaged, and the next start repairs it: " + damage.describe());
       }
     } catch (IOException e) {
-      problems.add("accepted.log cannot be read: " + Problems.describe(e));
+      problems.add("accepted.log cannot be read: " + FailureText.describe(e));
     }
     long searched = storage.map(view -> forgetDecided(waiting, view)).orElse(0L);
     return new Inspection.Accepted(waiting.size(), searched);
@@ -319,7 +319,7 @@ public final class Inspector {
               .filter(Files::isRegularFile)
               .forEach(file -> bytes.merge(kind(place, file), size(file), Long::sum));
         } catch (IOException | UncheckedIOException e) {
-          problems.add("the files in " + place + " cannot be listed: " + Problems.message(e));
+          problems.add("the files in " + place + " cannot be listed: " + FailureText.message(e));
         }
       }
     }

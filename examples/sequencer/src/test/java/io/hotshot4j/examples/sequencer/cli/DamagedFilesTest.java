@@ -97,7 +97,9 @@ class DamagedFilesTest {
     try (RichDirectory rich = new RichDirectory(temporary.resolve("rich"))) {
       rich.fill();
       Assertions.assertEquals(
-          List.of(), ChainTools.of(NodeHome.of(rich.path)).unknownFiles(), "add them to HomeTable");
+          List.of(),
+          ChainTools.of(NodeHome.of(rich.path)).unknownFiles(),
+          "add them to HomeFileBackupPolicy");
       List<Path> files = files(rich.path);
       System.out.println("files: " + files);
       learnAnswers(rich);

@@ -16,7 +16,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.query.SampleChain;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,7 +113,7 @@ class GenesisFileTest {
   void aByteOrderMarkDoesNoHarm(String charset) throws Exception {
     String text = GenesisFile.format(SampleChain.GENESIS).replace("\n", "\r\n");
     Path file = directory.resolve("genesis.json");
-    Files.write(file, (UserText.MARK + text).getBytes(Charset.forName(charset)));
+    Files.write(file, (TextFileDecoder.MARK + text).getBytes(Charset.forName(charset)));
     assertEquals(SampleChain.GENESIS, GenesisFile.read(file));
   }
 

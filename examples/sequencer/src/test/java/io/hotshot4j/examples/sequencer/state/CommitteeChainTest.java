@@ -26,8 +26,8 @@ import io.hotshot4j.ethereum.internal.types.StateHashes;
 import io.hotshot4j.ethereum.internal.types.TreeCertificate;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.NodeException;
-import io.hotshot4j.node.internal.CertifiedTree;
-import io.hotshot4j.node.internal.TreeFiles;
+import io.hotshot4j.node.internal.CertifiedSettlementTree;
+import io.hotshot4j.node.internal.SettlementTreeFiles;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.settlement.Settlement;
@@ -155,7 +155,7 @@ class CommitteeChainTest {
     record.raw(
         signers == 0
             ? below.encoded()
-            : new CertifiedTree(below, certificate).appendedTo(below.encoded()));
+            : new CertifiedSettlementTree(below, certificate).appendedTo(below.encoded()));
     return new SampleFile("HS4JCHN1", GENESIS, 3, 8)
         .record(4, record.toBytes())
         .all(blocks.subList(2, 8))
@@ -168,8 +168,8 @@ class CommitteeChainTest {
     assertRefused("is not certified", pruned(2));
   }
 
-  private static TreeFiles tree(Path home) {
-    return new TreeFiles(Optional.of(home.resolve(TreeFiles.NAME)));
+  private static SettlementTreeFiles tree(Path home) {
+    return new SettlementTreeFiles(Optional.of(home.resolve(SettlementTreeFiles.NAME)));
   }
 
   @ParameterizedTest
@@ -179,7 +179,7 @@ class CommitteeChainTest {
     SampleFile.load(
         firstBlock == 1 ? new SampleFile("HS4JCHN1", GENESIS, 1, 8).all(blocks).bytes() : pruned(3),
         home);
-    TreeFiles files = tree(home);
+    SettlementTreeFiles files = tree(home);
     for (int height = 0; height < 8; height++) {
       files.append(height, height == forged ? Hash.ZERO : entry(height));
     }
@@ -190,6 +190,6 @@ class CommitteeChainTest {
     for (int height = 0; height < kept; height++) {
       assertEquals(Optional.of(entry(height)), tree(restored).entry(height));
     }
-    assertFalse(Files.exists(restored.resolve(TreeFiles.NAME + ".new")));
+    assertFalse(Files.exists(restored.resolve(SettlementTreeFiles.NAME + ".new")));
   }
 }

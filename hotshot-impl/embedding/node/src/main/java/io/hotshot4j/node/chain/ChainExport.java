@@ -24,11 +24,11 @@ import java.util.function.Function;
  * so that wrong settings are detected now and not when the file is needed.
  */
 final class ChainExport {
-  private final StoredState state;
-  private final Settings settings;
+  private final StoredChainView state;
+  private final ChainToolSettings settings;
   private final ChainFileWriter file;
 
-  ChainExport(StoredState state, Settings settings, OutputStream out) {
+  ChainExport(StoredChainView state, ChainToolSettings settings, OutputStream out) {
     if (state.last() < state.first()) {
       throw new NodeException(
           state.home.path() + " has no blocks yet: only key.pem needs a backup");
@@ -52,9 +52,9 @@ final class ChainExport {
   }
 
   /**
-   * Writes a backup, which adds the node's public key, its payload shares, the {@link HomeTable
-   * files that it cannot rebuild} and optionally its private key. The safety record is omitted,
-   * because a copy is stale as soon as it is written.
+   * Writes a backup, which adds the node's public key, its payload shares, the {@link
+   * HomeFileBackupPolicy files that it cannot rebuild} and optionally its private key. The safety
+   * record is omitted, because a copy is stale as soon as it is written.
    */
   ChainReport backup(boolean withKey) throws IOException {
     if (settings.needsSnapshot && state.first() > 1 && state.snapshot.isEmpty()) {
@@ -63,7 +63,7 @@ final class ChainExport {
               .formatted(state.home.path(), state.first()));
     }
     file.begin(ChainFile.Kind.BACKUP, state.first(), state.last());
-    Optional<PublicKey> member = StoredState.signed(state.storage).flatMap(it -> it.key());
+    Optional<PublicKey> member = StoredChainView.signed(state.storage).flatMap(it -> it.key());
     if (member.isPresent()) {
       file.record(ChainFile.MEMBER, member.get().encoded());
     }
@@ -75,8 +75,8 @@ final class ChainExport {
           "%s does not exist: if the key is elsewhere, omit it (no %s) and back up that file separately"
               .formatted(state.home.keyFile(), NodeSetting.BACKUP_WITH_KEY));
     }
-    HomeTable.forEachCopied(state.home.path(), file::file);
-    for (Bytes block : CertifiedBlocks.toBackUp(state)) {
+    HomeFileBackupPolicy.forEachCopied(state.home.path(), file::file);
+    for (Bytes block : CertifiedBlocksBackup.toBackUp(state)) {
       file.record(ChainFile.CERTIFIED, block);
     }
     return chain(state.first(), state.last(), StoredRecords.Kept::own);
@@ -90,9 +90,9 @@ final class ChainExport {
     // Ignore the key in a safety record that is marked as lost: another node may take over a
     // restored backup.
     Optional<PublicKey> owner =
-        StoredState.signed(state.storage).filter(it -> !it.lost()).flatMap(it -> it.key());
+        StoredChainView.signed(state.storage).filter(it -> !it.lost()).flatMap(it -> it.key());
     Optional<PublicKey> stray =
-        HomeFiles.key(state.home)
+        HomeFileReader.key(state.home)
             .filter(key -> !settings.verifier.isValidKey(key) || !owner.orElse(key).equals(key));
     if (stray.isPresent()) {
       throw new NodeException(
@@ -118,7 +118,7 @@ final class ChainExport {
    */
   private Optional<BlockTree> blockTree() {
     try {
-      return HomeFiles.blockTree(state.home);
+      return HomeFileReader.blockTree(state.home);
     } catch (IOException | DecodeException e) {
       return Optional.empty();
     }
@@ -132,7 +132,7 @@ final class ChainExport {
       }
     }
     // A node can begin with the snapshot only if it gets all later blocks too.
-    Optional<Snapshot> snapshot =
+    Optional<StoredSnapshot> snapshot =
         state.snapshot.filter(any -> first == state.first() && last == state.last());
     if (snapshot.isPresent()) {
       // Write the tree as an additional SNAPSHOT record, before the real one. Earlier releases use
@@ -143,7 +143,7 @@ final class ChainExport {
       }
       file.record(ChainFile.SNAPSHOT, snapshot.get().encoded());
     }
-    ChainCheck check = state.check(settings, first, snapshot);
+    ChainVerifier check = state.check(settings, first, snapshot);
     boolean hasSeenPayload = false;
     for (long height = first; height <= last; height++) {
       ChainBlock block = state.block(height);

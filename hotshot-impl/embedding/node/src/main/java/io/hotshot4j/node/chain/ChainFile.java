@@ -61,7 +61,7 @@ final class ChainFile {
   private ChainFile() {}
 
   /** Returns the maximum size of a record's data, or 0 for an unknown type. */
-  static long limit(byte type, Genesis genesis, Settings settings) {
+  static long limit(byte type, Genesis genesis, ChainToolSettings settings) {
     // A share and its proof are together shorter than twice the payload.
     long block = 2L * genesis.maxBlockBytes() + MAX_BESIDE_PAYLOAD;
     return switch (type) {

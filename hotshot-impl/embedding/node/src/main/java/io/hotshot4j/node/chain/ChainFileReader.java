@@ -12,7 +12,7 @@ import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -49,7 +49,7 @@ final class ChainFileReader {
   final List<Bytes> certified = new ArrayList<>();
 
   private final DataInputStream in;
-  private final Settings settings;
+  private final ChainToolSettings settings;
   private final FileSink files;
   private final Map<Byte, Bytes> extras = new HashMap<>();
   private @Nullable Bytes tree;
@@ -70,7 +70,7 @@ final class ChainFileReader {
   }
 
   /** Creates a reader that verifies the home files in a backup and discards them. */
-  ChainFileReader(String name, InputStream in, ChainFile.Kind kind, Settings settings) {
+  ChainFileReader(String name, InputStream in, ChainFile.Kind kind, ChainToolSettings settings) {
     this(
         name,
         in,
@@ -86,7 +86,11 @@ final class ChainFileReader {
    * @throws NodeException if the file is of another kind, or damaged
    */
   ChainFileReader(
-      String name, InputStream in, ChainFile.Kind kind, Settings settings, FileSink files) {
+      String name,
+      InputStream in,
+      ChainFile.Kind kind,
+      ChainToolSettings settings,
+      FileSink files) {
     this.files = files;
     this.name = name;
     this.kind = kind;
@@ -151,7 +155,7 @@ final class ChainFileReader {
         certified.add(data);
       }
       case ChainFile.END -> {
-        Optional<String> objection = StoredEnds.append(epochs, data);
+        Optional<String> objection = EpochEndReader.append(epochs, data);
         if (objection.isPresent()) {
           throw new NodeException(name + " cannot be used: " + objection.get());
         }
@@ -171,15 +175,18 @@ final class ChainFileReader {
   }
 
   private void file(String file, DurableFiles.Content content) {
-    if (!HomeTable.mayCopy(file)) {
+    if (!HomeFileBackupPolicy.mayCopy(file)) {
       throw new NodeException(
           "%s has the file '%s', but this version restores only %s"
-              .formatted(name, file.replaceAll("[^ -~]", "?"), HomeTable.Origin.COPIED.names()));
+              .formatted(
+                  name,
+                  file.replaceAll("[^ -~]", "?"),
+                  HomeFileBackupPolicy.Origin.COPIED.names()));
     }
     try {
       files.accept(file, content);
     } catch (IOException e) {
-      throw new NodeException("cannot restore " + file + ": " + Problems.describe(e), e);
+      throw new NodeException("cannot restore " + file + ": " + FailureText.describe(e), e);
     }
   }
 
@@ -254,10 +261,10 @@ final class ChainFileReader {
   }
 
   /** Reads the rest of the file after the blocks: the chunks of a streamed snapshot, if any. */
-  void finish(Snapshot.Sink chunks) throws IOException {
+  void finish(StoredSnapshot.Sink chunks) throws IOException {
     Bytes snapshot = extras.get(ChainFile.SNAPSHOT);
     if (snapshot != null) {
-      Snapshot.of(snapshot).copyChunks(settings, this::nextChunk, chunks);
+      StoredSnapshot.of(snapshot).copyChunks(settings, this::nextChunk, chunks);
     }
     if (in.read() >= 0) {
       throw damaged("there is data after the last block");
@@ -310,7 +317,7 @@ final class ChainFileReader {
   }
 
   private NodeException unreadable(IOException cause) {
-    return new NodeException("cannot read " + name + ": " + Problems.describe(cause), cause);
+    return new NodeException("cannot read " + name + ": " + FailureText.describe(cause), cause);
   }
 
   private String place() {

@@ -22,10 +22,10 @@ import java.util.zip.CRC32C;
 final class ChainFileWriter {
   private final DataOutputStream out;
   private final Genesis genesis;
-  private final Settings settings;
+  private final ChainToolSettings settings;
   private long written;
 
-  ChainFileWriter(OutputStream out, Genesis genesis, Settings settings) {
+  ChainFileWriter(OutputStream out, Genesis genesis, ChainToolSettings settings) {
     this.out = new DataOutputStream(out);
     this.genesis = genesis;
     this.settings = settings;
@@ -50,7 +50,7 @@ final class ChainFileWriter {
    * has just been deleted.
    */
   void file(String name, Path source) throws IOException {
-    if (!HomeTable.mayCopy(name)) {
+    if (!HomeFileBackupPolicy.mayCopy(name)) {
       throw new NodeException(
           source
               + " cannot be backed up: a name may have up to 200 ASCII letters, digits and . _ + = @ -");

@@ -22,7 +22,7 @@ import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.StorageView;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Parallel;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * Imports a chain from an untrusted file into a node's storage. A block is written once it is known
  * to be final and to extend the previous block. An interrupted import can be repeated with the same
  * file. A node can also start on a partial import, unless it was a restore or had a checkpoint
- * ({@link ImportGuard}), or the chain begins above block 1 and its snapshot has not been imported
- * yet.
+ * ({@link UnfinishedImportGuard}), or the chain begins above block 1 and its snapshot has not been
+ * imported yet.
  */
 final class ChainImport {
   /** The number of blocks that are verified in parallel. */
@@ -56,12 +56,12 @@ final class ChainImport {
   private static final int MAX_UNPROVEN = 1 << 16;
 
   private final Path place;
-  private final Settings settings;
+  private final ChainToolSettings settings;
   private final ChainFileReader file;
   private final FileStorage storage;
-  private final ImportGuard guard;
+  private final UnfinishedImportGuard guard;
   private final Epochs epochs;
-  private final ChainCheck check;
+  private final ChainVerifier check;
   private final RecoveredState before;
 
   /** The height of the highest block that was stored before this import, or 0. */
@@ -74,7 +74,7 @@ final class ChainImport {
   private List<WriteBatch.DecidedRecord> unproven = new ArrayList<>();
 
   /** The snapshot that a node needs to begin with the file's first block, until it is stored. */
-  private Optional<Snapshot> snapshot = Optional.empty();
+  private Optional<StoredSnapshot> snapshot = Optional.empty();
 
   /**
    * The error that stopped the reading of the file. It is thrown once the blocks read before it are
@@ -92,11 +92,11 @@ final class ChainImport {
 
   private ChainImport(
       Path place,
-      Settings settings,
+      ChainToolSettings settings,
       ChainFileReader file,
       FileStorage storage,
       Epochs epochs,
-      ImportGuard guard)
+      UnfinishedImportGuard guard)
       throws IOException {
     this.place = place;
     this.settings = settings;
@@ -117,15 +117,16 @@ final class ChainImport {
    * @throws NodeException with the height of the first error
    */
   static ChainReport run(
-      NodeHome target, Settings settings, ChainFileReader file, Completion completion)
+      NodeHome target, ChainToolSettings settings, ChainFileReader file, Completion completion)
       throws IOException {
     settings.genesis.ifPresent(genesis -> requireSame(file, genesis, "the expected genesis"));
-    settings.checkpoint.ifPresent(trusted -> ImportGuard.requireCheckpoint(file, trusted));
+    settings.checkpoint.ifPresent(
+        trusted -> UnfinishedImportGuard.requireCheckpoint(file, trusted));
     try (NodeHome home = target.lockForImport()) {
       Path place = home.path();
       home.genesis().ifPresent(genesis -> requireSame(file, genesis, "the genesis in " + place));
       Epochs epochs = importedEpochs(home, file.genesis, settings);
-      ImportGuard guard = new ImportGuard(home, settings.checkpoint, file.kind);
+      UnfinishedImportGuard guard = new UnfinishedImportGuard(home, settings.checkpoint, file.kind);
       ChainReport report;
       try {
         if (!home.hasRun()) {
@@ -139,7 +140,7 @@ final class ChainImport {
       } catch (NodeException | IOException e) {
         throw guard.undo(String.valueOf(e.getMessage()), e);
       } catch (CompletionException e) {
-        throw guard.undo("cannot write to " + place + ": " + Problems.describe(e.getCause()), e);
+        throw guard.undo("cannot write to " + place + ": " + FailureText.describe(e.getCause()), e);
       }
       completion.run();
       guard.release();
@@ -156,14 +157,14 @@ final class ChainImport {
   }
 
   /** Returns the epochs of what was imported before. */
-  private static Epochs importedEpochs(NodeHome home, Genesis genesis, Settings settings)
+  private static Epochs importedEpochs(NodeHome home, Genesis genesis, ChainToolSettings settings)
       throws IOException {
     if (!home.hasRun()) {
       return settings.firstEpoch(genesis);
     }
     try (StorageView view = StorageView.open(home.consensus())) {
       requireImported(home, view);
-      return StoredEnds.read(home, genesis, settings, view);
+      return EpochEndReader.read(home, genesis, settings, view);
     }
   }
 
@@ -173,7 +174,7 @@ final class ChainImport {
    */
   private static void requireImported(NodeHome home, StorageView view) {
     boolean isImported =
-        StoredState.signed(view)
+        StoredChainView.signed(view)
             .map(signed -> signed.key().isEmpty())
             .orElse(view.state().lastDecided().isEmpty());
     if (!isImported) {
@@ -197,7 +198,7 @@ final class ChainImport {
         take(height, blocks.get(i));
       }
       written.join(); // This limits the blocks that wait for the disk.
-      if (snapshot.flatMap(Snapshot::file).isEmpty()) {
+      if (snapshot.flatMap(StoredSnapshot::file).isEmpty()) {
         keepSnapshot(height);
       }
       settings.progress.at("blocks imported", height - file.first, file.last - file.first + 1);
@@ -205,7 +206,7 @@ final class ChainImport {
     if (!file.certified.isEmpty() && file.kind == ChainFile.Kind.BACKUP) {
       long last = height - 1 - unproven.size();
       CommitProof proof = stored(last).orElseThrow(() -> fault(last, "it is missing")).proof();
-      append(CertifiedBlocks.toRestore(file.certified, proof, check), Durability.BUFFERED);
+      append(CertifiedBlocksBackup.toRestore(file.certified, proof, check), Durability.BUFFERED);
     }
     // Write the safety record again: it also records how much of the log is durable, so that later
     // damage is detected.
@@ -247,7 +248,7 @@ final class ChainImport {
     }
   }
 
-  private ChainCheck beginCheck() {
+  private ChainVerifier beginCheck() {
     Optional<Block> parent =
         file.first == 1
             ? Optional.of(file.genesis.block())
@@ -255,7 +256,7 @@ final class ChainImport {
     if (parent.isEmpty()) {
       // The stored blocks may be the beginning of the same file.
       boolean begins = present == 0 || stored(file.first).isPresent();
-      snapshot = file.extra(ChainFile.SNAPSHOT).filter(any -> begins).map(Snapshot::of);
+      snapshot = file.extra(ChainFile.SNAPSHOT).filter(any -> begins).map(StoredSnapshot::of);
       // A backup has no snapshot if the application keeps its own state.
       if (snapshot.isEmpty() && (file.kind != ChainFile.Kind.BACKUP || settings.needsSnapshot)) {
         throw new NodeException(
@@ -266,7 +267,7 @@ final class ChainImport {
                     present == 0 ? " has no blocks" : " ends with block " + present));
       }
     }
-    return new ChainCheck(settings, epochs, parent, snapshot);
+    return new ChainVerifier(settings, epochs, parent, snapshot);
   }
 
   /** Returns the next blocks, or none after the last one. */
@@ -360,7 +361,8 @@ final class ChainImport {
    */
   private void keepChunks() throws IOException {
     SnapshotStore store = storage.snapshotStore().orElseThrow();
-    Optional<String> name = snapshot.flatMap(Snapshot::file).map(StoredRecords.Streamed::name);
+    Optional<String> name =
+        snapshot.flatMap(StoredSnapshot::file).map(StoredRecords.Streamed::name);
     file.finish(
         (offset, chunk) -> {
           if (name.isPresent()) {

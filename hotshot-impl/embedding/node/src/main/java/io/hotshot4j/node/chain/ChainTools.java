@@ -13,7 +13,7 @@ import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.storage.StorageView;
-import io.hotshot4j.support.internal.file.NewFile;
+import io.hotshot4j.support.internal.file.UserFileCreator;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,7 +43,7 @@ public final class ChainTools {
   private static final int ATTEMPTS = 10;
 
   private final NodeHome home;
-  private final Settings settings = new Settings();
+  private final ChainToolSettings settings = new ChainToolSettings();
 
   private interface Job<T> {
     T run() throws IOException;
@@ -150,7 +150,7 @@ public final class ChainTools {
    * them, because they may be secrets or open databases.
    */
   public List<String> unknownFiles() {
-    return run(1, () -> HomeTable.unknown(home.requireReadable()));
+    return run(1, () -> HomeFileBackupPolicy.unknown(home.requireReadable()));
   }
 
   /**
@@ -159,7 +159,7 @@ public final class ChainTools {
    * the other members has reported its progress. No node starts on an interrupted restore.
    */
   public Restored restore(Path file) {
-    return run(1, () -> Restore.run(home, settings, file));
+    return run(1, () -> BackupRestore.run(home, settings, file));
   }
 
   /**
@@ -168,7 +168,7 @@ public final class ChainTools {
    * @param repairs receives what the next start would repair, such as a truncated write
    */
   public ChainReport check(Consumer<String> repairs) {
-    return run(ATTEMPTS, () -> HomeCheck.run(home, settings, repairs));
+    return run(ATTEMPTS, () -> HomeVerifier.run(home, settings, repairs));
   }
 
   /**
@@ -212,9 +212,9 @@ public final class ChainTools {
     return run(
         1,
         () -> {
-          Genesis genesis = StoredState.genesis(home);
+          Genesis genesis = StoredChainView.genesis(home);
           try (StorageView storage = StorageView.openInUse(home.consensus())) {
-            return StoredEnds.read(home, genesis, settings, storage);
+            return EpochEndReader.read(home, genesis, settings, storage);
           }
         });
   }
@@ -224,13 +224,13 @@ public final class ChainTools {
     return run(
         ATTEMPTS,
         () -> {
-          NewFile.write(file, out -> report.set(write(out, writing)));
+          UserFileCreator.write(file, out -> report.set(write(out, writing)));
           return Objects.requireNonNull(report.get());
         });
   }
 
   private ChainReport write(OutputStream out, Writing writing) throws IOException {
-    try (StoredState state = StoredState.open(home, settings)) {
+    try (StoredChainView state = StoredChainView.open(home, settings)) {
       return writing.with(new ChainExport(state, settings, out));
     }
   }

@@ -99,8 +99,8 @@ public enum ChainFormat {
   }
 
   /**
-   * Returns whether a header announces an L1 entry in its payload (rule W3). {@link L1Delivery}
-   * validates the announcement.
+   * Returns whether a header announces an L1 entry in its payload (rule W3). {@link
+   * L1EntryDelivery} validates the announcement.
    */
   boolean announcesEntry(BlockHeader header) {
     return this == BLOCK_TREE

@@ -15,7 +15,7 @@ import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
@@ -33,11 +33,11 @@ public final class Change {
   private final SigningDomain domain;
   private final Epoch epoch;
   private final Committee current;
-  private final Terms terms;
+  private final ChangeDescriptor descriptor;
   private final Roster next;
 
   /** From distinct members, in ascending order. */
-  private final List<Approval> approvals;
+  private final List<ChangeApproval> approvals;
 
   /**
    * Creates a change without approvals. {@link Members#propose} takes these arguments from a
@@ -60,16 +60,17 @@ public final class Change {
     this.domain = domain;
     this.epoch = epoch;
     this.current = current;
-    this.terms = new Terms(number, expires.toEpochMilli(), next.seats().size(), next.hash());
+    this.descriptor =
+        new ChangeDescriptor(number, expires.toEpochMilli(), next.seats().size(), next.hash());
     this.next = next;
     this.approvals = List.of();
   }
 
-  private Change(Change same, List<Approval> approvals) {
+  private Change(Change same, List<ChangeApproval> approvals) {
     this.domain = same.domain;
     this.epoch = same.epoch;
     this.current = same.current;
-    this.terms = same.terms;
+    this.descriptor = same.descriptor;
     this.next = same.next;
     this.approvals = approvals;
   }
@@ -94,12 +95,12 @@ public final class Change {
 
   /** Returns the sequence number, which must be higher than that of every earlier change. */
   public long number() {
-    return terms.number();
+    return descriptor.number();
   }
 
   /** Returns the latest timestamp of a block that may carry the change. */
   public Instant expires() {
-    return Instant.ofEpochMilli(terms.expiresMillis());
+    return Instant.ofEpochMilli(descriptor.expiresMillis());
   }
 
   /** Returns the members of the next epoch. */
@@ -107,17 +108,17 @@ public final class Change {
     return next;
   }
 
-  List<Approval> approvals() {
+  List<ChangeApproval> approvals() {
     return approvals;
   }
 
-  Terms terms() {
-    return terms;
+  ChangeDescriptor descriptor() {
+    return descriptor;
   }
 
   /** Returns the hash that identifies the change within its network. */
   public Hash hash() {
-    return terms().hash(epoch, current);
+    return descriptor().hash(epoch, current);
   }
 
   private Statement statement() {
@@ -131,12 +132,12 @@ public final class Change {
 
   /** Returns the stake of the members that have approved. */
   public long approvedStake() {
-    return current.weightOf(Approval.signers(approvals));
+    return current.weightOf(ChangeApproval.signers(approvals));
   }
 
   /** Returns the current members that have not approved. */
   public List<PublicKey> notApproving() {
-    SignerSet signers = Approval.signers(approvals);
+    SignerSet signers = ChangeApproval.signers(approvals);
     return IntStream.range(0, current.size())
         .filter(index -> !signers.contains(index))
         .mapToObj(index -> current.member(index).key())
@@ -151,7 +152,7 @@ public final class Change {
   public Change approvedBy(Signer signer) {
     int member = indexOf(signer.publicKey());
     Signature signature = signer.sign(statement()).toCompletableFuture().join();
-    return with(List.of(new Approval(member, signature)));
+    return with(List.of(new ChangeApproval(member, signature)));
   }
 
   int indexOf(PublicKey approver) {
@@ -184,8 +185,8 @@ public final class Change {
   }
 
   /** Returns the change with more approvals. Each member counts once. */
-  Change with(List<Approval> more) {
-    SortedMap<Integer, Approval> all = new TreeMap<>();
+  Change with(List<ChangeApproval> more) {
+    SortedMap<Integer, ChangeApproval> all = new TreeMap<>();
     approvals.forEach(approval -> all.put(approval.member(), approval));
     more.forEach(approval -> all.putIfAbsent(approval.member(), approval));
     return new Change(this, List.copyOf(all.values()));
@@ -193,7 +194,7 @@ public final class Change {
 
   /** Verifies the signatures of the approvals, without requiring a quorum. */
   void verifyApprovals(Verifier verifier) {
-    Approval.verify(approvals, current, statement(), verifier);
+    ChangeApproval.verify(approvals, current, statement(), verifier);
   }
 
   /** Throws unless the approvals are from more than two thirds of the stake. */
@@ -207,7 +208,7 @@ public final class Change {
                   approvedStake(),
                   current.totalStake(),
                   current.quorum(),
-                  UserText.some(notApproving())));
+                  TextFileDecoder.some(notApproving())));
     }
   }
 
@@ -219,10 +220,10 @@ public final class Change {
             .i64(domain.chainId())
             .i32(domain.protocolVersion())
             .i64(epoch.value())
-            .i64(terms.number())
-            .i64(terms.expiresMillis());
+            .i64(descriptor.number())
+            .i64(descriptor.expiresMillis());
     Seat.writeAll(writer, current.members().stream().map(Seat::of).toList());
-    return Approval.writeAll(Seat.writeAll(writer, next.seats()), approvals).toBytes();
+    return ChangeApproval.writeAll(Seat.writeAll(writer, next.seats()), approvals).toBytes();
   }
 
   /** Decodes the result of {@link #encoded}, without verifying keys or signatures. */
@@ -240,7 +241,7 @@ public final class Change {
         throw new DecodeException("the current members must be listed without addresses");
       }
       Roster next = new Roster(Seat.readAll(reader));
-      List<Approval> approvals = Approval.readAll(reader, current.seats().size());
+      List<ChangeApproval> approvals = ChangeApproval.readAll(reader, current.seats().size());
       reader.end();
       return new Change(domain, epoch, current.committee(), number, expires, next).with(approvals);
     } catch (ChangeException | IllegalArgumentException e) {
@@ -255,6 +256,6 @@ public final class Change {
 
   @Override
   public int hashCode() {
-    return terms.hashCode();
+    return descriptor.hashCode();
   }
 }

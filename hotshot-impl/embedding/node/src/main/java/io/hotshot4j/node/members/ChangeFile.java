@@ -12,13 +12,13 @@ import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.internal.types.MemberAddress;
-import io.hotshot4j.node.internal.MemberKeys;
+import io.hotshot4j.node.internal.MemberKeyParser;
 import io.hotshot4j.node.internal.NodeSetting;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonObject;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -108,7 +108,7 @@ public final class ChangeFile {
     return fields;
   }
 
-  private static List<String> fields(Change change, Approval approval) {
+  private static List<String> fields(Change change, ChangeApproval approval) {
     return List.of(
         quoted("key", change.current().member(approval.member()).key()),
         quoted("signature", approval.signature().encoded().toHex()));
@@ -150,7 +150,7 @@ public final class ChangeFile {
         Files.deleteIfExists(next);
       }
     } catch (IOException e) {
-      throw new ChangeException("cannot write " + file + ": " + Problems.describe(e), e);
+      throw new ChangeException("cannot write " + file + ": " + FailureText.describe(e), e);
     }
   }
 
@@ -194,7 +194,7 @@ public final class ChangeFile {
 
   private static <T> T read(Path file, String expected, Function<@Nullable Object, T> parser) {
     try {
-      String text = UserText.read(file, MAX_LENGTH).strip();
+      String text = TextFileDecoder.read(file, MAX_LENGTH).strip();
       if (!text.startsWith("{")) {
         // The parser would quote the text, which may be a private key or a password.
         throw new IllegalArgumentException(
@@ -202,7 +202,7 @@ public final class ChangeFile {
       }
       return parser.apply(Json.parseStrictly(text));
     } catch (IOException e) {
-      throw new ChangeException("cannot read " + file + ": " + Problems.describe(e), e);
+      throw new ChangeException("cannot read " + file + ": " + FailureText.describe(e), e);
     } catch (ChangeException e) {
       throw new ChangeException(e.code(), file + ": " + e.getMessage());
     } catch (IllegalArgumentException e) {
@@ -233,12 +233,12 @@ public final class ChangeFile {
             expiry(root.text("expires")),
             roster(root, "members", verifier));
     change.next().seats().forEach(seat -> seat.verify(verifier));
-    List<Approval> approvals = new ArrayList<>();
+    List<ChangeApproval> approvals = new ArrayList<>();
     for (Object item : list(root, "approvals")) {
       JsonObject approval = new JsonObject(item, "an approval");
       approval.allowOnly(Set.of("key", "signature"));
       approvals.add(
-          new Approval(
+          new ChangeApproval(
               change.indexOf(parseKey(approval.text("key"), verifier)), signature(approval)));
     }
     Change approved = change.with(approvals);
@@ -251,7 +251,7 @@ public final class ChangeFile {
     // An Ed25519 signature of another length is a copying mistake, which the message should name.
     return new Signature(
         Ed25519.verifier().isValidKey(PublicKey.parse(approval.text("key")))
-            ? hex(approval, "signature", Approval.SIGNATURE_BYTES)
+            ? hex(approval, "signature", ChangeApproval.SIGNATURE_BYTES)
             : Bytes.ofHex(text));
   }
 
@@ -315,7 +315,7 @@ public final class ChangeFile {
 
   private static PublicKey parseKey(String text, Verifier verifier) {
     try {
-      PublicKey key = MemberKeys.parse(text, verifier);
+      PublicKey key = MemberKeyParser.parse(text, verifier);
       if (verifier.isValidKey(key)) {
         return key;
       }

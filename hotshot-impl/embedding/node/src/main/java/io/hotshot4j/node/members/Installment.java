@@ -10,12 +10,13 @@ import java.util.List;
 /**
  * The part of a change that one header carries. The approvals come first, and then the members.
  *
- * @param terms which change it belongs to
+ * @param descriptor which change it belongs to
  * @param approvals none once a quorum has been reached
  * @param seats the next of the named members; none before a quorum has been reached
  * @param rest the hash of the members that follow; zero if there are none
  */
-record Installment(Terms terms, List<Approval> approvals, List<Seat> seats, Hash rest) {
+record Installment(
+    ChangeDescriptor descriptor, List<ChangeApproval> approvals, List<Seat> seats, Hash rest) {
   /** The most approvals in one header. An installment with fewer must complete a quorum. */
   static final int FULL = 230;
 
@@ -23,33 +24,37 @@ record Installment(Terms terms, List<Approval> approvals, List<Seat> seats, Hash
   private static final int SPACE = BlockHeader.MAX_APPLICATION_BYTES - 256;
 
   /** Returns {@link #FULL}, or less if the signatures do not have the usual length. */
-  static int full(List<Approval> approvals) {
-    return Math.min(FULL, SPACE / Approval.maxBytes(approvals));
+  static int full(List<ChangeApproval> approvals) {
+    return Math.min(FULL, SPACE / ChangeApproval.maxBytes(approvals));
   }
 
   /** Returns an installment with as many of the seats from an index on as fit. */
-  static Installment of(Change change, List<Approval> approvals, int from) {
+  static Installment of(Change change, List<ChangeApproval> approvals, int from) {
     List<Seat> all = change.next().seats();
-    int room = SPACE - approvals.size() * Approval.maxBytes(approvals);
+    int room = SPACE - approvals.size() * ChangeApproval.maxBytes(approvals);
     int to = Math.min(all.size(), from + room / Seat.maxBytes(all));
     return new Installment(
-        change.terms(),
+        change.descriptor(),
         approvals,
         all.subList(from, to),
         Roster.chain(all.subList(to, all.size()), Hash.ZERO));
   }
 
   /** Returns an installment whose approvals do not complete a quorum. */
-  static Installment ofApprovals(Terms terms, List<Approval> approvals) {
-    return new Installment(terms, approvals, List.of(), terms.roster());
+  static Installment ofApprovals(ChangeDescriptor descriptor, List<ChangeApproval> approvals) {
+    return new Installment(descriptor, approvals, List.of(), descriptor.roster());
   }
 
   CanonicalWriter write(CanonicalWriter writer) {
-    return Seat.writeAll(Approval.writeAll(terms.write(writer), approvals), seats).hash(rest);
+    return Seat.writeAll(ChangeApproval.writeAll(descriptor.write(writer), approvals), seats)
+        .hash(rest);
   }
 
   static Installment read(CanonicalReader reader, int members) throws DecodeException {
     return new Installment(
-        Terms.read(reader), Approval.readAll(reader, members), Seat.readAll(reader), reader.hash());
+        ChangeDescriptor.read(reader),
+        ChangeApproval.readAll(reader, members),
+        Seat.readAll(reader),
+        reader.hash());
   }
 }

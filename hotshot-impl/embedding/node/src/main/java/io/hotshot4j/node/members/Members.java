@@ -24,11 +24,11 @@ import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
-import io.hotshot4j.node.internal.MemberKeys;
+import io.hotshot4j.node.internal.MemberKeyParser;
 import io.hotshot4j.node.internal.NodeSetting;
 import io.hotshot4j.node.members.MembersApplication.Applied;
 import io.hotshot4j.support.internal.time.Scheduler;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -65,7 +65,7 @@ import org.jspecify.annotations.Nullable;
  * more than 180. Add this extension after any that wraps a snapshot's chunks.
  */
 public final class Members implements NodeExtension {
-  private static final NodeLog LOG = new NodeLog(Members.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(Members.class);
   private static final long POLL_MILLIS = 250;
   private static final long STALE_MILLIS = 10_000;
   private static final int MAX_CACHED = 16;
@@ -79,7 +79,7 @@ public final class Members implements NodeExtension {
 
   private final AtomicReference<@Nullable Change> held = new AtomicReference<>();
   private final AtomicLong polledAt = new AtomicLong();
-  private final IgnoredCommittee ignored = new IgnoredCommittee();
+  private final IgnoredCommitteeWarning ignored = new IgnoredCommitteeWarning();
   private volatile InstantSource clock;
   private volatile Verifier verifier = Ed25519.verifier();
   private volatile Scheduler scheduler = Scheduler.SYSTEM;
@@ -170,7 +170,7 @@ public final class Members implements NodeExtension {
       // The engine refuses an application that does not support dispersal, and explains why.
       return inner;
     }
-    StoredMembers stored = new StoredMembers(format, storage, copies);
+    MembersStateLoader stored = new MembersStateLoader(format, storage, copies);
     var host =
         new MembersApplication.Host(
             genesis,
@@ -283,7 +283,7 @@ public final class Members implements NodeExtension {
 
   /** Like {@link #roster(Epoch)}, but also before the start for an epoch of up to 180 members. */
   public Optional<Roster> roster(Membership of) {
-    return roster(of.epoch()).or(() -> StoredMembers.roster(format, of, List.of()));
+    return roster(of.epoch()).or(() -> MembersStateLoader.roster(format, of, List.of()));
   }
 
   private Optional<Roster> rosterOf(Membership membership, Applied now) {
@@ -293,7 +293,7 @@ public final class Members implements NodeExtension {
     if (membership.epoch().equals(Epoch.FIRST)) {
       return Optional.of(now.state().base().first().get());
     }
-    return StoredMembers.roster(format, membership, now.state().base().unlisted());
+    return MembersStateLoader.roster(format, membership, now.state().base().unlisted());
   }
 
   /**
@@ -310,7 +310,8 @@ public final class Members implements NodeExtension {
     ChangeStatus now = upToDateStatus();
     Membership in = now.membership();
     Proposal proposal =
-        new Proposal(in.genesis(), now.roster(), key -> MemberKeys.parse(key.toString(), verifier));
+        new Proposal(
+            in.genesis(), now.roster(), key -> MemberKeyParser.parse(key.toString(), verifier));
     edit.accept(proposal);
     now.roster().verifyNew(proposal.roster().seats(), verifier);
     requireAddresses(now.roster(), proposal.roster());
@@ -373,7 +374,7 @@ public final class Members implements NodeExtension {
     MembersState state = now.state();
     state.requireEpoch(change);
     change.requireQuorum();
-    if (state.due().filter(due -> due.terms().equals(change.terms())).isPresent()) {
+    if (state.due().filter(due -> due.descriptor().equals(change.descriptor())).isPresent()) {
       return true;
     }
     requireOpen(change, now);
@@ -409,10 +410,10 @@ public final class Members implements NodeExtension {
   /** Throws unless headers can still carry the change. */
   private void requireOpen(Change change, Applied now) {
     now.state().requireEpoch(change);
-    if (now.state().transfer().arriving(change.terms()).isEmpty()) {
-      now.state().requireNext(change.terms());
+    if (now.state().transfer().arriving(change.descriptor()).isEmpty()) {
+      now.state().requireNext(change.descriptor());
     }
-    change.terms().requireUnexpired(time(now));
+    change.descriptor().requireUnexpired(time(now));
   }
 
   private boolean isOpen(Change change, Applied now) {
@@ -503,13 +504,13 @@ public final class Members implements NodeExtension {
   private ChangeStatus statusOf(Applied now, Optional<String> stale) {
     MembersState state = now.state();
     Set<PublicKey> known = upgraded;
-    return new CurrentChanges(
+    return new DefaultChangeStatus(
         stale,
         state.membership(),
         state.roster(),
         Instant.ofEpochMilli(time(now)),
         state.number(),
-        state.latest().map(change -> change.terms().hash(state.membership())),
+        state.latest().map(change -> change.descriptor().hash(state.membership())),
         Optional.ofNullable(held.get()),
         state.membership().committee().members().stream()
             .map(Member::key)
@@ -517,7 +518,7 @@ public final class Members implements NodeExtension {
             .toList(),
         isUnderstood(state),
         state.due().map(MembersState.Complete::roster),
-        state.due().map(change -> change.terms().number()),
-        state.due().map(change -> Instant.ofEpochMilli(change.terms().expiresMillis())));
+        state.due().map(change -> change.descriptor().number()),
+        state.due().map(change -> Instant.ofEpochMilli(change.descriptor().expiresMillis())));
   }
 }

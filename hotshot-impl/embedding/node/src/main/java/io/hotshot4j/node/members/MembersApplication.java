@@ -29,7 +29,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.support.internal.chain.ForwardingApplication;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,11 +43,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Wraps an application to add changes of members. The wrapped application validates payloads and
  * state commitments. This wrapper validates the membership data in headers and, through {@link
- * L1Delivery}, the L1 content. The engine uses the methods for dispersed payloads only in a network
- * that has them.
+ * L1EntryDelivery}, the L1 content. The engine uses the methods for dispersed payloads only in a
+ * network that has them.
  */
 class MembersApplication extends ForwardingApplication implements DispersedApplication {
-  private static final NodeLog LOG = new NodeLog(MembersApplication.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(MembersApplication.class);
 
   /** The state after the latest applied block, and its timestamp if known. */
   record Applied(EpochHistory epochs, MembersState state, long timeMillis) {}
@@ -62,26 +62,26 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
       Genesis genesis,
       Verifier verifier,
       ChainFormat format,
-      StoredMembers stored,
+      MembersStateLoader stored,
       Consumer<Applied> onApplied,
       BiFunction<MembersState, BlockStamp, Bytes> nextPart,
       Optional<L1Source> l1,
       BiConsumer<Roster, Roster> requireSupported,
-      IgnoredCommittee ignored) {}
+      IgnoredCommitteeWarning ignored) {}
 
   /** The state after an undecided block. */
   private record State(@Nullable Object inner, MembersState members) {}
 
   private final Application inner;
   private final Host host;
-  private final L1Delivery l1;
+  private final L1EntryDelivery l1;
   private EpochHistory epochs;
 
   /**
    * The members' state after the latest decided block that was processed. It is ahead of the
    * applied blocks while those below a snapshot are replayed.
    */
-  private volatile StoredMembers.At decided;
+  private volatile MembersStateLoader.StateAtHeight decided;
 
   private volatile boolean isRestored;
 
@@ -97,10 +97,11 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
     super(inner);
     this.inner = inner;
     this.host = host;
-    this.l1 = new L1Delivery(host.genesis(), host.l1());
+    this.l1 = new L1EntryDelivery(host.genesis(), host.l1());
     host.format().requireSupport(inner);
     this.epochs = new Epochs(host.genesis(), Ed25519.quorumScheme());
-    this.decided = new StoredMembers.At(0, MembersState.of(host.genesis(), host.format()));
+    this.decided =
+        new MembersStateLoader.StateAtHeight(0, MembersState.of(host.genesis(), host.format()));
   }
 
   @Override
@@ -115,7 +116,9 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
     decidedAtStart = lastDecided.value();
     BlockHeight height = inner.onStart(lastDecided);
     if (height.value() == 0) {
-      resume(new StoredMembers.At(0, MembersState.of(host.genesis(), host.format())), 0);
+      resume(
+          new MembersStateLoader.StateAtHeight(0, MembersState.of(host.genesis(), host.format())),
+          0);
     } else if (!isRestored || decided.height() != height.value()) {
       try {
         resume(host.stored().atOrAfter(height.value(), epochs), 0);
@@ -130,7 +133,7 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
     return height;
   }
 
-  private void resume(StoredMembers.At at, long timeMillis) {
+  private void resume(MembersStateLoader.StateAtHeight at, long timeMillis) {
     decided = at;
     l1.onDecided(at.state().position());
     host.onApplied().accept(new Applied(epochs, at.state(), timeMillis));
@@ -138,7 +141,7 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
 
   /** Returns the state after an applied block that is not a fallback block. */
   final MembersState stateAt(Block at) throws DecodeException {
-    StoredMembers.At last = decided;
+    MembersStateLoader.StateAtHeight last = decided;
     return at.height().value() == last.height() ? last.state() : host.stored().stateAt(at, epochs);
   }
 
@@ -148,7 +151,9 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
 
   final void restored(Block at, MembersState state) {
     isRestored = true;
-    resume(new StoredMembers.At(at.height().value(), state), at.header().timestampMillis());
+    resume(
+        new MembersStateLoader.StateAtHeight(at.height().value(), state),
+        at.header().timestampMillis());
   }
 
   @Override
@@ -187,7 +192,7 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
             context.maxTransactions(),
             context.maxPayloadBytes(),
             context.timeLeft());
-    L1Delivery.Plan plan = l1.plan(whole, parent, stamp.end().isPresent());
+    L1EntryDelivery.Plan plan = l1.plan(whole, parent, stamp.end().isPresent());
     boolean mustBeEmpty = stamp.end().isPresent() && parent.membership().hasSettlementTree();
     return inner
         .build(plan.rest(), stamp)
@@ -354,7 +359,9 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
                 "block {} has the first L1 batch, so the chain follows L1 from now on",
                 block.height());
       }
-      resume(new StoredMembers.At(block.height().value(), after), block.header().timestampMillis());
+      resume(
+          new MembersStateLoader.StateAtHeight(block.height().value(), after),
+          block.header().timestampMillis());
     }
   }
 
@@ -363,7 +370,7 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
         .info(
             "block {} has change {}, which names {}",
             block.height(),
-            change.terms().number(),
+            change.descriptor().number(),
             isDue ? change.roster().committee() : "the current members");
   }
 

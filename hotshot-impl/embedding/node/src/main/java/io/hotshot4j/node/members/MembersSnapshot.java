@@ -26,7 +26,7 @@ final class MembersSnapshot {
   private static final Bytes NO_TREE = Bytes.ofLong(0);
 
   /** The verified state of the members, and the application's unverified snapshot. */
-  record Parts(MembersState state, Bytes own) {}
+  record Decoded(MembersState state, Bytes own) {}
 
   private MembersSnapshot() {}
 
@@ -47,11 +47,12 @@ final class MembersSnapshot {
   static Bytes of(Bytes tree, MembersState state) {
     CanonicalWriter writer = new CanonicalWriter(tree.length()).raw(tree);
     state.base().unlisted().forEach(roster -> roster.writeAddresses(writer));
-    if (state.latest().isPresent() || !state.transfer().equals(Transfer.NONE)) {
+    if (state.latest().isPresent() || !state.transfer().equals(ChangeAssembly.NONE)) {
       writer.u8(state.latest().isPresent() ? 1 : 0);
       state
           .latest()
-          .ifPresent(found -> Seat.writeAll(found.terms().write(writer), found.roster().seats()));
+          .ifPresent(
+              found -> Seat.writeAll(found.descriptor().write(writer), found.roster().seats()));
       state.transfer().write(writer);
     }
     return writer.toBytes();
@@ -72,24 +73,24 @@ final class MembersSnapshot {
   }
 
   /** Reverses {@link #join}. */
-  static Parts split(ChainFormat format, Block at, Bytes snapshot, EpochHistory epochs)
+  static Decoded split(ChainFormat format, Block at, Bytes snapshot, EpochHistory epochs)
       throws DecodeException {
     if (format != ChainFormat.GENERAL) {
       Bytes tree = snapshot.isEmpty() ? snapshot : tree(snapshot);
       Bytes rest = snapshot.slice(tree.length(), snapshot.length() - tree.length());
-      return new Parts(
+      return new Decoded(
           readRest(format, at, rest, epochs),
           tree.equals(NO_TREE) && !rest.isEmpty() ? Bytes.EMPTY : tree);
     }
     try {
-      return new Parts(readRest(format, at, Bytes.EMPTY, epochs), snapshot);
+      return new Decoded(readRest(format, at, Bytes.EMPTY, epochs), snapshot);
     } catch (DecodeException e) {
       if (!isPossibleAt(format, at) || epochs.membership(at.leaf().epoch()).isEmpty()) {
         throw e;
       }
       CanonicalReader reader = new CanonicalReader(snapshot);
       Bytes rest = reader.bytes(snapshot.length(), "length of the members' state");
-      return new Parts(readRest(format, at, rest, epochs), reader.raw(reader.remaining()));
+      return new Decoded(readRest(format, at, rest, epochs), reader.raw(reader.remaining()));
     }
   }
 
@@ -159,12 +160,14 @@ final class MembersSnapshot {
         isSettled || reader.u8() == 0
             ? Optional.empty()
             : Optional.of(
-                new MembersState.Complete(Terms.read(reader), new Roster(Seat.readAll(reader))));
+                new MembersState.Complete(
+                    ChangeDescriptor.read(reader), new Roster(Seat.readAll(reader))));
     long link = summary.installment().isPresent() ? at.height().value() : summary.link();
-    Transfer transfer = isSettled ? Transfer.NONE : Transfer.read(reader, members);
-    MembersState state = new MembersState(first.base(), summary.number(), link, latest, transfer);
+    ChangeAssembly assembly =
+        isSettled ? ChangeAssembly.NONE : ChangeAssembly.read(reader, members);
+    MembersState state = new MembersState(first.base(), summary.number(), link, latest, assembly);
     if (!state.summary(summary.link(), summary.installment()).equals(summary)
-        || latest.filter(it -> !it.roster().hash().equals(it.terms().roster())).isPresent()) {
+        || latest.filter(it -> !it.roster().hash().equals(it.descriptor().roster())).isPresent()) {
       throw new DecodeException("the change in the snapshot is not the one that its block names");
     }
     return state;

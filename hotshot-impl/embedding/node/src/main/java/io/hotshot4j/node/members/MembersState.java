@@ -31,7 +31,7 @@ final class MembersState {
   static final long MAX_JUMP = 1_000_000;
 
   /** A change that headers have carried in full. */
-  record Complete(Terms terms, Roster roster) {}
+  record Complete(ChangeDescriptor descriptor, Roster roster) {}
 
   /**
    * The part of the state that is fixed during an epoch.
@@ -51,13 +51,14 @@ final class MembersState {
   private final long number;
   private final long link;
   private final Optional<Complete> latest;
-  private final Transfer transfer;
+  private final ChangeAssembly assembly;
   private final Optional<L1Position> position;
   private final Hash changeHash;
   private final Hash transferHash;
 
-  MembersState(Base base, long number, long link, Optional<Complete> latest, Transfer transfer) {
-    this(base, number, link, latest, transfer, Optional.empty());
+  MembersState(
+      Base base, long number, long link, Optional<Complete> latest, ChangeAssembly assembly) {
+    this(base, number, link, latest, assembly, Optional.empty());
   }
 
   private MembersState(
@@ -65,16 +66,17 @@ final class MembersState {
       long number,
       long link,
       Optional<Complete> latest,
-      Transfer transfer,
+      ChangeAssembly assembly,
       Optional<L1Position> position) {
     this.position = position;
     this.base = base;
     this.number = number;
     this.link = link;
     this.latest = latest;
-    this.transfer = transfer;
-    this.changeHash = latest.map(found -> found.terms().hash(base.membership())).orElse(Hash.ZERO);
-    this.transferHash = transfer.hash();
+    this.assembly = assembly;
+    this.changeHash =
+        latest.map(found -> found.descriptor().hash(base.membership())).orElse(Hash.ZERO);
+    this.transferHash = assembly.hash();
   }
 
   static MembersState of(Genesis genesis, ChainFormat format) {
@@ -83,7 +85,7 @@ final class MembersState {
         () ->
             Objects.requireNonNull(cache.updateAndGet(it -> it == null ? Roster.of(genesis) : it));
     Base base = new Base(format, Membership.of(genesis), first, first, List.of());
-    return new MembersState(base, 0, 0, Optional.empty(), Transfer.NONE);
+    return new MembersState(base, 0, 0, Optional.empty(), ChangeAssembly.NONE);
   }
 
   Base base() {
@@ -120,8 +122,8 @@ final class MembersState {
     return due().map(next -> List.of(roster(), next.roster())).orElseGet(() -> List.of(roster()));
   }
 
-  Transfer transfer() {
-    return transfer;
+  ChangeAssembly transfer() {
+    return assembly;
   }
 
   /**
@@ -133,8 +135,8 @@ final class MembersState {
   }
 
   /**
-   * Returns this state with the L1 position that a block names, which {@link L1Delivery} validates.
-   * From the first batch on, only a fallback block names none.
+   * Returns this state with the L1 position that a block names, which {@link L1EntryDelivery}
+   * validates. From the first batch on, only a fallback block names none.
    */
   MembersState at(Block block) {
     return at(HeaderPart.position(base.format(), block.header()));
@@ -143,7 +145,7 @@ final class MembersState {
   MembersState at(Optional<L1Position> named) {
     return named.isEmpty() || named.equals(position)
         ? this
-        : new MembersState(base, number, link, latest, transfer, named);
+        : new MembersState(base, number, link, latest, assembly, named);
   }
 
   /** Returns whether no header of this epoch has carried an installment. */
@@ -191,17 +193,17 @@ final class MembersState {
   }
 
   private Installment nextInstallment(Change change, int proposer) {
-    Terms terms = change.terms();
-    Optional<Transfer.Arriving> arriving = transfer.arriving(terms);
+    ChangeDescriptor descriptor = change.descriptor();
+    Optional<ChangeAssembly.PartialChange> arriving = assembly.arriving(descriptor);
     if (arriving.isPresent()) {
       return Installment.of(change, List.of(), arriving.get().seats().size());
     }
     Committee committee = membership().committee();
-    SignerSet counted = transfer.signers(proposer, terms);
+    SignerSet counted = assembly.signers(proposer, descriptor);
     long stake = committee.weightOf(counted);
     int full = Installment.full(change.approvals());
-    List<Approval> more = new ArrayList<>();
-    for (Approval approval : change.approvals()) {
+    List<ChangeApproval> more = new ArrayList<>();
+    for (ChangeApproval approval : change.approvals()) {
       if (stake < committee.quorum()
           && more.size() < full
           && !counted.contains(approval.member())) {
@@ -210,7 +212,7 @@ final class MembersState {
       }
     }
     return stake < committee.quorum()
-        ? Installment.ofApprovals(terms, more)
+        ? Installment.ofApprovals(descriptor, more)
         : Installment.of(change, more, 0);
   }
 
@@ -296,7 +298,7 @@ final class MembersState {
             lastNumber,
             ending.height().value(),
             Optional.empty(),
-            Transfer.NONE)
+            ChangeAssembly.NONE)
         .at(ending);
   }
 
@@ -306,57 +308,58 @@ final class MembersState {
       long height,
       long timeMillis,
       @Nullable Verifier verifier) {
-    Terms terms = installment.terms();
-    terms.requireUnexpired(timeMillis);
-    Optional<Transfer.Arriving> begun = transfer.arriving(terms);
+    ChangeDescriptor descriptor = installment.descriptor();
+    descriptor.requireUnexpired(timeMillis);
+    Optional<ChangeAssembly.PartialChange> begun = assembly.arriving(descriptor);
     if (begun.isPresent()) {
       if (!installment.approvals().isEmpty() || installment.seats().isEmpty()) {
         throw ChangeException.invalid("an approved change must continue with members only");
       }
-      return withSeats(installment, transfer, begun.get(), height, verifier);
+      return withSeats(installment, assembly, begun.get(), height, verifier);
     }
-    requireNext(terms);
+    requireNext(descriptor);
     Committee committee = membership().committee();
-    SignerSet counted = transfer.signers(proposer, terms);
-    SignerSet added = Approval.signers(installment.approvals());
+    SignerSet counted = assembly.signers(proposer, descriptor);
+    SignerSet added = ChangeApproval.signers(installment.approvals());
     SignerSet all = counted.union(added);
     boolean isQuorum = committee.weightOf(all) >= committee.quorum();
     boolean isFull =
         added.size() == Installment.full(installment.approvals())
-            && installment.equals(Installment.ofApprovals(terms, installment.approvals()));
+            && installment.equals(Installment.ofApprovals(descriptor, installment.approvals()));
     if (counted.intersects(added) || !(isQuorum || isFull)) {
       throw new ChangeException("too_few_approvals", "the change has too few distinct approvals");
     }
     if (verifier != null) {
-      Hash hash = terms.hash(membership());
-      Approval.verify(
+      Hash hash = descriptor.hash(membership());
+      ChangeApproval.verify(
           installment.approvals(),
           committee,
           Statement.approval(membership().domain(), membership().epoch(), hash),
           verifier);
     }
     if (!isQuorum) {
-      Transfer tallied = transfer.with(proposer, new Transfer.Tally(terms, all));
+      ChangeAssembly tallied = assembly.with(proposer, new ChangeAssembly.Tally(descriptor, all));
       return new MembersState(base, number, height, latest, tallied);
     }
-    Transfer.Arriving approved = new Transfer.Arriving(terms, List.of(), terms.roster());
-    return withSeats(installment, Transfer.NONE, approved, height, verifier);
+    ChangeAssembly.PartialChange approved =
+        new ChangeAssembly.PartialChange(descriptor, List.of(), descriptor.roster());
+    return withSeats(installment, ChangeAssembly.NONE, approved, height, verifier);
   }
 
   private MembersState withSeats(
       Installment installment,
-      Transfer others,
-      Transfer.Arriving before,
+      ChangeAssembly others,
+      ChangeAssembly.PartialChange before,
       long height,
       @Nullable Verifier verifier) {
-    Terms terms = installment.terms();
-    Transfer.Arriving arriving = before.with(installment);
+    ChangeDescriptor descriptor = installment.descriptor();
+    ChangeAssembly.PartialChange arriving = before.with(installment);
     if (verifier != null) {
       roster().verifyNew(installment.seats(), verifier);
     }
     if (!arriving.isComplete()) {
       return new MembersState(
-          base, terms.number(), height, latest, others.with(Optional.of(arriving)));
+          base, descriptor.number(), height, latest, others.with(Optional.of(arriving)));
     }
     Roster next = new Roster(arriving.seats());
     requirePossible(membership(), roster(), next);
@@ -365,9 +368,9 @@ final class MembersState {
     boolean isDropped = base.format() == ChainFormat.GENERAL && next.equals(roster());
     return new MembersState(
         base,
-        terms.number(),
+        descriptor.number(),
         height,
-        isDropped ? Optional.empty() : Optional.of(new Complete(terms, next)),
+        isDropped ? Optional.empty() : Optional.of(new Complete(descriptor, next)),
         others.with(Optional.empty()));
   }
 
@@ -409,18 +412,18 @@ final class MembersState {
   }
 
   /** Throws unless a change that no header has carried yet may have this sequence number. */
-  void requireNext(Terms terms) {
-    if (terms.number() <= number) {
+  void requireNext(ChangeDescriptor descriptor) {
+    if (descriptor.number() <= number) {
       throw new ChangeException(
           "replayed",
           ("the change has number %d, but the network has already taken number %d, so it was"
                   + " submitted before or has been replaced: propose and approve a new one")
-              .formatted(terms.number(), number));
+              .formatted(descriptor.number(), number));
     }
-    if (terms.number() - number > MAX_JUMP) {
+    if (descriptor.number() - number > MAX_JUMP) {
       throw ChangeException.invalid(
           "the change has number %d, but the next one must be from %d to %d"
-              .formatted(terms.number(), number + 1, number + MAX_JUMP));
+              .formatted(descriptor.number(), number + 1, number + MAX_JUMP));
     }
   }
 

@@ -85,8 +85,9 @@ public record Seat(Member member, Optional<Bytes> ethereum) {
     return writer.bytes(ethereum.orElse(Bytes.EMPTY));
   }
 
-  static ListFormat format(List<Seat> seats) {
-    return ListFormat.of(seats.stream().map(seat -> seat.key().encoded()).toList(), KEY_BYTES);
+  static KeyOrSignatureListCodec format(List<Seat> seats) {
+    return KeyOrSignatureListCodec.of(
+        seats.stream().map(seat -> seat.key().encoded()).toList(), KEY_BYTES);
   }
 
   /** Returns the most bytes that one of these seats takes in a list. */
@@ -95,7 +96,7 @@ public record Seat(Member member, Optional<Bytes> ethereum) {
   }
 
   static CanonicalWriter writeAll(CanonicalWriter writer, List<Seat> seats) {
-    ListFormat format = format(seats);
+    KeyOrSignatureListCodec format = format(seats);
     format.write(writer);
     seats.forEach(
         seat ->
@@ -106,8 +107,8 @@ public record Seat(Member member, Optional<Bytes> ethereum) {
 
   static List<Seat> readAll(CanonicalReader reader) throws DecodeException {
     List<Seat> seats = new ArrayList<>();
-    ListFormat format =
-        ListFormat.read(reader, Committee.MAX_MEMBERS, KEY_BYTES, "number of members");
+    KeyOrSignatureListCodec format =
+        KeyOrSignatureListCodec.read(reader, Committee.MAX_MEMBERS, KEY_BYTES, "number of members");
     for (int i = format.count(); i > 0; i--) {
       PublicKey key =
           new PublicKey(Bytes.wrap(format.readValue(reader, PeerId.MAX_LENGTH).toByteArray()));

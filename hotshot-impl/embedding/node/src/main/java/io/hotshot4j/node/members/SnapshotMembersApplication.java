@@ -59,7 +59,7 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
   @Override
   public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
     try {
-      MembersSnapshot.Parts parts = MembersSnapshot.split(format, at, snapshot, epochs());
+      MembersSnapshot.Decoded parts = MembersSnapshot.split(format, at, snapshot, epochs());
       return inner
           .restore(at, parts.own())
           .thenApply(

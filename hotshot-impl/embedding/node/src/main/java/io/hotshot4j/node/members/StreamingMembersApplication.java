@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.support.internal.chain.AttachedChunks;
+import io.hotshot4j.support.internal.chain.SnapshotWithAttachment;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,12 +34,12 @@ final class StreamingMembersApplication extends MembersApplication
     } catch (DecodeException e) {
       throw new IOException(e.getMessage(), e);
     }
-    if (rest.length() > AttachedChunks.MAX_BYTES) {
+    if (rest.length() > SnapshotWithAttachment.MAX_BYTES) {
       throw new IOException(
           "the members' state has %d bytes, but at most %d are allowed"
-              .formatted(rest.length(), AttachedChunks.MAX_BYTES));
+              .formatted(rest.length(), SnapshotWithAttachment.MAX_BYTES));
     }
-    return AttachedChunks.attach(rest, inner.openSnapshot(innerOf(at)));
+    return SnapshotWithAttachment.attach(rest, inner.openSnapshot(innerOf(at)));
   }
 
   @Override
@@ -56,7 +56,7 @@ final class StreamingMembersApplication extends MembersApplication
   public CompletionStage<Void> restore(Block at, SnapshotChunks chunks) {
     try {
       MembersState state =
-          MembersSnapshot.readRest(format, at, AttachedChunks.of(chunks), epochs());
+          MembersSnapshot.readRest(format, at, SnapshotWithAttachment.of(chunks), epochs());
       return inner.restore(at, chunks).thenRun(() -> restored(at, state));
     } catch (DecodeException e) {
       return CompletableFuture.failedStage(e);

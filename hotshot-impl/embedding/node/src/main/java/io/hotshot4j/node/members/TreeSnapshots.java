@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.EpochHistory;
-import io.hotshot4j.node.internal.CertifiedTree;
+import io.hotshot4j.node.internal.CertifiedSettlementTree;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
@@ -21,7 +21,7 @@ public final class TreeSnapshots {
   public static Bytes verify(Block at, Bytes snapshot, EpochHistory epochs) throws DecodeException {
     Bytes own =
         epochs.latest().genesis().availability().isDispersed()
-            ? CertifiedTree.split(at, snapshot, epochs).own()
+            ? CertifiedSettlementTree.split(at, snapshot, epochs).own()
             : snapshot;
     return MembersSnapshot.split(ChainFormat.BLOCK_TREE, at, own, epochs).own();
   }
@@ -41,7 +41,7 @@ public final class TreeSnapshots {
       ConsensusStorage storage,
       LongFunction<Optional<Block>> copies)
       throws DecodeException {
-    StoredMembers stored = new StoredMembers(ChainFormat.BLOCK_TREE, storage, copies);
+    MembersStateLoader stored = new MembersStateLoader(ChainFormat.BLOCK_TREE, storage, copies);
     return MembersSnapshot.of(tree, stored.stateAt(at, epochs));
   }
 }

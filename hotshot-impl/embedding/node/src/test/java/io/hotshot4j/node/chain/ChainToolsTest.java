@@ -252,7 +252,7 @@ class ChainToolsTest {
       put(name, name);
     }
     List<String> order = new ArrayList<>();
-    HomeTable.forEachCopied(home.path(), (name, path) -> order.add(name));
+    HomeFileBackupPolicy.forEachCopied(home.path(), (name, path) -> order.add(name));
     assertEquals(copied, order);
 
     tools(home).backup(file);
@@ -307,7 +307,8 @@ class ChainToolsTest {
     int at = 17 + ByteBuffer.wrap(bytes).getInt(9);
     var out = new ByteArrayOutputStream();
     out.write(bytes, 0, at);
-    new ChainFileWriter(out, home.genesis().orElseThrow(), new Settings()).record(type, data);
+    new ChainFileWriter(out, home.genesis().orElseThrow(), new ChainToolSettings())
+        .record(type, data);
     out.write(bytes, at, bytes.length - at);
     return Files.write(temporary.resolve("changed"), out.toByteArray());
   }
@@ -367,7 +368,7 @@ class ChainToolsTest {
   }
 
   private static StoredRecords.Signed signed(StorageView view) {
-    return StoredState.signed(view).orElseThrow();
+    return StoredChainView.signed(view).orElseThrow();
   }
 
   /** Such an application keeps its own state, and has its own backup of it. */

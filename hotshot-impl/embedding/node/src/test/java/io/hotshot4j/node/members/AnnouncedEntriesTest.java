@@ -160,7 +160,7 @@ class AnnouncedEntriesTest {
     assertTrue(L1Position.announcesEntry(part));
     node.restart(1);
     assertEquals(Optional.of(roster(1, 5).committee()), node.due());
-    int variable = 3 * (Integer.BYTES + Approval.SIGNATURE_BYTES) + 4 * Seat.MAX_BYTES;
+    int variable = 3 * (Integer.BYTES + ChangeApproval.SIGNATURE_BYTES) + 4 * Seat.MAX_BYTES;
     assertEquals(251, part.length() - variable, "an installment leaves 256 bytes");
   }
 

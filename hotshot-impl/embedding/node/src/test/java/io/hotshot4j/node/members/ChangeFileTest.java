@@ -76,7 +76,7 @@ class ChangeFileTest {
 
   @Test
   void aRepeatedApprovalCountsOnce() throws IOException {
-    List<Approval> all = change.approvals();
+    List<ChangeApproval> all = change.approvals();
     Change repeated =
         read(
             text.replace(

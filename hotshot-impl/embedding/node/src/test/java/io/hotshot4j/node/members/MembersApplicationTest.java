@@ -146,7 +146,7 @@ class MembersApplicationTest {
         approved(in, 1, new Roster(List.of(seat(0), seat(1), seat(2), bare))),
         "impossible_committee",
         "an address can change only");
-    Approval one = change.approvals().get(0);
+    ChangeApproval one = change.approvals().get(0);
     assertRejected(
         node, carrying(node, 1, Installment.of(change, List.of(one, one, one), 0)), "distinct");
     node.time = NOW + 1_001;
@@ -257,7 +257,7 @@ class MembersApplicationTest {
     Collections.reverse(reversed);
     assertRejected(
         node,
-        carrying(node, 1, new Installment(large.terms(), List.of(), reversed, rest.rest())),
+        carrying(node, 1, new Installment(large.descriptor(), List.of(), reversed, rest.rest())),
         "not those that were approved");
     assertRejected(
         node, carrying(node, 1, Installment.of(large, large.approvals(), 0)), "members only");
@@ -284,7 +284,9 @@ class MembersApplicationTest {
       assertRejected(
           large,
           carrying(
-              large, 1, Installment.ofApprovals(faulty.terms(), faulty.approvals().subList(0, 1))),
+              large,
+              1,
+              Installment.ofApprovals(faulty.descriptor(), faulty.approvals().subList(0, 1))),
           "too few");
       MembersState state = MembersState.of(large.genesis, large.format);
       for (Block block : large.chain) {

@@ -86,7 +86,7 @@ final class SampleMembers {
         IntStream.range(0, approvals)
             .mapToObj(
                 index ->
-                    new Approval(
+                    new ChangeApproval(
                         index,
                         Ed25519.signer(
                                 Objects.requireNonNull(

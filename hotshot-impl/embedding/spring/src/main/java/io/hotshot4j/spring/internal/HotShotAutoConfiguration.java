@@ -92,8 +92,8 @@ public final class HotShotAutoConfiguration {
   @ConditionalOnClass(name = "org.springframework.http.ProblemDetail")
   static final class WithWeb {
     @Bean
-    RequestFailures hotshotRequestFailures() {
-      return new RequestFailures();
+    HttpExceptionHandler hotshotRequestFailures() {
+      return new HttpExceptionHandler();
     }
   }
 }

@@ -181,7 +181,7 @@ class HotShotAutoConfigurationTest {
     "UNAVAILABLE, true, 500"
   })
   void onlyASafeRetryGets503(RequestException.Reason reason, boolean inDoubt, int status) {
-    var problem = new RequestFailures().describe(new RequestException(reason, inDoubt, "why"));
+    var problem = new HttpExceptionHandler().describe(new RequestException(reason, inDoubt, "why"));
     assertEquals(status, problem.getStatus());
     assertEquals(Map.of("reason", reason.name(), "inDoubt", inDoubt), problem.getProperties());
   }

@@ -8,8 +8,8 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
-import io.hotshot4j.state.internal.wire.Envelope;
-import io.hotshot4j.state.internal.wire.EthereumForm;
+import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,11 +21,12 @@ import java.util.List;
  */
 public final class Request {
   /** How far the expiry may be ahead of the time of the block that executes the request. */
-  public static final Duration MAX_LIFETIME = Duration.ofMillis(Envelope.MAX_LIFETIME_MILLIS);
+  public static final Duration MAX_LIFETIME =
+      Duration.ofMillis(RequestEnvelope.MAX_LIFETIME_MILLIS);
 
-  private final Envelope envelope;
+  private final RequestEnvelope envelope;
 
-  private Request(Envelope envelope) {
+  private Request(RequestEnvelope envelope) {
     this.envelope = envelope;
   }
 
@@ -39,7 +40,7 @@ public final class Request {
   public static Request sign(
       Genesis network, Signer client, long sequence, Instant expiry, Transaction transaction) {
     return new Request(
-        Envelope.sign(
+        RequestEnvelope.sign(
                 network.domain(), client, sequence, expiry.toEpochMilli(), List.of(transaction))
             .toCompletableFuture()
             .join());
@@ -54,13 +55,13 @@ public final class Request {
   public static Request signEthereum(
       Genesis network, Bytes secret, long sequence, Instant expiry, String call) {
     return new Request(
-        EthereumForm.sign(
+        Eip712RequestCodec.sign(
             network.hash(), EthereumKey.of(secret), sequence, expiry.toEpochMilli(), call));
   }
 
   /** Decodes the result of {@link #encoded}. The signature is checked when it is submitted. */
   public static Request decode(Bytes encoded) throws DecodeException {
-    Envelope envelope = Envelope.decode(Transaction.of(encoded));
+    RequestEnvelope envelope = RequestEnvelope.decode(Transaction.of(encoded));
     if (envelope.calls().size() != 1) {
       throw new DecodeException(
           "a request must have 1 transaction, not " + envelope.calls().size());

@@ -25,7 +25,7 @@ public final class Codec<T> {
       new ClassValue<>() {
         @Override
         protected Shape computeValue(Class<?> type) {
-          return Shapes.of(type, List.of());
+          return JsonShapeFactory.of(type, List.of());
         }
       };
 
@@ -57,7 +57,7 @@ public final class Codec<T> {
     for (Type each : query.getGenericInterfaces()) {
       if (each instanceof ParameterizedType declared && declared.getRawType().equals(Query.class)) {
         Type answer = declared.getActualTypeArguments()[0];
-        return new Codec<>(Shapes.of(answer, List.of()), answer);
+        return new Codec<>(JsonShapeFactory.of(answer, List.of()), answer);
       }
     }
     throw new UnsupportedOperationException(

@@ -22,7 +22,7 @@ public sealed class Table<K, V> permits Counters {
   private final String name;
   private final Codec<K> keys;
   private final Codec<V> values;
-  private final KeyForm form;
+  private final TableKeyCodec form;
 
   Table(String name, Class<K> keyType, Class<V> valueType) {
     if (!name.matches("[A-Za-z][\\w-]{0,63}")) {
@@ -34,7 +34,7 @@ public sealed class Table<K, V> permits Counters {
     this.name = name;
     this.keys = Codec.of(keyType);
     this.values = Codec.of(valueType);
-    this.form = new KeyForm(name, keys.shape);
+    this.form = new TableKeyCodec(name, keys.shape);
   }
 
   /**

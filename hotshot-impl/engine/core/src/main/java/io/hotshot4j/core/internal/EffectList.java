@@ -12,13 +12,13 @@ import java.util.function.Consumer;
  */
 @SuppressWarnings("serial")
 public final class EffectList<E> extends ArrayList<E> {
-  private record Placed(int before, InternalEffect effect) {}
+  private record IndexedEffect(int before, InternalEffect effect) {}
 
-  private final List<Placed> internal = new ArrayList<>(0);
+  private final List<IndexedEffect> internal = new ArrayList<>(0);
 
   /** Appends an internal effect. */
   public void addInternal(InternalEffect effect) {
-    internal.add(new Placed(size(), effect));
+    internal.add(new IndexedEffect(size(), effect));
   }
 
   /** Executes all effects in the order in which they were added, until the node has halted. */

@@ -25,9 +25,9 @@ public final class KnownCertificates {
    */
   static final int OTHER_VIEWS = 8;
 
-  private final LatestViews<QuorumCertificate> quorums = new LatestViews<>(QUORUM_VIEWS);
-  private final LatestViews<TimeoutCertificate> timeouts = new LatestViews<>(OTHER_VIEWS);
-  private final LatestViews<DaCertificate> available = new LatestViews<>(OTHER_VIEWS);
+  private final LatestViewsCache<QuorumCertificate> quorums = new LatestViewsCache<>(QUORUM_VIEWS);
+  private final LatestViewsCache<TimeoutCertificate> timeouts = new LatestViewsCache<>(OTHER_VIEWS);
+  private final LatestViewsCache<DaCertificate> available = new LatestViewsCache<>(OTHER_VIEWS);
 
   /** Adds a certificate that is known to be valid. */
   public void remember(QuorumCertificate qc) {

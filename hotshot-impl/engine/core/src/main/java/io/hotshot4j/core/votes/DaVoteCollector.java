@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.Tally;
+import io.hotshot4j.core.internal.VoteTally;
 import io.hotshot4j.core.message.DaVote;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.Optional;
 public final class DaVoteCollector {
   private final long quorum;
   private final SigningDomain domain;
-  private final Tally<DaVote> votes;
+  private final VoteTally<DaVote> votes;
 
   /** Creates a collector for the first epoch. */
   public DaVoteCollector(Genesis genesis, QuorumScheme quorums) {
@@ -30,7 +30,7 @@ public final class DaVoteCollector {
   public DaVoteCollector(Membership membership, QuorumScheme quorums) {
     this.quorum = membership.daCommittee().quorum();
     this.domain = membership.domain();
-    this.votes = new Tally<>(membership, quorums, DaVote::signer, DaVote::signature);
+    this.votes = new VoteTally<>(membership, quorums, DaVote::signer, DaVote::signature);
   }
 
   /**

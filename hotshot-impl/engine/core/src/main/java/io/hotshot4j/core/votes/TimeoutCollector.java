@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.Tally;
+import io.hotshot4j.core.internal.VoteTally;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.rules.Thresholds;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ public final class TimeoutCollector {
   private final Committee committee;
   private final SigningDomain domain;
   private final Thresholds thresholds;
-  private final Tally<Timeout> timeouts;
+  private final VoteTally<Timeout> timeouts;
   private final View[] highest;
 
   /** Creates a collector for the first epoch. */
@@ -37,7 +37,7 @@ public final class TimeoutCollector {
   public TimeoutCollector(Membership membership, QuorumScheme quorums, Thresholds thresholds) {
     this.committee = membership.committee();
     this.domain = membership.domain();
-    this.timeouts = new Tally<>(membership, quorums, Timeout::signer, Timeout::signature);
+    this.timeouts = new VoteTally<>(membership, quorums, Timeout::signer, Timeout::signature);
     this.thresholds = thresholds;
     this.highest = new View[committee.size()];
     Arrays.fill(highest, View.GENESIS);

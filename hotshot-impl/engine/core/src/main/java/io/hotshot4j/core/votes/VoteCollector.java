@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.Tally;
+import io.hotshot4j.core.internal.VoteTally;
 import io.hotshot4j.core.message.Vote;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.Optional;
 public final class VoteCollector {
   private final SigningDomain domain;
   private final long quorum;
-  private final Tally<Vote> votes;
+  private final VoteTally<Vote> votes;
 
   /** Creates a collector for the first epoch, with the stake that a certificate requires. */
   public VoteCollector(Genesis genesis, QuorumScheme quorums, long quorum) {
@@ -30,7 +30,7 @@ public final class VoteCollector {
   /** Creates a collector for an epoch, with the stake that a certificate requires. */
   public VoteCollector(Membership membership, QuorumScheme quorums, long quorum) {
     this.domain = membership.domain();
-    this.votes = new Tally<>(membership, quorums, Vote::signer, Vote::signature);
+    this.votes = new VoteTally<>(membership, quorums, Vote::signer, Vote::signature);
     this.quorum = quorum;
   }
 

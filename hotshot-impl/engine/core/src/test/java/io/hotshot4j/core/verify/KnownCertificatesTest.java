@@ -217,7 +217,7 @@ class KnownCertificatesTest {
   /** Whoever has the timeouts of all members can make any number of certificates of them. */
   @Test
   void aViewHasOnlySoMany() {
-    LatestViews<Integer> latest = new LatestViews<>(2);
+    LatestViewsCache<Integer> latest = new LatestViewsCache<>(2);
     for (int i = 0; i < 10; i++) {
       int one = i;
       latest.add(NINE, one, other -> other == one);
@@ -225,7 +225,7 @@ class KnownCertificatesTest {
     }
     for (int i = 0; i < 10; i++) {
       int one = i;
-      assertEquals(i < LatestViews.EACH, latest.find(NINE, other -> other == one).isPresent());
+      assertEquals(i < LatestViewsCache.EACH, latest.find(NINE, other -> other == one).isPresent());
     }
   }
 

@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplyCursor;
-import io.hotshot4j.runtime.internal.boundary.DueChange;
+import io.hotshot4j.runtime.internal.boundary.PendingEpochChange;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.health.StallDetector;
 import io.hotshot4j.runtime.internal.loop.VoteDelay;
@@ -16,7 +16,7 @@ final class AppliedHeight implements ApplyCursor.Listener {
   private final NodeContext node;
   private final ApplicationLane application;
   private final StallDetector stalls;
-  private final DueChange change;
+  private final PendingEpochChange change;
   private final VoteDelay votes;
   private final BlockHeight replayTo;
   private final CompletableFuture<Void> replayed = new CompletableFuture<>();
@@ -26,7 +26,7 @@ final class AppliedHeight implements ApplyCursor.Listener {
       NodeContext node,
       ApplicationLane application,
       StallDetector stalls,
-      DueChange change,
+      PendingEpochChange change,
       VoteDelay votes,
       BlockHeight applied,
       BlockHeight replayTo) {

@@ -6,12 +6,12 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.safety.SafetyGuard;
-import io.hotshot4j.runtime.internal.apply.Execution;
-import io.hotshot4j.runtime.internal.apply.WholeBlocks;
-import io.hotshot4j.runtime.internal.context.Holdings;
+import io.hotshot4j.runtime.internal.apply.BlockExecution;
+import io.hotshot4j.runtime.internal.apply.WholeBlockExecution;
+import io.hotshot4j.runtime.internal.context.DataCompleteness;
 import io.hotshot4j.runtime.internal.custody.RetrievalSink;
-import io.hotshot4j.runtime.internal.disperse.Inventory;
-import io.hotshot4j.runtime.internal.net.Outbound;
+import io.hotshot4j.runtime.internal.disperse.StoredPayloadScanner;
+import io.hotshot4j.runtime.internal.net.OutboundSender;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -23,30 +23,31 @@ import java.util.function.Supplier;
  * @param execution how the application validates and applies blocks
  * @param disseminator sends the payload of this node's block to the nodes that store it
  * @param retrieval receives the answers to requests for missing payloads
- * @param inventory present if payloads are dispersed
- * @param holdings given the safety record and the applied height, opens the check for lost payloads
+ * @param scanner present if payloads are dispersed
+ * @param completeness given the safety record and the applied height, opens the check for lost
+ *     payloads
  * @param start run once the node listens
  */
 record AvailabilityMode(
-    Execution execution,
+    BlockExecution execution,
     BiConsumer<View, Payload> disseminator,
     RetrievalSink retrieval,
-    Optional<Inventory> inventory,
-    BiFunction<SafetyGuard, Supplier<BlockHeight>, Holdings> holdings,
+    Optional<StoredPayloadScanner> scanner,
+    BiFunction<SafetyGuard, Supplier<BlockHeight>, DataCompleteness> completeness,
     Runnable start) {
 
   /**
    * Returns the mode in which every node keeps every payload. The other mode is {@link
    * DispersedMode}.
    */
-  static AvailabilityMode replicated(Outbound outbound, WholeBlocks execution) {
+  static AvailabilityMode replicated(OutboundSender outbound, WholeBlockExecution execution) {
     return new AvailabilityMode(
         execution,
         (view, payload) ->
             outbound.send(Recipients.EVERYONE, new DaProposal(view, payload.encoded())),
         RetrievalSink.NOTHING,
         Optional.empty(),
-        (guard, applied) -> Holdings.COMPLETE,
+        (guard, applied) -> DataCompleteness.COMPLETE,
         () -> {});
   }
 }

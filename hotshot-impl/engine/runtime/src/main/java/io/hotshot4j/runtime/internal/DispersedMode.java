@@ -10,25 +10,25 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.DaProposal;
-import io.hotshot4j.runtime.internal.apply.Execution;
+import io.hotshot4j.runtime.internal.apply.BlockExecution;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
-import io.hotshot4j.runtime.internal.apply.HeadersFirst;
-import io.hotshot4j.runtime.internal.apply.PayloadNeed;
+import io.hotshot4j.runtime.internal.apply.HeaderFirstExecution;
+import io.hotshot4j.runtime.internal.apply.PayloadValidationPolicy;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.disperse.Inventory;
-import io.hotshot4j.runtime.internal.disperse.Refill;
-import io.hotshot4j.runtime.internal.disperse.Retrieval;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
+import io.hotshot4j.runtime.internal.disperse.PayloadBackfill;
+import io.hotshot4j.runtime.internal.disperse.PayloadRetrieval;
+import io.hotshot4j.runtime.internal.disperse.StoredPayloadScanner;
+import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.lane.Stages;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
-import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
-import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.runtime.internal.verify.EpochContext;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.Collections;
@@ -40,12 +40,12 @@ import java.util.function.BiConsumer;
 record DispersedMode(
     NodeContext node,
     DispersedApplication application,
-    BlockLog log,
+    BlockLogReader log,
     Lane applicationLane,
     ReplicaLoop loop,
     TransactionPool pool,
-    Snapshots snapshots)
-    implements Retrieval.Destination {
+    SnapshotManager snapshots)
+    implements PayloadRetrieval.Destination {
 
   /** Makes the parts for an application that starts at a height; called once. */
   AvailabilityMode assemble(BlockHeight applied) {
@@ -54,17 +54,17 @@ record DispersedMode(
     Lane lane = node.lane("disperse");
     BiConsumer<View, Payload> sender =
         (view, payload) -> {
-          EpochParts current = node.epochs().current();
+          EpochContext current = node.epochs().current();
           lane.execute(() -> send(current, view, payload));
         };
     boolean retrieves = node.components().options().retrieval();
-    Retrieval retrieval =
-        new Retrieval(
+    PayloadRetrieval retrieval =
+        new PayloadRetrieval(
             node.epochs(),
             log,
             node.net().outbound(),
             node.net().peers()::isPresent,
-            custody -> CommitmentCheck.of(application, node.components().genesis(), custody),
+            assignment -> CommitmentCheck.of(application, node.components().genesis(), assignment),
             node.scheduling(),
             this,
             retrieves ? this::askForMissing : unused -> {},
@@ -73,10 +73,11 @@ record DispersedMode(
 
     // Asks once about the genesis header before any validation, so an application can detect a
     // wrapper that does not forward this call.
-    PayloadNeed needs = new PayloadNeed(application, node.epochs().history());
+    PayloadValidationPolicy needs =
+        new PayloadValidationPolicy(application, node.epochs().history());
     needs.ask(node.components().genesis().block().header());
-    Execution execution =
-        new HeadersFirst(
+    BlockExecution execution =
+        new HeaderFirstExecution(
             application,
             needs,
             height -> request(retrieval, List.of(height), false),
@@ -88,15 +89,17 @@ record DispersedMode(
     if (retrieves && snapshots.keptHeight() == applied.value()) {
       request(retrieval, List.of(applied), false); // A snapshot lacks the payload of its block.
     }
-    Inventory inventory = new Inventory(log, retrieval);
+    StoredPayloadScanner scanner = new StoredPayloadScanner(log, retrieval);
     return new AvailabilityMode(
         execution,
         sender,
         retrieval,
-        Optional.of(inventory),
+        Optional.of(scanner),
         (guard, height) ->
-            Refill.open(
-                node, guard, new Refill.Parts(log, retrieval, inventory, height, this::afterSync)),
+            PayloadBackfill.open(
+                node,
+                guard,
+                new PayloadBackfill.Dependencies(log, retrieval, scanner, height, this::afterSync)),
         retrieval::start);
   }
 
@@ -104,7 +107,7 @@ record DispersedMode(
     var nothing = new WriteBatch(Optional.empty(), List.of(), List.of());
     loop.execute(
         () ->
-            Stages.then(
+            CompletionStages.then(
                 node.components().storage().append(nothing, Durability.SYNCED),
                 loop,
                 (done, failure) -> {
@@ -128,14 +131,14 @@ record DispersedMode(
     }
   }
 
-  private void send(EpochParts epoch, View view, Payload payload) {
-    Custody custody = epoch.custody();
+  private void send(EpochContext epoch, View view, Payload payload) {
+    PayloadAssignment assignment = epoch.assignment();
     List<PeerId> members = epoch.peers();
     node.net().outbound().sendToKeepers(new DaProposal(view, payload.encoded()));
-    for (int member : custody.shareHolders()) {
-      node.net().outbound().send(members.get(member), custody.share(view, payload, member));
+    for (int member : assignment.shareHolders()) {
+      node.net().outbound().send(members.get(member), assignment.share(view, payload, member));
     }
-    custody.sent(payload);
+    assignment.sent(payload);
   }
 
   @Override
@@ -173,26 +176,27 @@ record DispersedMode(
     try {
       return log.block(block.commitment());
     } catch (UncheckedIOException e) {
-      node.reports().unreadableBlock(e);
+      node.reporter().unreadableBlock(e);
       return Optional.of(new BlockRecord(block, Optional.empty(), Bytes.EMPTY));
     }
   }
 
-  private void askForMissing(Retrieval retrieval) {
+  private void askForMissing(PayloadRetrieval retrieval) {
     applicationLane.execute(
         () -> {
-          List<BlockHeight> heights = application.missingPayloads(Retrieval.MAX_WAITING);
+          List<BlockHeight> heights = application.missingPayloads(PayloadRetrieval.MAX_WAITING);
           // Asks for more only if the log still has the highest of these blocks. If all are pruned,
           // the application would return the same heights again.
           request(
               retrieval,
               heights,
-              heights.size() >= Retrieval.MAX_WAITING && log.keeps(Collections.max(heights)));
+              heights.size() >= PayloadRetrieval.MAX_WAITING
+                  && log.keeps(Collections.max(heights)));
           pool.unseen().onMissingRequested();
         });
   }
 
-  private void request(Retrieval retrieval, List<BlockHeight> heights, boolean more) {
+  private void request(PayloadRetrieval retrieval, List<BlockHeight> heights, boolean more) {
     heights.forEach(pool.unseen()::onRequested);
     retrieval.want(heights, more);
   }

@@ -16,23 +16,23 @@ import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.DispersalDelay;
-import io.hotshot4j.runtime.internal.apply.PayloadAttempts;
+import io.hotshot4j.runtime.internal.apply.EmptyBlockFallback;
 import io.hotshot4j.runtime.internal.apply.PendingBuild;
-import io.hotshot4j.runtime.internal.attest.Attestations;
-import io.hotshot4j.runtime.internal.commit.Decisions;
+import io.hotshot4j.runtime.internal.attest.AttestationSender;
+import io.hotshot4j.runtime.internal.commit.BlockLogWriter;
 import io.hotshot4j.runtime.internal.commit.SnapshotSync;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
 import io.hotshot4j.runtime.internal.event.StepTimer;
-import io.hotshot4j.runtime.internal.health.SlowMember;
-import io.hotshot4j.runtime.internal.loop.Forwarder;
+import io.hotshot4j.runtime.internal.health.LocalSlownessMonitor;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.loop.Timers;
+import io.hotshot4j.runtime.internal.loop.TransactionForwarder;
 import io.hotshot4j.runtime.internal.loop.VoteDelay;
-import io.hotshot4j.runtime.internal.start.Rollback;
-import io.hotshot4j.runtime.internal.verify.Arrival;
+import io.hotshot4j.runtime.internal.start.SafetyRollbackDetector;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
+import io.hotshot4j.runtime.internal.verify.ReplicaWorkItem;
 import io.hotshot4j.support.internal.time.Backoff;
 import java.util.Map;
 import java.util.Optional;
@@ -53,16 +53,16 @@ final class EffectRunner implements ReplicaLoop.Effects {
 
   private final NodeContext node;
   private final ReplicaLoop loop;
-  private final PayloadMemory memory;
+  private final PayloadAndShareCache memory;
   private final ApplicationLane application;
   private final VoteDelay votes;
-  private final Decisions decisions;
-  private final Forwarder forwarder;
-  private final SlowMember slowMember;
+  private final BlockLogWriter logWriter;
+  private final TransactionForwarder forwarder;
+  private final LocalSlownessMonitor slownessMonitor;
   private final BiConsumer<View, Payload> disseminator;
-  private final Attestations attestations;
+  private final AttestationSender attestationSender;
   private final SnapshotSync snapshotSync;
-  private final PayloadAttempts attempts;
+  private final EmptyBlockFallback attempts;
   private final DispersalDelay dispersals;
 
   private View currentView;
@@ -83,29 +83,29 @@ final class EffectRunner implements ReplicaLoop.Effects {
   EffectRunner(
       NodeContext node,
       ReplicaLoop loop,
-      PayloadMemory memory,
+      PayloadAndShareCache memory,
       ApplicationLane application,
       VoteDelay votes,
-      Decisions decisions,
-      Forwarder forwarder,
-      SlowMember slowMember,
+      BlockLogWriter logWriter,
+      TransactionForwarder forwarder,
+      LocalSlownessMonitor slownessMonitor,
       BiConsumer<View, Payload> disseminator,
-      Attestations attestations,
+      AttestationSender attestationSender,
       SnapshotSync snapshotSync) {
     this.node = node;
     this.loop = loop;
     this.memory = memory;
     this.application = application;
     this.votes = votes;
-    this.decisions = decisions;
+    this.logWriter = logWriter;
     this.forwarder = forwarder;
-    this.slowMember = slowMember;
+    this.slownessMonitor = slownessMonitor;
     this.disseminator = disseminator;
-    this.attestations = attestations;
+    this.attestationSender = attestationSender;
     this.snapshotSync = snapshotSync;
     this.currentView = node.epochs().current().membership().root().view();
     this.attempts =
-        new PayloadAttempts(node.components().options().timing().viewTimeout(), node::nanoTime);
+        new EmptyBlockFallback(node.components().options().timing().viewTimeout(), node::nanoTime);
     this.dispersals = new DispersalDelay(node::nanoTime);
   }
 
@@ -120,19 +120,19 @@ final class EffectRunner implements ReplicaLoop.Effects {
 
   @Override
   public void onAttest(Effect.Attest effect) {
-    attestations.lane().attest(effect);
+    attestationSender.lane().attest(effect);
   }
 
   @Override
   public void onReturn(Effect.Return effect) {
-    attestations.lane().rejoin(effect);
+    attestationSender.lane().rejoin(effect);
   }
 
   @Override
   public void onSend(Effect.Send effect) {
     if (effect.message() instanceof RangeRequest range
         && effect.to() instanceof Recipients.Only to) {
-      decisions.whenWritten(to, () -> node.net().askForRange(to.peer(), range));
+      logWriter.whenWritten(to, () -> node.net().askForRange(to.peer(), range));
     } else if (!(effect.message() instanceof ReportRequest) || hasReachedCheckpoint()) {
       node.net().outbound().send(effect.to(), effect.message());
     }
@@ -160,7 +160,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
             .orElseThrow(() -> new IllegalStateException("No payload is in memory for " + effect));
     int bytes = payload.encoded().length();
     forwarder.window().onSent(effect.view(), bytes);
-    if (memory.custody().isDispersed()) {
+    if (memory.assignment().isDispersed()) {
       attempts.onSent(effect.view(), bytes);
     }
     long delay = dispersals.nanos(bytes);
@@ -188,10 +188,10 @@ final class EffectRunner implements ReplicaLoop.Effects {
   public void onStoreBlock(Effect.StoreBlock effect) {
     node.parents().add(effect.block().leaf());
     node.steps().delays().onStored(effect.block().header().payloadLength());
-    decisions.store(effect);
+    logWriter.store(effect);
     if (effect.block().header().transactionCount() == 0) {
       forwarder.onEmptyBlock(effect.block().view());
-    } else if (memory.custody().isDispersed()) {
+    } else if (memory.assignment().isDispersed()) {
       memory
           .find(effect.block().header())
           .ifPresent(payload -> application.onPayload(effect.block(), payload));
@@ -201,7 +201,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   @Override
   public void onBuild(Effect.Build effect) {
     abandonBuild();
-    slowMember.clear();
+    slownessMonitor.clear();
     long now = node.nanoTime();
     PendingBuild work =
         application.build(
@@ -212,7 +212,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   }
 
   private void onLate(Effect.Build effect, PendingBuild work) {
-    node.reports()
+    node.reporter()
         .trouble(
             "the block for view "
                 + effect.view()
@@ -221,7 +221,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
     work.onLate();
   }
 
-  private void onBuilt(Effect.Build effect, Arrival built) {
+  private void onBuilt(Effect.Build effect, ReplicaWorkItem built) {
     Building current = building;
     if (current == null || !current.effect().equals(effect)) {
       return;
@@ -279,9 +279,9 @@ final class EffectRunner implements ReplicaLoop.Effects {
     Runnable retry = () -> loop.after(pauses.next(), again);
     Runnable failed = () -> loop.execute(effect.checkClock() ? giveUp : retry);
     // Looked up now, because a decision may evict the payload before the application runs.
-    decisions
+    logWriter
         .payload(effect.block())
-        .or(() -> Optional.of(Payload.EMPTY).filter(none -> memory.custody().isDispersed()))
+        .or(() -> Optional.of(Payload.EMPTY).filter(none -> memory.assignment().isDispersed()))
         .ifPresentOrElse(
             payload -> application.validate(effect, payload, () -> isAbandoned(effect), failed),
             () -> payloadLost(effect.block()));
@@ -295,7 +295,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   }
 
   private void payloadLost(Block block) {
-    node.reports()
+    node.reporter()
         .trouble(
             "cannot read the payload of "
                 + block
@@ -313,7 +313,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
         () -> {
           if (block.leaf().epoch().equals(node.epochs().current().epoch())
               && block.view().isAfter(loop.progress().decided())) {
-            decisions
+            logWriter
                 .payload(block)
                 .ifPresentOrElse(
                     payload -> onReadAgain(block, payload), () -> readAgain(block, pauses));
@@ -325,9 +325,9 @@ final class EffectRunner implements ReplicaLoop.Effects {
   private void onReadAgain(Block block, Payload payload) {
     BlockHeader header = block.header();
     var known =
-        new PayloadMemory.Known(header.payloadCommitment(), header.vidCommitment(), payload);
+        new PayloadAndShareCache.Known(header.payloadCommitment(), header.vidCommitment(), payload);
     loop.take(
-        new Arrival(
+        new ReplicaWorkItem(
             known.news(block.view()), () -> memory.keepAnswers(Map.of(block.view(), known))));
   }
 
@@ -337,22 +337,22 @@ final class EffectRunner implements ReplicaLoop.Effects {
     if (checkpoint != null) {
       effect.blocks().forEach(each -> checkpoint.require(each.block()));
     }
-    if (memory.custody().isDispersed()
+    if (memory.assignment().isDispersed()
         && effect.blocks().stream().anyMatch(each -> isOwnAndEmpty(each.block()))) {
       attempts.onEmptyBlockDecided();
     }
-    if (decisions.decide(effect)) {
+    if (logWriter.decide(effect)) {
       if (flush != null) {
         loop.timers().cancel(flush);
       }
-      flush = loop.timers().set(node.nanoTime() + MAX_DEFERRAL_NANOS, decisions::flush);
+      flush = loop.timers().set(node.nanoTime() + MAX_DEFERRAL_NANOS, logWriter::flush);
     }
   }
 
   private boolean isOwnAndEmpty(Block block) {
     return block.header().payloadLength() == 0
         && node.epochs().current().membership().leader(block.view()).index()
-            == memory.custody().self();
+            == memory.assignment().self();
   }
 
   @Override
@@ -376,14 +376,14 @@ final class EffectRunner implements ReplicaLoop.Effects {
 
   @Override
   public void onRedeliver(Effect.Redeliver effect) {
-    decisions.whenWritten(
+    logWriter.whenWritten(
         Effect.Redeliver.class, () -> loop.execute(() -> loop.take(again(effect.input()))));
   }
 
-  private Arrival again(Input.Received input) {
+  private ReplicaWorkItem again(Input.Received input) {
     return input.message().message() instanceof RangeResponse range
-        ? new Arrival(input, () -> memory.keepAgain(range))
-        : new Arrival(input);
+        ? new ReplicaWorkItem(input, () -> memory.keepAgain(range))
+        : new ReplicaWorkItem(input);
   }
 
   @Override
@@ -418,7 +418,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
 
   @Override
   public void onStandBack(InternalEffect.StandBack effect) {
-    slowMember.onStoodBack();
+    slownessMonitor.onStoodBack();
   }
 
   @Override
@@ -428,12 +428,12 @@ final class EffectRunner implements ReplicaLoop.Effects {
 
   @Override
   public void onHalt(InternalEffect.Halt effect) {
-    node.fail(Rollback.found(effect.statement(), effect.view(), effect.recorded()));
+    node.fail(SafetyRollbackDetector.found(effect.statement(), effect.view(), effect.recorded()));
   }
 
   @Override
   public void onTrace(Effect.Trace effect) {
-    node.reports().trace(effect.event(), node.epochs().current().membership().domain());
+    node.reporter().trace(effect.event(), node.epochs().current().membership().domain());
   }
 
   @Override

@@ -6,35 +6,39 @@ import io.hotshot4j.core.Input;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeResponse;
-import io.hotshot4j.runtime.internal.commit.Decisions;
-import io.hotshot4j.runtime.internal.context.LostViews;
+import io.hotshot4j.runtime.internal.commit.BlockLogWriter;
+import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.loop.Backpressure;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
-import io.hotshot4j.runtime.internal.verify.Arrivals;
-import io.hotshot4j.runtime.internal.verify.EpochParts;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.runtime.internal.verify.EpochContext;
+import io.hotshot4j.runtime.internal.verify.VerifyingInbox;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Starts the {@link Parts} of a node, and connects the replica's loop to them. */
+/** Starts the {@link CompositionRoot} of a node, and connects the replica's loop to them. */
 final class Engine implements ReplicaLoop.Handler {
   private final NodeContext node;
-  private final Parts.Base base;
-  private final Parts.Applying applying;
-  private final Parts.Consensus consensus;
+  private final CompositionRoot.Base base;
+  private final CompositionRoot.Applying applying;
+  private final CompositionRoot.Consensus consensus;
   private final ReplicaLoop loop;
   private final Backpressure backpressure;
 
-  Engine(NodeContext node, Parts.Base base, Parts.Applying applying, Parts.Consensus consensus) {
+  Engine(
+      NodeContext node,
+      CompositionRoot.Base base,
+      CompositionRoot.Applying applying,
+      CompositionRoot.Consensus consensus) {
     this.node = node;
     this.base = base;
     this.applying = applying;
     this.consensus = consensus;
     this.loop = base.loop;
-    this.backpressure = new Backpressure(this::tooMuchWork, node.reports()::trouble);
+    this.backpressure = new Backpressure(this::tooMuchWork, node.reporter()::trouble);
   }
 
   /**
@@ -51,8 +55,8 @@ final class Engine implements ReplicaLoop.Handler {
       awaitReplay(CompletableFuture.anyOf(replayed, base.repairRequests.needed()));
     }
     base.startup.listen(
-        new InboundFrames(
-            node.net(), consensus.snapshotSync, arrivals(), loop, applying.readiness));
+        new InboundFrameAdmission(
+            node.net(), consensus.snapshotSync, verifyingInbox(), loop, applying.readiness));
     node.onClose(loop::close);
     node.onClose(node.net().outbound()::close);
     loop.start(this);
@@ -60,7 +64,7 @@ final class Engine implements ReplicaLoop.Handler {
     base.recentDecisions.fetchUnreadable(base.repairRequests);
     applying.mode.start().run();
     applying.history.start();
-    base.repairRequests.watch(base.log, node::nanoTime, applying.mode.inventory());
+    base.repairRequests.watch(base.log, node::nanoTime, applying.mode.scanner());
     if (!node.lifecycle().running()) {
       throw node.lifecycle().startFailure();
     }
@@ -70,7 +74,7 @@ final class Engine implements ReplicaLoop.Handler {
     try {
       node.scheduling().await(CompletableFuture.anyOf(step, node.lifecycle().failure()));
     } catch (CompletionException e) {
-      throw Problems.explained(
+      throw FailureText.explained(
           "The application failed while replaying the blocks it had missed", e.getCause());
     }
   }
@@ -81,8 +85,8 @@ final class Engine implements ReplicaLoop.Handler {
   }
 
   @Override
-  public Arrivals arrivals() {
-    return consensus.arrivals;
+  public VerifyingInbox verifyingInbox() {
+    return consensus.verifyingInbox;
   }
 
   @Override
@@ -100,7 +104,7 @@ final class Engine implements ReplicaLoop.Handler {
     } else if (event instanceof LoopEvent.StateDiscarded discarded) {
       consensus.effects.validateAgain(discarded.block());
     } else if (event instanceof LoopEvent.PayloadRetrieved retrieved) {
-      consensus.decisions.supplement(retrieved.whole(), retrieved.then());
+      consensus.logWriter.supplement(retrieved.whole(), retrieved.then());
     } else if (event instanceof LoopEvent.PayloadStored stored) {
       base.applicationLane.execute(() -> applying.cursor.onLate(stored.block(), stored.payload()));
     } else {
@@ -108,11 +112,11 @@ final class Engine implements ReplicaLoop.Handler {
     }
   }
 
-  private void onEpoch(EpochParts next) {
+  private void onEpoch(EpochContext next) {
     Membership membership = next.membership();
-    node.reports().setCommittee(membership.committee());
-    base.memory.begin(next.custody());
-    applying.application.begin(membership, next.custody().self());
+    node.reporter().setCommittee(membership.committee());
+    base.memory.begin(next.assignment());
+    applying.application.begin(membership, next.assignment().self());
     base.forwarder.onEpoch(next);
     base.slowMember.clear();
     base.attestations.begin(membership);
@@ -137,14 +141,14 @@ final class Engine implements ReplicaLoop.Handler {
   }
 
   private Optional<String> tooMuchWork() {
-    Decisions decisions = consensus.decisions;
+    BlockLogWriter logWriter = consensus.logWriter;
     if (consensus.repair.isOverdue()
-        && decisions.waitsAtOrBelow(loop.status().decided().height())) {
+        && logWriter.waitsAtOrBelow(loop.status().decided().height())) {
       // The waiting blocks are held in memory.
       return Optional.of("decided blocks are waiting for a snapshot");
     }
     return Backpressure.objection(
-        decisions.isFull(), base.attestations.lane().size(), base.applicationLane.size());
+        logWriter.isFull(), base.attestations.lane().size(), base.applicationLane.size());
   }
 
   @Override
@@ -160,11 +164,11 @@ final class Engine implements ReplicaLoop.Handler {
           .filter(
               proof ->
                   !status.decided().height().isAfter(proof.subject().height())
-                      && LostViews.isGivenUp(proof.childQc().view(), node, status))
+                      && AbandonedViewRange.isGivenUp(proof.childQc().view(), node, status))
           .isPresent();
     }
-    Optional<LostViews> lost =
-        LostViews.of(status.record(), status.decided(), node.components().recovery());
+    Optional<AbandonedViewRange> lost =
+        AbandonedViewRange.of(status.record(), status.decided(), node.components().recovery());
     return lost.isPresent()
         && (lost.get().appearIn(message)
             || consensus.recovery.filter(it -> it.takes(message)).isPresent());
@@ -188,7 +192,7 @@ final class Engine implements ReplicaLoop.Handler {
     base.forwarder.flush(loop::step, loop.timers());
     applying.readiness.onReplica(loop.status(), loop.knowsCertifiedBlock());
     if (!loop.status().signs()) {
-      applying.readiness.takeAdvice().ifPresent(node.reports()::info);
+      applying.readiness.takeAdvice().ifPresent(node.reporter()::info);
     }
   }
 }

@@ -31,23 +31,23 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Homecoming;
 import io.hotshot4j.core.ReplicaStatus;
-import io.hotshot4j.runtime.internal.attest.DataSigner;
-import io.hotshot4j.runtime.internal.boundary.AbsenceGate;
-import io.hotshot4j.runtime.internal.channel.Channels;
+import io.hotshot4j.runtime.internal.attest.ApplicationDataSigner;
+import io.hotshot4j.runtime.internal.boundary.OfflineSubmissionGate;
+import io.hotshot4j.runtime.internal.channel.ApplicationChannels;
 import io.hotshot4j.runtime.internal.context.Lifecycle;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.runtime.internal.health.CallbackTracker;
-import io.hotshot4j.runtime.internal.health.Watchdog;
+import io.hotshot4j.runtime.internal.health.StallWatchdog;
 import io.hotshot4j.runtime.internal.health.WatchedApplication;
+import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.runtime.internal.lane.Stages;
-import io.hotshot4j.runtime.internal.pool.Receipts;
-import io.hotshot4j.runtime.internal.record.BlockLog;
-import io.hotshot4j.runtime.internal.verify.EpochParts;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.time.ProposeLimit;
+import io.hotshot4j.runtime.internal.pool.PendingReceipts;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
+import io.hotshot4j.runtime.internal.verify.EpochContext;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.time.ProposeDelayCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -69,14 +69,14 @@ public final class NodeRuntime implements HotShotNode {
 
   private final NodeContext node;
   private final Lifecycle lifecycle;
-  private final Receipts receipts = new Receipts();
-  private final Channels channels = new Channels();
-  private final DataSigner dataSigner;
-  private final Watchdog watchdog;
-  private final Parts.Base base;
-  private final Parts.Applying applying;
-  private final Parts.Consensus consensus;
-  private final AbsenceGate absenceGate;
+  private final PendingReceipts receipts = new PendingReceipts();
+  private final ApplicationChannels channels = new ApplicationChannels();
+  private final ApplicationDataSigner dataSigner;
+  private final StallWatchdog watchdog;
+  private final CompositionRoot.Base base;
+  private final CompositionRoot.Applying applying;
+  private final CompositionRoot.Consensus consensus;
+  private final OfflineSubmissionGate offlineGate;
   private final SigningHoldPoller holdPoller;
   private final AtomicBoolean requesting = new AtomicBoolean();
 
@@ -86,33 +86,33 @@ public final class NodeRuntime implements HotShotNode {
       Lifecycle lifecycle,
       Optional<SigningHold> hold) {
     this.lifecycle = lifecycle;
-    CallbackTracker callbacks = new CallbackTracker(scheduling, !given.custody().isDispersed());
+    CallbackTracker callbacks = new CallbackTracker(scheduling, !given.assignment().isDispersed());
     StepTimer steps = new StepTimer(given.self().toPeerId().toString(), scheduling::nanoTime);
     var watched =
         given
             .withApplication(WatchedApplication.of(given.application(), callbacks, steps))
             .withTransport(channels.wrap(given.transport()));
     node = NodeContext.open(watched, scheduling, lifecycle, steps);
-    ProposeLimit.warning(given.options().timing(), given.pacing().spacing())
-        .ifPresent(node.reports()::warn);
+    ProposeDelayCheck.warning(given.options().timing(), given.pacing().spacing())
+        .ifPresent(node.reporter()::warn);
     node.onClose(callbacks::close); // Closes after all loops, and before the storage.
     node.onClose(receipts::close);
     node.onClose(channels::close);
     node.net().members().follow(channels::setMembers);
 
-    watchdog = new Watchdog(node, callbacks);
+    watchdog = new StallWatchdog(node, callbacks);
     // The pool gets the watched application only if one of these methods is overridden: it calls
     // them for every transaction, and their defaults cannot block.
     boolean filters =
         WatchedApplication.overrides(given.application(), "quotaKey", "sharer", "objectionTo");
-    base = new Parts.Base(node, filters ? watched : given, receipts);
-    dataSigner = new DataSigner(node, base.attestations::whenIdle);
+    base = new CompositionRoot.Base(node, filters ? watched : given, receipts);
+    dataSigner = new ApplicationDataSigner(node, base.attestations::whenIdle);
     node.onClose(dataSigner::close);
     holdPoller = new SigningHoldPoller(node, base, hold);
-    applying = new Parts.Applying(node, base, receipts);
-    consensus = new Parts.Consensus(node, base, applying);
-    absenceGate =
-        new AbsenceGate(
+    applying = new CompositionRoot.Applying(node, base, receipts);
+    consensus = new CompositionRoot.Consensus(node, base, applying);
+    offlineGate =
+        new OfflineSubmissionGate(
             node, base.loop, base.applicationLane, () -> applying.readiness.readiness(status()));
   }
 
@@ -152,7 +152,7 @@ public final class NodeRuntime implements HotShotNode {
       lifecycle.stop();
       lifecycle.closers().closeAll();
       scheduling.awaitThreads();
-      throw Problems.explained("The node could not start", e);
+      throw FailureText.explained("The node could not start", e);
     }
   }
 
@@ -185,7 +185,7 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public CompletionStage<Receipt> submitForReceipt(Transaction transaction) {
-    if (node.components().custody().isDispersed() && !node.components().options().retrieval()) {
+    if (node.components().assignment().isDispersed() && !node.components().options().retrieval()) {
       return CompletableFuture.failedStage(
           new UnsupportedOperationException(
               "Receipts need every payload. Use submit, or NodeOptions.withRetrieval(true)"));
@@ -211,7 +211,7 @@ public final class NodeRuntime implements HotShotNode {
       return CompletableFuture.failedStage(
           new IllegalStateException("The node is " + lifecycle.state() + ", not RUNNING"));
     }
-    return Stages.called(
+    return CompletionStages.called(
         () -> {
           Optional<String> held = holdPoller.reason();
           if (held.isPresent() && !isBacklog) {
@@ -219,9 +219,9 @@ public final class NodeRuntime implements HotShotNode {
           }
           base.handover.accept(transaction, isBacklog);
           if (!isBacklog
-              && absenceGate.isClosed()
+              && offlineGate.isClosed()
               && !base.pool.isOwnOrDecided(transaction.hash())) {
-            return absenceGate.postpone(transaction, () -> offer(transaction, false, submit));
+            return offlineGate.postpone(transaction, () -> offer(transaction, false, submit));
           }
           return submit.apply(transaction);
         });
@@ -265,7 +265,7 @@ public final class NodeRuntime implements HotShotNode {
         base.pool.size(),
         base.pool.bytes(),
         replica.failedViews(),
-        node.reports().viewsTimedOut(),
+        node.reporter().viewsTimedOut(),
         node.net().rejections().count(),
         node.net().rejections().last(),
         replica.homecoming().map(progress -> rejoining(progress, committee)),
@@ -296,7 +296,7 @@ public final class NodeRuntime implements HotShotNode {
     if (lifecycle.isRunning() && held.isPresent()) {
       return NodeReadiness.of(NodeReadiness.Reason.HELD, held.get());
     }
-    EpochParts epoch = node.epochs().current();
+    EpochContext epoch = node.epochs().current();
     if (lifecycle.isRunning() && !epoch.isSupported()) {
       return NodeReadiness.of(
           NodeReadiness.Reason.VERSION_UNKNOWN,
@@ -335,7 +335,7 @@ public final class NodeRuntime implements HotShotNode {
     // Retrieves the missing payload even if the application got it elsewhere, because it may have
     // lost it, and settlement must know for every block whether its payload is valid.
     if (block.isEmpty() && lifecycle.isRunning() && node.components().options().retrieval()) {
-      applying.mode.inventory().ifPresent(inventory -> inventory.complete(height));
+      applying.mode.scanner().ifPresent(scanner -> scanner.complete(height));
     }
     return block;
   }
@@ -352,10 +352,13 @@ public final class NodeRuntime implements HotShotNode {
         ? Optional.empty()
         : base.log
             .decided(height)
-            .map(BlockLog.Decided::record)
+            .map(BlockLogReader.Decided::record)
             .flatMap(
                 stored ->
-                    node.epochs().parts(stored.block().leaf().epoch()).custody().ownShare(stored));
+                    node.epochs()
+                        .parts(stored.block().leaf().epoch())
+                        .assignment()
+                        .ownShare(stored));
   }
 
   @Override
@@ -410,7 +413,7 @@ public final class NodeRuntime implements HotShotNode {
 
   @Override
   public List<EquivocationProof> equivocations() {
-    return node.reports().equivocations();
+    return node.reporter().equivocations();
   }
 
   @Override

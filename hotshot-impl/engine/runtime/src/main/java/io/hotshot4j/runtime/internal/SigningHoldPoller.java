@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.runtime.internal.context.LostViews;
+import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.start.ForcedRejoin;
@@ -21,11 +21,11 @@ final class SigningHoldPoller {
   private volatile Optional<String> reason;
 
   /** Must be created before the replica starts. */
-  SigningHoldPoller(NodeContext node, Parts.Base base, Optional<SigningHold> hold) {
+  SigningHoldPoller(NodeContext node, CompositionRoot.Base base, Optional<SigningHold> hold) {
     loop = base.loop;
     BlockHeight decided = base.log.last().height();
     isFromBackups =
-        LostViews.of(base.guard.record(), base.log.last(), Optional.empty()).isPresent()
+        AbandonedViewRange.of(base.guard.record(), base.log.last(), Optional.empty()).isPresent()
             || node.components()
                 .recovery()
                 .filter(plan -> plan.isFromBackups() && !decided.isAfter(plan.height()))
@@ -35,7 +35,7 @@ final class SigningHoldPoller {
       loop.hold();
       loop.execute(() -> poll(hold.orElseThrow()));
     } else if (isFromBackups) {
-      node.reports()
+      node.reporter()
           .warn(
               "this node knows no contract, so it does not check that the restored chain has all settled blocks");
     }

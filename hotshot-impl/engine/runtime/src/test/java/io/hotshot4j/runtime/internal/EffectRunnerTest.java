@@ -25,7 +25,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.context.Contexts;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.loop.Forwarder;
+import io.hotshot4j.runtime.internal.loop.TransactionForwarder;
 import io.hotshot4j.runtime.internal.loop.VoteDelay;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.storage.MemoryStorage;
@@ -57,7 +57,7 @@ class EffectRunnerTest {
   @SuppressWarnings("NullAway") // The parts that these effects must not touch.
   private EffectRunner runner() {
     var forwarder =
-        new Forwarder(
+        new TransactionForwarder(
             Membership.of(GENESIS),
             pool,
             null,

@@ -18,18 +18,18 @@ import org.jspecify.annotations.Nullable;
  * files of closed segments. Only the storage thread modifies the index; any thread may read it.
  */
 final class BlockIndex {
-  private final ClosedSegments closed;
-  private final Map<Hash, BlockEntry> byLeaf = new ConcurrentHashMap<>();
-  private final Map<Long, BlockEntry> byHeight = new ConcurrentHashMap<>();
-  private final Map<Hash, BlockEntry> undecided = new ConcurrentHashMap<>();
+  private final ClosedSegmentIndex closed;
+  private final Map<Hash, BlockIndexEntry> byLeaf = new ConcurrentHashMap<>();
+  private final Map<Long, BlockIndexEntry> byHeight = new ConcurrentHashMap<>();
+  private final Map<Hash, BlockIndexEntry> undecided = new ConcurrentHashMap<>();
 
   /**
    * Decisions whose block record recovery has not read, because it was pruned, superseded by a
    * later record, or lost.
    */
-  private final Map<Hash, BlockEntry> withoutBlock = new HashMap<>();
+  private final Map<Hash, BlockIndexEntry> withoutBlock = new HashMap<>();
 
-  private final TreeMap<Long, SegmentUse> uses = new TreeMap<>();
+  private final TreeMap<Long, SegmentLiveRecords> uses = new TreeMap<>();
   private long prunedHeight;
   private long lastDecided = BatchRules.NONE;
 
@@ -46,16 +46,16 @@ final class BlockIndex {
   private long keptFrom;
 
   BlockIndex(Disk disk) {
-    closed = new ClosedSegments(disk);
+    closed = new ClosedSegmentIndex(disk);
   }
 
-  @Nullable BlockEntry block(Hash leaf) throws IOException {
-    BlockEntry here = byLeaf.get(leaf);
+  @Nullable BlockIndexEntry block(Hash leaf) throws IOException {
+    BlockIndexEntry here = byLeaf.get(leaf);
     return here == null ? retained(closed.block(leaf)) : here;
   }
 
-  @Nullable BlockEntry decided(long height) throws IOException {
-    BlockEntry here = byHeight.get(height);
+  @Nullable BlockIndexEntry decided(long height) throws IOException {
+    BlockIndexEntry here = byHeight.get(height);
     return here != null || height < lowestDecided ? here : retained(closed.decided(height));
   }
 
@@ -64,20 +64,20 @@ final class BlockIndex {
    * all views in them.
    */
   boolean contains(Hash leaf, long view) throws IOException {
-    BlockEntry entry = find(leaf, view);
+    BlockIndexEntry entry = find(leaf, view);
     return entry != null && !entry.block().isNone();
   }
 
   /** Whether the record of a block or proof in a frame has been superseded or pruned. */
-  boolean isObsolete(Item.Head head, long segment, long frame) throws IOException {
-    if (head.type() == Item.PRUNED) {
+  boolean isObsolete(PendingLogRecord.Head head, long segment, long frame) throws IOException {
+    if (head.type() == PendingLogRecord.PRUNED) {
       return false;
     }
-    BlockEntry entry = block(head.leaf());
+    BlockIndexEntry entry = block(head.leaf());
     if (entry == null) {
       return true;
     }
-    Location used = head.type() == Item.BLOCK ? entry.block() : entry.proof();
+    RecordLocation used = head.type() == PendingLogRecord.BLOCK ? entry.block() : entry.proof();
     return used.segment() != segment || used.frame() != frame;
   }
 
@@ -85,8 +85,8 @@ final class BlockIndex {
    * Returns a suffix for the error message about a damaged record, or an empty string unless the
    * record belongs to a decided block.
    */
-  String describe(Item.Head head) throws IOException {
-    BlockEntry entry = block(head.leaf());
+  String describe(PendingLogRecord.Head head) throws IOException {
+    BlockIndexEntry entry = block(head.leaf());
     return entry == null || !entry.isDecided()
         ? ""
         : "; a running node fetches block %d again when it is read".formatted(entry.height());
@@ -122,8 +122,10 @@ final class BlockIndex {
     keptFrom = Math.max(keptFrom, segment);
   }
 
-  List<BlockEntry> undecidedByView() {
-    return undecided.values().stream().sorted(Comparator.comparingLong(BlockEntry::view)).toList();
+  List<BlockIndexEntry> undecidedByView() {
+    return undecided.values().stream()
+        .sorted(Comparator.comparingLong(BlockIndexEntry::view))
+        .toList();
   }
 
   /** Returns whether a segment is closed and indexed. */
@@ -133,7 +135,7 @@ final class BlockIndex {
 
   /** Whether nothing in a segment is needed any more. */
   boolean isDead(long segment) {
-    SegmentUse use = uses.get(segment);
+    SegmentLiveRecords use = uses.get(segment);
     return use == null || use.isDead(lowestDecided);
   }
 
@@ -153,12 +155,12 @@ final class BlockIndex {
   }
 
   /** Indexes a block record. A later record of the same leaf replaces the earlier one. */
-  void put(Hash leaf, long view, Location block) throws IOException {
+  void put(Hash leaf, long view, RecordLocation block) throws IOException {
     lastView = Math.max(lastView, view);
-    BlockEntry decision = withoutBlock.remove(leaf);
-    BlockEntry before = decision == null ? find(leaf, view) : null;
+    BlockIndexEntry decision = withoutBlock.remove(leaf);
+    BlockIndexEntry before = decision == null ? find(leaf, view) : null;
     if (before == null) {
-      BlockEntry entry = BlockEntry.undecided(leaf, view, block);
+      BlockIndexEntry entry = BlockIndexEntry.undecided(leaf, view, block);
       keepUndecided(entry);
       if (decision != null && isKept(decision)) {
         decide(decision.height(), leaf, decision.proof());
@@ -179,11 +181,12 @@ final class BlockIndex {
    * Marks a block as decided at a height and returns whether the block is stored. If it is not, the
    * decision is remembered in case its record follows.
    */
-  boolean decide(long height, Hash leaf, Location proof) throws IOException {
+  boolean decide(long height, Hash leaf, RecordLocation proof) throws IOException {
     lastDecided = Math.max(lastDecided, height);
-    BlockEntry entry = block(leaf);
+    BlockIndexEntry entry = block(leaf);
     if (entry == null) {
-      withoutBlock.put(leaf, BlockEntry.undecided(leaf, 0, Location.NONE).decided(height, proof));
+      withoutBlock.put(
+          leaf, BlockIndexEntry.undecided(leaf, 0, RecordLocation.NONE).decided(height, proof));
       return false;
     }
     if (!entry.isDecided()) {
@@ -216,7 +219,7 @@ final class BlockIndex {
     prunedHeight = Math.max(prunedHeight, mark.height());
     long highest = lastDecided;
     lastDecided = Math.max(lastDecided, mark.lastDecided());
-    for (BlockEntry entry : List.copyOf(undecided.values())) {
+    for (BlockIndexEntry entry : List.copyOf(undecided.values())) {
       if (entry.view() < mark.view()) {
         undecided.remove(entry.leaf());
         byLeaf.remove(entry.leaf());
@@ -230,7 +233,7 @@ final class BlockIndex {
       lowestDecided = lowest;
       // Stop at the highest known height, because beginAnew may restart the chain far above it.
       for (long height = first; height < lowest && height <= highest; height++) {
-        BlockEntry entry = byHeight.remove(height);
+        BlockIndexEntry entry = byHeight.remove(height);
         if (entry != null) {
           byLeaf.remove(entry.leaf());
         }
@@ -250,9 +253,9 @@ final class BlockIndex {
   void finish(LogEnd end, long size) throws IOException {
     long lowest = Long.MAX_VALUE;
     long highest = BatchRules.NONE;
-    Collection<BlockEntry> entries = new ArrayList<>(byLeaf.values());
+    Collection<BlockIndexEntry> entries = new ArrayList<>(byLeaf.values());
     entries.addAll(withoutBlock.values());
-    for (BlockEntry entry : entries) {
+    for (BlockIndexEntry entry : entries) {
       if (entry.isDecided()) {
         lowest = Math.min(lowest, entry.height());
         highest = Math.max(highest, entry.height());
@@ -261,8 +264,8 @@ final class BlockIndex {
     SegmentSummary summary = new SegmentSummary(end.segment().number(), lowest, highest, lastView);
     List<SegmentSummary> summaries = new ArrayList<>(closed.summaries());
     summaries.add(summary);
-    Checkpoint checkpoint =
-        new Checkpoint(
+    LogCheckpoint checkpoint =
+        new LogCheckpoint(
             end.sequence(),
             end.safetySequence(),
             prunedHeight,
@@ -272,7 +275,7 @@ final class BlockIndex {
             summaries.stream().map(this::row).toList());
     closed.add(
         summary,
-        entries.toArray(BlockEntry[]::new),
+        entries.toArray(BlockIndexEntry[]::new),
         end.segment(),
         size,
         // Omit the checkpoint while decided blocks are missing, so that recovery reads the log and
@@ -291,10 +294,10 @@ final class BlockIndex {
    *     oldest segment
    * @throws IOException if the index file cannot be used
    */
-  @Nullable Checkpoint restore(long oldest, long segment) throws IOException {
+  @Nullable LogCheckpoint restore(long oldest, long segment) throws IOException {
     IndexFile file = closed.openLast(segment);
-    Checkpoint checkpoint = file.checkpoint();
-    List<BlockEntry> blocks = file.undecided();
+    LogCheckpoint checkpoint = file.checkpoint();
+    List<BlockIndexEntry> blocks = file.undecided();
     if (checkpoint == null) {
       return null;
     }
@@ -302,10 +305,10 @@ final class BlockIndex {
     if (checkpoint.segments().get(0).summary().number() > oldest) {
       return null;
     }
-    for (Checkpoint.Row row : checkpoint.segments()) {
+    for (LogCheckpoint.Row row : checkpoint.segments()) {
       if (row.summary().number() >= oldest) {
         summaries.add(row.summary());
-        SegmentUse use = new SegmentUse();
+        SegmentLiveRecords use = new SegmentLiveRecords();
         use.undecided = row.undecided();
         use.decided = row.decided();
         use.neededTo = row.neededTo();
@@ -313,7 +316,7 @@ final class BlockIndex {
       }
     }
     closed.restore(summaries);
-    for (BlockEntry entry : blocks) {
+    for (BlockIndexEntry entry : blocks) {
       byLeaf.put(entry.leaf(), entry);
       undecided.put(entry.leaf(), entry);
     }
@@ -331,12 +334,12 @@ final class BlockIndex {
     closed.dropBefore(segment);
   }
 
-  private Checkpoint.Row row(SegmentSummary summary) {
-    SegmentUse use = uses.getOrDefault(summary.number(), new SegmentUse());
-    return new Checkpoint.Row(summary, use.undecided, use.decided, use.neededTo);
+  private LogCheckpoint.Row row(SegmentSummary summary) {
+    SegmentLiveRecords use = uses.getOrDefault(summary.number(), new SegmentLiveRecords());
+    return new LogCheckpoint.Row(summary, use.undecided, use.decided, use.neededTo);
   }
 
-  private boolean isKept(BlockEntry decision) {
+  private boolean isKept(BlockIndexEntry decision) {
     return decision.height() >= prunedHeight;
   }
 
@@ -345,12 +348,12 @@ final class BlockIndex {
    * without a block record: an index rebuilt after the block's segment was deleted has only the
    * decision, and a later record of the block belongs to that height.
    */
-  private @Nullable BlockEntry find(Hash leaf, long view) throws IOException {
-    BlockEntry here = byLeaf.get(leaf);
+  private @Nullable BlockIndexEntry find(Hash leaf, long view) throws IOException {
+    BlockIndexEntry here = byLeaf.get(leaf);
     return here != null || view > closed.lastView() ? here : kept(closed.block(leaf));
   }
 
-  private @Nullable BlockEntry retained(@Nullable BlockEntry entry) {
+  private @Nullable BlockIndexEntry retained(@Nullable BlockIndexEntry entry) {
     return entry == null || entry.block().isNone() ? null : kept(entry);
   }
 
@@ -358,23 +361,23 @@ final class BlockIndex {
    * Returns an entry from an index file if it is decided and not pruned, else null. Retained
    * undecided blocks are always on the heap, so one found only in an index file has been pruned.
    */
-  private @Nullable BlockEntry kept(@Nullable BlockEntry entry) {
+  private @Nullable BlockIndexEntry kept(@Nullable BlockIndexEntry entry) {
     return entry == null || entry.height() < lowestDecided ? null : entry;
   }
 
-  private void keepUndecided(BlockEntry entry) {
+  private void keepUndecided(BlockIndexEntry entry) {
     use(entry.block()).undecided++;
     byLeaf.put(entry.leaf(), entry);
     undecided.put(entry.leaf(), entry);
   }
 
-  private void keepDecided(BlockEntry entry) {
+  private void keepDecided(BlockIndexEntry entry) {
     byLeaf.put(entry.leaf(), entry);
     byHeight.put(entry.height(), entry);
     lowestInHeap = Math.min(lowestInHeap, entry.height());
   }
 
-  private SegmentUse use(Location location) {
-    return uses.computeIfAbsent(location.segment(), number -> new SegmentUse());
+  private SegmentLiveRecords use(RecordLocation location) {
+    return uses.computeIfAbsent(location.segment(), number -> new SegmentLiveRecords());
   }
 }

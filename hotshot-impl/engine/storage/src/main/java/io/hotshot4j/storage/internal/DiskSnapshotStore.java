@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Streamed snapshots in the storage's directory. No file stays open between calls. */
-record DiskSnapshotStore(Disk disk, OpenCheck open) implements SnapshotStore {
+record DiskSnapshotStore(Disk disk, ClosedStorageGuard open) implements SnapshotStore {
   private static final String PREFIX = "snapshot-";
   private static final Pattern NAME = Pattern.compile("[a-z0-9-]{1,100}");
 

@@ -10,7 +10,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
@@ -31,20 +31,20 @@ public final class DiskStorage implements ConsensusStorage {
   private final BlockIndex index;
   private final RecordReader records;
   private final SegmentedLog log;
-  private final EndsFile ends;
-  private final Supplier<Writing> writing;
+  private final EpochEndsFile ends;
+  private final Supplier<WriteExecutor> writeExecutor;
   private @Nullable StorageWriter writer;
   private boolean discardsRecord;
   private boolean strict;
   private boolean closed;
 
-  private DiskStorage(Disk disk, SegmentedLog log, Supplier<Writing> writing) {
+  private DiskStorage(Disk disk, SegmentedLog log, Supplier<WriteExecutor> writeExecutor) {
     this.disk = disk;
     this.index = new BlockIndex(disk);
     this.records = new RecordReader(disk);
     this.log = log;
-    this.ends = new EndsFile(disk);
-    this.writing = writing;
+    this.ends = new EpochEndsFile(disk);
+    this.writeExecutor = writeExecutor;
   }
 
   /** Opens a storage on a disk that it owns exclusively and closes when it is closed. */
@@ -71,11 +71,11 @@ public final class DiskStorage implements ConsensusStorage {
    *
    * @param segmentBytes the size at which a segment of the log is closed
    * @param salts supplies the checksum salt of each new segment
-   * @param writing supplies the thread or scheduler that runs the writes
+   * @param writeExecutor supplies the thread or scheduler that runs the writes
    */
   public static DiskStorage open(
-      Disk disk, long segmentBytes, IntSupplier salts, Supplier<Writing> writing) {
-    return new DiskStorage(disk, new SegmentedLog(disk, segmentBytes, salts), writing);
+      Disk disk, long segmentBytes, IntSupplier salts, Supplier<WriteExecutor> writeExecutor) {
+    return new DiskStorage(disk, new SegmentedLog(disk, segmentBytes, salts), writeExecutor);
   }
 
   @Override
@@ -151,7 +151,7 @@ public final class DiskStorage implements ConsensusStorage {
 
   private RecoveredState start(SafetyFile safety, List<Bytes> undecided, List<String> notes) {
     RecoveredState state = stateOf(safety, undecided, notes);
-    StorageWriter started = new StorageWriter(disk, log, safety, index, writing.get());
+    StorageWriter started = new StorageWriter(disk, log, safety, index, writeExecutor.get());
     started.start();
     writer = started;
     closed = false;
@@ -188,7 +188,7 @@ public final class DiskStorage implements ConsensusStorage {
   @Override
   public Optional<StoredBlock> decided(BlockHeight height) {
     try {
-      BlockEntry entry = index.decided(height.value());
+      BlockIndexEntry entry = index.decided(height.value());
       if (entry == null) {
         return Optional.empty();
       }
@@ -198,7 +198,7 @@ public final class DiskStorage implements ConsensusStorage {
           ? Optional.of(new StoredBlock(block.get(), proof.get()))
           : Optional.empty();
     } catch (IOException e) {
-      throw new UncheckedIOException(Problems.describe(e), e);
+      throw new UncheckedIOException(FailureText.describe(e), e);
     }
   }
 
@@ -215,20 +215,20 @@ public final class DiskStorage implements ConsensusStorage {
   /** The name of the file that has the decided block at a height. */
   public Optional<String> fileOf(BlockHeight height) {
     try {
-      BlockEntry entry = index.decided(height.value());
+      BlockIndexEntry entry = index.decided(height.value());
       return entry == null ? Optional.empty() : Optional.of(Segment.name(entry.block().segment()));
     } catch (IOException e) {
-      throw new UncheckedIOException(Problems.describe(e), e);
+      throw new UncheckedIOException(FailureText.describe(e), e);
     }
   }
 
   @Override
   public Optional<Bytes> block(Hash leaf) {
     try {
-      BlockEntry entry = index.block(leaf);
+      BlockIndexEntry entry = index.block(leaf);
       return entry == null ? Optional.empty() : read(entry, entry.block());
     } catch (IOException e) {
-      throw new UncheckedIOException(Problems.describe(e), e);
+      throw new UncheckedIOException(FailureText.describe(e), e);
     }
   }
 
@@ -304,7 +304,7 @@ public final class DiskStorage implements ConsensusStorage {
   }
 
   private void readUndecided(List<Bytes> undecided) throws IOException {
-    for (BlockEntry entry : index.undecidedByView()) {
+    for (BlockIndexEntry entry : index.undecidedByView()) {
       try {
         undecided.add(Bytes.wrap(records.read(entry.block())));
       } catch (IOException e) {
@@ -322,11 +322,11 @@ public final class DiskStorage implements ConsensusStorage {
         notes);
   }
 
-  private Optional<Bytes> read(BlockEntry entry, Location location) throws IOException {
+  private Optional<Bytes> read(BlockIndexEntry entry, RecordLocation location) throws IOException {
     try {
       return Optional.of(Bytes.wrap(records.read(location)));
     } catch (IOException e) {
-      BlockEntry now = index.block(entry.leaf());
+      BlockIndexEntry now = index.block(entry.leaf());
       if (now == null) {
         // The block was pruned after the lookup, and its segment deleted.
         return Optional.empty();

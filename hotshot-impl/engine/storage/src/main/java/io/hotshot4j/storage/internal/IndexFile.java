@@ -143,7 +143,7 @@ final class IndexFile {
   }
 
   /** The block decided at a height, if this segment has a record of it. */
-  @Nullable BlockEntry decided(long height) throws IOException {
+  @Nullable BlockIndexEntry decided(long height) throws IOException {
     if (head.entries() == head.undecided()) {
       return null;
     }
@@ -156,9 +156,9 @@ final class IndexFile {
   }
 
   /** The block of a leaf, if this segment has a record of it. */
-  @Nullable BlockEntry block(Hash leaf) throws IOException {
+  @Nullable BlockIndexEntry block(Hash leaf) throws IOException {
     for (int number : found(leaves(), leaf)) {
-      BlockEntry entry = entry(number);
+      BlockIndexEntry entry = entry(number);
       if (entry.leaf().equals(leaf)) {
         return entry;
       }
@@ -216,8 +216,8 @@ final class IndexFile {
   }
 
   /** The blocks that were undecided when the segment was closed. */
-  List<BlockEntry> undecided() throws IOException {
-    List<BlockEntry> undecided = new ArrayList<>();
+  List<BlockIndexEntry> undecided() throws IOException {
+    List<BlockIndexEntry> undecided = new ArrayList<>();
     for (int i = 0; i < head.undecided(); i++) {
       undecided.add(entry(i));
     }
@@ -225,16 +225,16 @@ final class IndexFile {
   }
 
   /** Returns the log's state when the segment was closed, or null if the file was built later. */
-  @Nullable Checkpoint checkpoint() throws IOException {
+  @Nullable LogCheckpoint checkpoint() throws IOException {
     if (head.segments() == 0) {
       return null;
     }
-    List<Checkpoint.Row> rows = new ArrayList<>();
+    List<LogCheckpoint.Row> rows = new ArrayList<>();
     for (int i = 0; i < head.segments(); i++) {
       rows.add(segment(segments().row(i)));
     }
     ByteBuffer page = pages.uncached(head.segment(), 0, 0).position(IndexWriter.NUMBERS_AT);
-    return new Checkpoint(
+    return new LogCheckpoint(
         page.getLong(),
         page.getLong(),
         page.getLong(),
@@ -244,33 +244,33 @@ final class IndexFile {
         rows);
   }
 
-  private static Checkpoint.Row segment(IndexTable.Row row) {
+  private static LogCheckpoint.Row segment(IndexTable.Row row) {
     ByteBuffer source = row.page().duplicate().position(row.at());
     SegmentSummary summary =
         new SegmentSummary(source.getLong(), source.getLong(), source.getLong(), source.getLong());
     long neededTo = source.getLong();
-    return new Checkpoint.Row(summary, source.getInt(), source.getInt(), neededTo);
+    return new LogCheckpoint.Row(summary, source.getInt(), source.getInt(), neededTo);
   }
 
-  private BlockEntry entry(int number) throws IOException {
+  private BlockIndexEntry entry(int number) throws IOException {
     IndexTable.Row row = entries().row(number);
     ByteBuffer source = row.page().duplicate().position(row.at());
     long key = source.getLong();
     byte[] leaf = new byte[Hash.LENGTH];
     source.get(leaf);
-    Location block = location(source);
-    Location proof = location(source);
+    RecordLocation block = location(source);
+    RecordLocation proof = location(source);
     return key < 0
-        ? BlockEntry.undecided(Hash.of(leaf), -1 - key, block)
-        : new BlockEntry(Hash.of(leaf), 0, block, key, proof);
+        ? BlockIndexEntry.undecided(Hash.of(leaf), -1 - key, block)
+        : new BlockIndexEntry(Hash.of(leaf), 0, block, key, proof);
   }
 
-  private static Location location(ByteBuffer source) {
-    return new Location(
+  private static RecordLocation location(ByteBuffer source) {
+    return new RecordLocation(
         source.getLong(),
         source.getLong(),
         source.getInt(),
         source.getInt(),
-        Location.Data.UNKNOWN);
+        RecordLocation.Data.UNKNOWN);
   }
 }

@@ -20,11 +20,11 @@ final class IndexWriter {
   private final Disk disk;
 
   private final Segment segment;
-  private final BlockEntry[] entries;
+  private final BlockIndexEntry[] entries;
   private final long[] leaves;
   private final long[] older;
   private final int covers;
-  private final @Nullable Checkpoint checkpoint;
+  private final @Nullable LogCheckpoint checkpoint;
 
   private final ByteBuffer buffer;
   private int pages;
@@ -48,11 +48,11 @@ final class IndexWriter {
   IndexWriter(
       Disk disk,
       Segment segment,
-      BlockEntry[] entries,
+      BlockIndexEntry[] entries,
       long[] leaves,
       long[] older,
       int covers,
-      @Nullable Checkpoint checkpoint) {
+      @Nullable LogCheckpoint checkpoint) {
     this.disk = disk;
     this.segment = segment;
     this.entries = entries;
@@ -73,7 +73,7 @@ final class IndexWriter {
   }
 
   /** Sorts entries as the file has them: the undecided ones first, then by height. */
-  static void sort(BlockEntry[] entries) {
+  static void sort(BlockIndexEntry[] entries) {
     Arrays.sort(entries, (a, b) -> Long.compare(key(a), key(b)));
   }
 
@@ -81,7 +81,7 @@ final class IndexWriter {
    * Returns the sorted leaf keys of entries that are in file order. Each key includes the index of
    * its entry.
    */
-  static long[] leaves(BlockEntry[] entries) {
+  static long[] leaves(BlockIndexEntry[] entries) {
     long[] keys = new long[entries.length];
     for (int i = 0; i < keys.length; i++) {
       keys[i] = IndexFile.leafKey(entries[i].leaf(), i);
@@ -94,7 +94,7 @@ final class IndexWriter {
    * Returns an entry's sort key: its height if decided, else {@code -1 - view}. The two cannot
    * collide, because heights and views are never negative.
    */
-  private static long key(BlockEntry entry) {
+  private static long key(BlockIndexEntry entry) {
     return entry.isDecided() ? entry.height() : -1 - entry.view();
   }
 
@@ -109,7 +109,7 @@ final class IndexWriter {
     if (disk.list().contains(unfinished)) {
       disk.delete(unfinished);
     }
-    List<Checkpoint.Row> segments = checkpoint == null ? List.of() : checkpoint.segments();
+    List<LogCheckpoint.Row> segments = checkpoint == null ? List.of() : checkpoint.segments();
     try (StorageFile file = disk.create(unfinished)) {
       buffer.putLong(IndexFile.MAGIC).putLong(segment.number());
       buffer.putLong(end).putInt(segment.identity());
@@ -174,18 +174,18 @@ final class IndexWriter {
     flushed = pages;
   }
 
-  private static void put(BlockEntry entry, ByteBuffer target) {
+  private static void put(BlockIndexEntry entry, ByteBuffer target) {
     target.putLong(key(entry)).put(entry.leaf().toByteArray());
     put(entry.block(), target);
     put(entry.proof(), target);
   }
 
-  private static void put(Location location, ByteBuffer target) {
+  private static void put(RecordLocation location, ByteBuffer target) {
     target.putLong(location.segment()).putLong(location.frame());
     target.putInt(location.records()).putInt(location.record());
   }
 
-  private static void put(Checkpoint.Row row, ByteBuffer target) {
+  private static void put(LogCheckpoint.Row row, ByteBuffer target) {
     SegmentSummary summary = row.summary();
     target.putLong(summary.number()).putLong(summary.lowest());
     target.putLong(summary.highest()).putLong(summary.lastView());

@@ -2,9 +2,9 @@ package io.hotshot4j.storage.internal;
 
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.Setting;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * replaced, and one that is being read can be neither renamed nor removed.
  */
 public final class LocalDisk implements Disk {
-  private static final NodeLog LOG = new NodeLog(LocalDisk.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(LocalDisk.class);
   private static final String LOCK = "LOCK";
 
   /**
@@ -97,7 +97,7 @@ public final class LocalDisk implements Disk {
           "storage directory "
               + directory
               + " cannot be used ("
-              + Problems.describe(e)
+              + FailureText.describe(e)
               + "); it must be a directory this process may write to",
           e);
     }

@@ -1,7 +1,7 @@
 package io.hotshot4j.storage.internal;
 
 import io.hotshot4j.support.internal.text.Setting;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * proof, which other members can supply. Data that recovery skips is checked when it is read.
  */
 final class LogRecovery {
-  private static final NodeLog LOG = new NodeLog(LogRecovery.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(LogRecovery.class);
   private static final String WAY_OUT =
       "; restore a backup, or move the directory away and let the node rejoin with an empty one";
 
@@ -42,7 +42,7 @@ final class LogRecovery {
   /** The damaged blocks and proofs of the last segment. */
   private final List<Damage> damage = new ArrayList<>();
 
-  private record Damage(Item.Head head, long frame, long position) {}
+  private record Damage(PendingLogRecord.Head head, long frame, long position) {}
 
   private long sequence;
   private long durableSequence;
@@ -119,7 +119,7 @@ final class LogRecovery {
         disk.syncDirectory();
       }
       if (last != null) {
-        Rewriting.again(last, durableEnd);
+        RecoveredBytesRewriter.again(last, durableEnd);
         last.force();
         disk.syncDirectory();
       }
@@ -166,7 +166,7 @@ final class LogRecovery {
       if (!files.contains(IndexFile.name(number))) {
         continue;
       }
-      Checkpoint checkpoint = null;
+      LogCheckpoint checkpoint = null;
       try {
         checkpoint = index.restore(Segment.number(names.get(0)), number);
       } catch (IOException e) {
@@ -297,7 +297,7 @@ final class LogRecovery {
     long position = Segment.HEADER_BYTES;
     durableEnd = position < reader.size() ? position : 0;
     while (position < reader.size()) {
-      Frame frame = Frame.read(reader, position, segment.salt());
+      LogFrameHeader frame = LogFrameHeader.read(reader, position, segment.salt());
       if (frame == null
           || frame.sequence() != sequence + 1
           || frame.dataBytes() > reader.size() - position - frame.headBytes()
@@ -317,13 +317,13 @@ final class LogRecovery {
    * Returns whether a frame can be applied: its data is intact, or the frame was durable and only
    * blocks or proofs are damaged. Such damage is recorded, and reading those records later fails.
    */
-  private boolean isUsable(String name, SegmentReader reader, Frame frame, long position)
+  private boolean isUsable(String name, SegmentReader reader, LogFrameHeader frame, long position)
       throws IOException {
     long data = position + frame.headBytes();
     List<Damage> found = new ArrayList<>();
-    for (Item.Head head : frame.heads()) {
+    for (PendingLogRecord.Head head : frame.heads()) {
       if (reader.checksum(data, head.length()) != head.crc()) {
-        if (head.type() == Item.PRUNED) {
+        if (head.type() == PendingLogRecord.PRUNED) {
           return false;
         }
         found.add(new Damage(head, position, data));
@@ -397,9 +397,9 @@ final class LogRecovery {
    * applied one had been durable.
    */
   private boolean holdsFrameAfterDurable(SegmentReader reader, long from) throws IOException {
-    int magic = Frame.magic(segment.salt());
+    int magic = LogFrameHeader.magic(segment.salt());
     for (long at = reader.next(magic, from); at >= 0; at = reader.next(magic, at + 1)) {
-      Frame frame = Frame.read(reader, at, segment.salt());
+      LogFrameHeader frame = LogFrameHeader.read(reader, at, segment.salt());
       if (frame != null && frame.durableSequence() > sequence) {
         return true;
       }
@@ -407,22 +407,22 @@ final class LogRecovery {
     return false;
   }
 
-  private void apply(Frame frame, long position) throws IOException {
+  private void apply(LogFrameHeader frame, long position) throws IOException {
     long data = position + frame.headBytes();
     int count = frame.heads().size();
     for (int i = 0; i < count; i++) {
-      Item.Head head = frame.heads().get(i);
-      Location location =
-          new Location(
+      PendingLogRecord.Head head = frame.heads().get(i);
+      RecordLocation location =
+          new RecordLocation(
               segment.number(),
               position,
               count,
               i,
-              new Location.Data(data, head.length(), head.crc()));
+              new RecordLocation.Data(data, head.length(), head.crc()));
       switch (head.type()) {
-        case Item.BLOCK -> index.put(head.leaf(), head.number(), location);
-        case Item.DECIDED -> index.decide(head.number(), head.leaf(), location);
-        case Item.PRUNED -> prune(head, segment.name(), position, location.data());
+        case PendingLogRecord.BLOCK -> index.put(head.leaf(), head.number(), location);
+        case PendingLogRecord.DECIDED -> index.decide(head.number(), head.leaf(), location);
+        case PendingLogRecord.PRUNED -> prune(head, segment.name(), position, location.data());
         default ->
             throw damaged(segment.name(), position, "record type " + head.type() + " is unknown");
       }
@@ -433,7 +433,8 @@ final class LogRecovery {
     safetySequence = frame.safetySequence();
   }
 
-  private void prune(Item.Head head, String name, long position, Location.Data data)
+  private void prune(
+      PendingLogRecord.Head head, String name, long position, RecordLocation.Data data)
       throws IOException {
     if (!PruneMark.isOfLength(head.length())) {
       throw damaged(

@@ -13,9 +13,9 @@ public final class MemorySnapshotStore implements SnapshotStore {
   /** The writes to each file, by position. */
   private final Map<String, TreeMap<Long, Bytes>> files = new TreeMap<>();
 
-  private final OpenCheck open;
+  private final ClosedStorageGuard open;
 
-  public MemorySnapshotStore(OpenCheck open) {
+  public MemorySnapshotStore(ClosedStorageGuard open) {
     this.open = open;
   }
 

@@ -21,30 +21,30 @@ final class RecordReader {
     this.disk = disk;
   }
 
-  byte[] read(Location location) throws IOException {
-    Location.Data data = location.data();
+  byte[] read(RecordLocation location) throws IOException {
+    RecordLocation.Data data = location.data();
     String name = Segment.name(location.segment());
-    return read(disk, name, data.equals(Location.Data.UNKNOWN) ? find(location, name) : data);
+    return read(disk, name, data.equals(RecordLocation.Data.UNKNOWN) ? find(location, name) : data);
   }
 
-  private Location.Data find(Location location, String name) throws IOException {
+  private RecordLocation.Data find(RecordLocation location, String name) throws IOException {
     int salt = segment(location.segment(), name).salt();
-    byte[] bytes = disk.read(name, location.frame(), Frame.headBytes(location.records()));
+    byte[] bytes = disk.read(name, location.frame(), LogFrameHeader.headBytes(location.records()));
     ByteBuffer head = ByteBuffer.wrap(bytes);
-    if (!Frame.isHead(head, salt)) {
+    if (!LogFrameHeader.isHead(head, salt)) {
       throw damaged(disk, name, location.frame(), DAMAGED_BATCH);
     }
     long position = location.frame() + bytes.length;
     for (int i = 0; i < location.record(); i++) {
-      position += Frame.dataLength(head, i);
+      position += LogFrameHeader.dataLength(head, i);
     }
-    return new Location.Data(
+    return new RecordLocation.Data(
         position,
-        Frame.dataLength(head, location.record()),
-        Frame.dataCrc(head, location.record()));
+        LogFrameHeader.dataLength(head, location.record()),
+        LogFrameHeader.dataCrc(head, location.record()));
   }
 
-  static byte[] read(Disk disk, String name, Location.Data data) throws IOException {
+  static byte[] read(Disk disk, String name, RecordLocation.Data data) throws IOException {
     byte[] bytes = disk.read(name, data.position(), data.length());
     CRC32C crc = new CRC32C();
     crc.update(bytes, 0, bytes.length);

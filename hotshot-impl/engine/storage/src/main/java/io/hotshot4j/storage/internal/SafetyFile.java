@@ -2,7 +2,7 @@ package io.hotshot4j.storage.internal;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.support.internal.text.Setting;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * the next record, which goes to the same slot, or on closing.
  */
 final class SafetyFile implements Closeable {
-  private static final NodeLog LOG = new NodeLog(SafetyFile.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(SafetyFile.class);
 
   static final String NAME = "safety";
   static final String NEW_NAME = "safety.new";
@@ -101,7 +101,8 @@ final class SafetyFile implements Closeable {
   /**
    * Writes the current record to a new file that replaces the one it was read from. Must be called
    * before anything relies on the record, because the old file may have been in the page cache
-   * only; see {@link Rewriting}. Rewriting it in place could lose both slots in a power loss.
+   * only; see {@link RecoveredBytesRewriter}. Rewriting it in place could lose both slots in a
+   * power loss.
    */
   void renew() throws IOException {
     replace(current);

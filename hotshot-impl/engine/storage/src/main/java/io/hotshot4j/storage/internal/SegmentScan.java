@@ -14,11 +14,11 @@ final class SegmentScan {
      * Returns a block's entry in the earlier segments, or null if they have none or the view is
      * higher than all of theirs.
      */
-    @Nullable BlockEntry find(Hash leaf, long view) throws IOException;
+    @Nullable BlockIndexEntry find(Hash leaf, long view) throws IOException;
   }
 
   private final Earlier earlier;
-  private final Map<Hash, BlockEntry> entries = new HashMap<>();
+  private final Map<Hash, BlockIndexEntry> entries = new HashMap<>();
   private final Segment segment;
   private final long end;
 
@@ -35,7 +35,7 @@ final class SegmentScan {
       segment = header;
       long position = Segment.HEADER_BYTES;
       while (position < end) {
-        Frame frame = Frame.read(reader, position, header.salt());
+        LogFrameHeader frame = LogFrameHeader.read(reader, position, header.salt());
         if (frame == null) {
           throw RecordReader.damaged(disk, name, position, RecordReader.DAMAGED_BATCH);
         }
@@ -49,30 +49,33 @@ final class SegmentScan {
     return segment;
   }
 
-  BlockEntry[] entries() {
-    return entries.values().toArray(BlockEntry[]::new);
+  BlockIndexEntry[] entries() {
+    return entries.values().toArray(BlockIndexEntry[]::new);
   }
 
   long end() {
     return end;
   }
 
-  private void apply(Frame frame, long number, long position) throws IOException {
+  private void apply(LogFrameHeader frame, long number, long position) throws IOException {
     int records = frame.heads().size();
     for (int i = 0; i < records; i++) {
-      Item.Head head = frame.heads().get(i);
-      Location location = new Location(number, position, records, i, Location.Data.UNKNOWN);
-      if (head.type() == Item.BLOCK) {
-        BlockEntry before = find(head.leaf(), head.number());
+      PendingLogRecord.Head head = frame.heads().get(i);
+      RecordLocation location =
+          new RecordLocation(number, position, records, i, RecordLocation.Data.UNKNOWN);
+      if (head.type() == PendingLogRecord.BLOCK) {
+        BlockIndexEntry before = find(head.leaf(), head.number());
         entries.put(
             head.leaf(),
             before == null
-                ? BlockEntry.undecided(head.leaf(), head.number(), location)
+                ? BlockIndexEntry.undecided(head.leaf(), head.number(), location)
                 : before.stored(location));
-      } else if (head.type() == Item.DECIDED) {
-        BlockEntry before = find(head.leaf(), 0);
-        BlockEntry block =
-            before == null ? BlockEntry.undecided(head.leaf(), 0, Location.NONE) : before;
+      } else if (head.type() == PendingLogRecord.DECIDED) {
+        BlockIndexEntry before = find(head.leaf(), 0);
+        BlockIndexEntry block =
+            before == null
+                ? BlockIndexEntry.undecided(head.leaf(), 0, RecordLocation.NONE)
+                : before;
         entries.put(
             head.leaf(),
             block.isDecided() && block.height() != head.number()
@@ -82,8 +85,8 @@ final class SegmentScan {
     }
   }
 
-  private @Nullable BlockEntry find(Hash leaf, long view) throws IOException {
-    BlockEntry here = entries.get(leaf);
+  private @Nullable BlockIndexEntry find(Hash leaf, long view) throws IOException {
+    BlockIndexEntry here = entries.get(leaf);
     return here == null ? earlier.find(leaf, view) : here;
   }
 }

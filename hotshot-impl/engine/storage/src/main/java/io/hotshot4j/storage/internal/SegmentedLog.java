@@ -103,16 +103,17 @@ final class SegmentedLog implements Closeable {
   }
 
   /** Writes the items as one frame and returns the location of each. */
-  List<Location> append(List<Item> items, long durableSafety) throws IOException {
+  List<RecordLocation> append(List<PendingLogRecord> items, long durableSafety) throws IOException {
     StorageFile file = roomy();
-    List<Item.Head> heads = items.stream().map(Item::head).toList();
-    Frame frame = new Frame(lastSequence + 1, durableSequence, durableSafety, heads);
-    List<Location> locations = new ArrayList<>(items.size());
+    List<PendingLogRecord.Head> heads = items.stream().map(PendingLogRecord::head).toList();
+    LogFrameHeader frame =
+        new LogFrameHeader(lastSequence + 1, durableSequence, durableSafety, heads);
+    List<RecordLocation> locations = new ArrayList<>(items.size());
     long at = position + frame.headBytes();
     for (int i = 0; i < items.size(); i++) {
-      Item.Head head = heads.get(i);
-      Location.Data data = new Location.Data(at, head.length(), head.crc());
-      locations.add(new Location(segments.getLast(), position, items.size(), i, data));
+      PendingLogRecord.Head head = heads.get(i);
+      RecordLocation.Data data = new RecordLocation.Data(at, head.length(), head.crc());
+      locations.add(new RecordLocation(segments.getLast(), position, items.size(), i, data));
       at += head.length();
     }
     ByteBuffer buffer = staging;
@@ -122,8 +123,8 @@ final class SegmentedLog implements Closeable {
       staging = buffer;
     }
     stage(file, buffer, Bytes.wrap(frame.encoded(segment.salt())));
-    for (Item item : items) {
-      for (Bytes part : item.parts()) {
+    for (PendingLogRecord logRecord : items) {
+      for (Bytes part : logRecord.parts()) {
         stage(file, buffer, part);
       }
     }

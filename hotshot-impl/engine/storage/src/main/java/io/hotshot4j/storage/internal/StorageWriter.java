@@ -4,8 +4,8 @@ import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The single writer thread, which commits all batches that have been appended as one group. */
 final class StorageWriter {
-  private static final NodeLog LOG = new NodeLog(StorageWriter.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(StorageWriter.class);
   private static final int MAX_GROUP = 256;
 
   /**
@@ -38,7 +38,7 @@ final class StorageWriter {
   private final SegmentedLog log;
   private final SafetyFile safety;
   private final BlockIndex index;
-  private final Writing writing;
+  private final WriteExecutor writeExecutor;
   private final Object lock = new Object();
   private List<Operation> queue = new ArrayList<>();
   private boolean closing;
@@ -51,16 +51,21 @@ final class StorageWriter {
 
   private @Nullable Throwable failure;
 
-  StorageWriter(Disk disk, SegmentedLog log, SafetyFile safety, BlockIndex index, Writing writing) {
+  StorageWriter(
+      Disk disk,
+      SegmentedLog log,
+      SafetyFile safety,
+      BlockIndex index,
+      WriteExecutor writeExecutor) {
     this.disk = disk;
     this.log = log;
     this.safety = safety;
     this.index = index;
-    this.writing = writing;
+    this.writeExecutor = writeExecutor;
   }
 
   void start() {
-    writing.start(this::round);
+    writeExecutor.start(this::round);
   }
 
   CompletionStage<Void> append(WriteBatch batch, Durability durability) {
@@ -84,8 +89,8 @@ final class StorageWriter {
     synchronized (lock) {
       closing = true;
     }
-    writing.wake();
-    writing.awaitEnd();
+    writeExecutor.wake();
+    writeExecutor.awaitEnd();
   }
 
   private CompletionStage<Void> enqueue(Operation operation) {
@@ -96,7 +101,7 @@ final class StorageWriter {
       }
       queue.add(operation);
     }
-    writing.wake();
+    writeExecutor.wake();
     return operation.done();
   }
 
@@ -163,7 +168,7 @@ final class StorageWriter {
               "storage {} has failed and accepts no more appends: {}. Check the disk, then"
                   + " restart the node",
               disk.describe(""),
-              Problems.describe(e));
+              FailureText.describe(e));
     }
   }
 
@@ -185,11 +190,11 @@ final class StorageWriter {
   }
 
   private void appendMark(long view, long keptFrom) throws IOException {
-    append(List.of(Item.of(index.mark(view, keptFrom))));
+    append(List.of(PendingLogRecord.of(index.mark(view, keptFrom))));
     index.keepFrom(keptFrom);
   }
 
-  private List<Location> append(List<Item> items) throws IOException {
+  private List<RecordLocation> append(List<PendingLogRecord> items) throws IOException {
     finishFullSegment();
     return log.append(items, safety.current().sequence());
   }
@@ -208,10 +213,10 @@ final class StorageWriter {
     if (problem != null) {
       throw problem;
     }
-    List<Item> items = beginsAnew ? List.of(forgetBelow(batch)) : List.of();
+    List<PendingLogRecord> items = beginsAnew ? List.of(forgetBelow(batch)) : List.of();
     items = Stream.concat(items.stream(), newItems(batch).stream()).toList();
     if (!items.isEmpty()) {
-      List<Location> locations = append(items);
+      List<RecordLocation> locations = append(items);
       for (int i = 0; i < items.size(); i++) {
         remember(items.get(i), locations.get(i));
       }
@@ -226,7 +231,7 @@ final class StorageWriter {
    * chain restart at its height. The mark declares the previous height as the last decided one, and
    * is written in the same frame as the block.
    */
-  private Item forgetBelow(WriteBatch batch) throws IOException {
+  private PendingLogRecord forgetBelow(WriteBatch batch) throws IOException {
     WriteBatch.DecidedRecord first = batch.decided().get(0);
     long below = first.height().value() - 1;
     long view = viewOf(batch, first.leaf());
@@ -234,7 +239,7 @@ final class StorageWriter {
     // ended.
     finishFullSegment();
     index.prune(new PruneMark(view, below + 1, below, 0));
-    return Item.of(index.mark(view, 0));
+    return PendingLogRecord.of(index.mark(view, 0));
   }
 
   private long viewOf(WriteBatch batch, Hash leaf) throws IOException {
@@ -243,7 +248,7 @@ final class StorageWriter {
         return block.view().value();
       }
     }
-    BlockEntry stored = index.block(leaf);
+    BlockIndexEntry stored = index.block(leaf);
     return stored == null ? 0 : stored.view();
   }
 
@@ -251,30 +256,30 @@ final class StorageWriter {
     try {
       return index.block(leaf) != null;
     } catch (IOException e) {
-      throw new UncheckedIOException(Problems.describe(e), e);
+      throw new UncheckedIOException(FailureText.describe(e), e);
     }
   }
 
-  private List<Item> newItems(WriteBatch batch) throws IOException {
-    List<Item> items = new ArrayList<>();
+  private List<PendingLogRecord> newItems(WriteBatch batch) throws IOException {
+    List<PendingLogRecord> items = new ArrayList<>();
     Set<Hash> seen = new HashSet<>();
     for (WriteBatch.BlockRecord block : batch.blocks()) {
       boolean isNew = !index.contains(block.leaf(), block.view().value()) && seen.add(block.leaf());
       if (isNew || block.supersedes()) {
-        items.add(Item.of(block));
+        items.add(PendingLogRecord.of(block));
       }
     }
     long lowest = index.lowestDecided();
     if (lowest <= index.lastDecided() && BatchRules.prepends(batch, lowest)) {
       // Prepend the decisions in descending order of height, so that readers never see a gap.
       for (int i = batch.decided().size() - 1; i >= 0; i--) {
-        items.add(Item.of(batch.decided().get(i)));
+        items.add(PendingLogRecord.of(batch.decided().get(i)));
       }
       return items;
     }
     for (WriteBatch.DecidedRecord decided : batch.decided()) {
       if (decided.height().value() > index.lastDecided() || repairsProof(batch, decided)) {
-        items.add(Item.of(decided));
+        items.add(PendingLogRecord.of(decided));
       }
     }
     return items;
@@ -289,7 +294,7 @@ final class StorageWriter {
     if (!BatchRules.supersedes(batch, decided.leaf())) {
       return false;
     }
-    BlockEntry entry = index.block(decided.leaf());
+    BlockIndexEntry entry = index.block(decided.leaf());
     if (entry == null || entry.height() != decided.height().value()) {
       return false;
     }
@@ -301,11 +306,11 @@ final class StorageWriter {
     }
   }
 
-  private void remember(Item item, Location location) throws IOException {
-    if (item.type() == Item.BLOCK) {
-      index.put(item.leaf(), item.number(), location);
-    } else if (item.type() == Item.DECIDED) {
-      index.decide(item.number(), item.leaf(), location);
+  private void remember(PendingLogRecord logRecord, RecordLocation location) throws IOException {
+    if (logRecord.type() == PendingLogRecord.BLOCK) {
+      index.put(logRecord.leaf(), logRecord.number(), location);
+    } else if (logRecord.type() == PendingLogRecord.DECIDED) {
+      index.decide(logRecord.number(), logRecord.leaf(), location);
     }
   }
 

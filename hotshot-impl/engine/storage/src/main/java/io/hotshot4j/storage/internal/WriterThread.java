@@ -1,14 +1,14 @@
 package io.hotshot4j.storage.internal;
 
 import io.hotshot4j.support.internal.thread.DaemonThreads;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a storage's writes on a daemon thread, which sleeps while there is nothing to write. */
-final class WriterThread implements Writing {
-  private static final NodeLog LOG = new NodeLog(WriterThread.class);
+final class WriterThread implements WriteExecutor {
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(WriterThread.class);
 
   /** The time that closing waits for pending writes. A working disk never needs this long. */
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);

@@ -289,8 +289,8 @@ class DiskStorageDamageTest {
   /** A transaction may hold anything, the bytes of a frame included. */
   @Test
   void dataThatLookLikeAFrameDoNotMakeATornWriteDamage() throws IOException {
-    Item item = Item.of(Batches.block(99));
-    Frame forged = new Frame(99, 98, 1, List.of(item.head()));
+    PendingLogRecord logRecord = PendingLogRecord.of(Batches.block(99));
+    LogFrameHeader forged = new LogFrameHeader(99, 98, 1, List.of(logRecord.head()));
     WriteBatch.BlockRecord block =
         new WriteBatch.BlockRecord(
             Batches.leaf(50),
@@ -362,7 +362,7 @@ class DiskStorageDamageTest {
   @Test
   void aTornBlockFullOfBeginningsOfFramesIsReadOnce() throws IOException {
     disk = new SimulatedDisk();
-    ByteBuffer payload = ByteBuffer.allocate(Frame.FIXED_BYTES * 4_000);
+    ByteBuffer payload = ByteBuffer.allocate(LogFrameHeader.FIXED_BYTES * 4_000);
     while (payload.hasRemaining()) {
       payload.put("HS4F".getBytes(StandardCharsets.US_ASCII)).putInt(0);
       payload.putLong(3).putLong(2).putLong(1).putInt(1_000);
@@ -391,11 +391,13 @@ class DiskStorageDamageTest {
   @Test
   void aFrameWithDataOfNegativeLengthIsNone() throws IOException {
     String name = lastSegment();
-    Frame last =
-        Objects.requireNonNull(Frame.read(new SegmentReader(disk.open(name)), lastFrame(), SALT));
-    Item.Head head = new Item.Head(last.heads().get(0).type(), Batches.leaf(1), 1, -70_000, 0);
-    Frame forged =
-        new Frame(
+    LogFrameHeader last =
+        Objects.requireNonNull(
+            LogFrameHeader.read(new SegmentReader(disk.open(name)), lastFrame(), SALT));
+    PendingLogRecord.Head head =
+        new PendingLogRecord.Head(last.heads().get(0).type(), Batches.leaf(1), 1, -70_000, 0);
+    LogFrameHeader forged =
+        new LogFrameHeader(
             last.sequence() + 1, last.durableSequence(), last.safetySequence(), List.of(head));
     byte[] whole = disk.content(name);
     byte[] added = forged.encoded(SALT).array();
@@ -455,7 +457,7 @@ class DiskStorageDamageTest {
     String name = lastSegment();
     SegmentReader reader = new SegmentReader(disk.open(name));
     long last = -1;
-    int magic = Frame.magic(SALT);
+    int magic = LogFrameHeader.magic(SALT);
     for (long at = reader.next(magic, 0); at >= 0; at = reader.next(magic, at + 1)) {
       last = at;
     }

@@ -89,7 +89,7 @@ class PrependCrashTest {
             storage.decided(new BlockHeight(at)),
             context);
       }
-      new ClosedLog(disk).check(storage, done -> {});
+      new ClosedSegmentVerifier(disk).check(storage, done -> {});
     }
   }
 

@@ -149,7 +149,7 @@ class SegmentIndexTest {
             Optional.of(new StoredBlock(Batches.blockBytes(height), Batches.proof(height))),
             storage.decided(new BlockHeight(height)));
       }
-      new ClosedLog(disk).check(storage, bytes -> {});
+      new ClosedSegmentVerifier(disk).check(storage, bytes -> {});
     }
   }
 

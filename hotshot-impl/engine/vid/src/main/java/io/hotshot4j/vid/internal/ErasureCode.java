@@ -28,7 +28,7 @@ public final class ErasureCode {
   private final int dataShares;
   private final int shares;
   private final int bits;
-  private final Transform transform;
+  private final AdditiveFft fft;
 
   /**
    * Creates a code in which any {@code dataShares} of the {@code shares} recover the payload.
@@ -47,7 +47,7 @@ public final class ErasureCode {
     this.dataShares = dataShares;
     this.shares = shares;
     this.bits = shares <= SMALL_FIELD_SHARES ? 8 : 16;
-    this.transform = new Transform(Field.ofBits(bits), 1 << logarithm(shares));
+    this.fft = new AdditiveFft(GaloisField.ofBits(bits), 1 << logarithm(shares));
   }
 
   /** Bytes of each share of a payload. */
@@ -68,7 +68,7 @@ public final class ErasureCode {
 
   private void addParity(Codeword codeword, int planeLength) {
     int k = logarithm(shares);
-    Planes rows = planes(1 << k, planeLength);
+    BitPlanes rows = planes(1 << k, planeLength);
     int step = 8 * rows.longs();
     for (int from = 0; from < planeLength; from += step) {
       int count = Math.min(step, planeLength - from);
@@ -76,8 +76,8 @@ public final class ErasureCode {
         rows.load(i, codeword.shares(i, 1), planeLength, from, count);
       }
       rows.clear(dataShares, 1 << k);
-      transform.inverse(rows, 0, k, dataShares);
-      transform.forward(rows, 0, k, dataShares, shares);
+      fft.inverse(rows, 0, k, dataShares);
+      fft.forward(rows, 0, k, dataShares, shares);
       for (int i = dataShares; i < shares; i++) {
         rows.store(i, codeword.rest(), codeword.offset(i), planeLength, from, count);
       }
@@ -122,17 +122,17 @@ public final class ErasureCode {
    */
   private void solve(TreeMap<Integer, Bytes> used, byte[] data, int length) {
     int k = logarithm(used.lastKey() + 1);
-    Field field = transform.field();
+    GaloisField field = fft.field();
     boolean[] known = new boolean[1 << k];
     used.keySet().forEach(i -> known[i] = true);
-    int[] logarithms = Locator.logarithms(field, known);
+    int[] logarithms = ErasureLocator.logarithms(field, known);
     Multiplier[] factors = new Multiplier[1 << k];
     for (int i = 0; i < 1 << k; i++) {
       int logarithm = known[i] ? logarithms[i] : field.order() - logarithms[i];
       factors[i] = Multiplier.by(field, field.exponential(logarithm));
     }
     int planeLength = length / bits;
-    Planes rows = planes(2 << k, planeLength);
+    BitPlanes rows = planes(2 << k, planeLength);
     int step = 8 * rows.longs();
     for (int from = 0; from < planeLength; from += step) {
       int count = Math.min(step, planeLength - from);
@@ -142,9 +142,9 @@ public final class ErasureCode {
         rows.load((1 << k) + i, share.getValue(), planeLength, from, count);
         rows.addProduct(i, factors[i], (1 << k) + i);
       }
-      transform.inverse(rows, 0, k);
-      Transform.derive(rows, k);
-      transform.forward(rows, 0, k, 0, dataShares);
+      fft.inverse(rows, 0, k);
+      AdditiveFft.derive(rows, k);
+      fft.forward(rows, 0, k, 0, dataShares);
       rows.clear(1 << k, 2 << k);
       for (int i = 0; i < dataShares; i++) {
         if (!known[i]) {
@@ -155,9 +155,9 @@ public final class ErasureCode {
     }
   }
 
-  private Planes planes(int rows, int planeLength) {
+  private BitPlanes planes(int rows, int planeLength) {
     int fitting = Math.max(MIN_LONGS, WORK_SPACE_LONGS / (rows * bits));
-    return new Planes(
+    return new BitPlanes(
         rows, bits, (int) Math.min(ceilDiv(planeLength, 8), Math.min(MAX_LONGS, fitting)));
   }
 

@@ -12,7 +12,7 @@ final class Multiplier {
   }
 
   /** Multiplication by an element of a field. */
-  static Multiplier by(Field field, int constant) {
+  static Multiplier by(GaloisField field, int constant) {
     int bits = field.bits();
     int[] columns = new int[bits];
     for (int c = 0; c < bits; c++) {

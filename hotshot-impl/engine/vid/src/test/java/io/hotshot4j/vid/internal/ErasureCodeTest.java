@@ -34,7 +34,7 @@ class ErasureCodeTest {
   void parityIsThatOfLagrange(int dataShares, int shares, int length) {
     Bytes payload = random(length, dataShares);
     Codeword codeword = new ErasureCode(dataShares, shares).encode(payload);
-    Field field = Field.ofBits(shares <= 256 ? 8 : 16);
+    GaloisField field = GaloisField.ofBits(shares <= 256 ? 8 : 16);
     List<int[]> data = new ArrayList<>();
     for (int i = 0; i < dataShares; i++) {
       data.add(elements(codeword.shares(i, 1), field.bits()));
@@ -92,7 +92,7 @@ class ErasureCodeTest {
     assertThrows(IllegalArgumentException.class, () -> new ErasureCode(1, 16385));
   }
 
-  private static int[] lagrange(Field field, List<int[]> data, int x) {
+  private static int[] lagrange(GaloisField field, List<int[]> data, int x) {
     int[] values = new int[data.get(0).length];
     for (int i = 0; i < data.size(); i++) {
       int weight = 1;

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * its matrix inversion, its encoder. Elements are carried over by an isomorphism of the two fields.
  */
 class OzoneOracleTest {
-  private static final Field FIELD = Field.ofBits(8);
+  private static final GaloisField FIELD = GaloisField.ofBits(8);
   private static final byte[] TO_OZONE = isomorphism();
 
   @ParameterizedTest

@@ -6,7 +6,7 @@ import io.hotshot4j.ethereum.internal.l1.Contract;
 import io.hotshot4j.ethereum.internal.l1.FinalityPoller;
 import io.hotshot4j.ethereum.internal.l1.FinalizedValue;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -51,7 +51,7 @@ public final class CursorReader implements FinalityPoller.Reader {
         found.accept(cursor.height() + 1);
       }
     } catch (ClientException e) {
-      throw new IOException(Problems.text(e), e);
+      throw new IOException(FailureText.text(e), e);
     }
     phase1 = Optional.of(operated);
   }

@@ -3,7 +3,7 @@ package io.hotshot4j.adaptor.internal;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.UpgradeRequiredException;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -171,7 +171,7 @@ public final class Follower implements AutoCloseable {
         }
         String reason =
             Objects.requireNonNullElse(
-                e.getMessage(), "no connection (" + Problems.describe(e) + ")");
+                e.getMessage(), "no connection (" + FailureText.describe(e) + ")");
         nodeProblem = "cannot feed the rollup node: " + reason;
         if (hasLostBlocks.getAsBoolean()) {
           throw e;
@@ -202,16 +202,16 @@ public final class Follower implements AutoCloseable {
       pass.run();
       return Duration.ZERO;
     } catch (UpgradeRequiredException e) {
-      nodeProblem = "upgrade the adaptor: " + Problems.text(e);
+      nodeProblem = "upgrade the adaptor: " + FailureText.text(e);
       LOG.error(
           "the feed has stopped; upgrade the adaptor: {}. Until then it is not ready, but"
               + " still answers reads",
-          Problems.text(e));
+          FailureText.text(e));
       return UNTIL_UPGRADED;
     } catch (ClientException e) {
       // A block from before a DA committee's settlement tree can never be verified.
-      nodeProblem = "cannot feed the rollup node: " + Problems.text(e);
-      warn(Problems.text(e), "the sequencers and the rollup's first height", null);
+      nodeProblem = "cannot feed the rollup node: " + FailureText.text(e);
+      warn(FailureText.text(e), "the sequencers and the rollup's first height", null);
       return WARNING_INTERVAL;
     } catch (Error e) {
       // Failure policy: the node's state is unknown, so the thread ends.
@@ -237,7 +237,7 @@ public final class Follower implements AutoCloseable {
       onTick.run();
     } catch (ClientException e) {
       // The client logs which nodes failed, and problem() reports it if it lasts.
-      LOG.debug("HotShot did not take a request: {}", Problems.text(e));
+      LOG.debug("HotShot did not take a request: {}", FailureText.text(e));
     }
     return TICK;
   }
@@ -248,7 +248,7 @@ public final class Follower implements AutoCloseable {
       heightFailure = "";
       return height;
     } catch (ClientException e) {
-      heightFailure = Problems.text(e);
+      heightFailure = FailureText.text(e);
       throw e;
     }
   }
@@ -263,7 +263,7 @@ public final class Follower implements AutoCloseable {
         namespace.requireBlock().accept(next);
         missing = new Missing(-1, "");
       } catch (ClientException e) {
-        missing = new Missing(next, Problems.text(e));
+        missing = new Missing(next, FailureText.text(e));
       }
     }
   }

@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -141,7 +141,7 @@ public final class OutboxLog<T> implements AutoCloseable {
         "cannot write {}; accepted transactions are in memory only: {}. A crash would lose"
             + " them; check the disk",
         file.get(),
-        Problems.describe(cause));
+        FailureText.describe(cause));
   }
 
   /** Forces the records that were written so far to the disk, and returns whether all are there. */
@@ -191,7 +191,7 @@ public final class OutboxLog<T> implements AutoCloseable {
         LOG.warn(
             "cannot compact {}; it will keep growing: {}. Check the disk",
             path,
-            Problems.describe(e));
+            FailureText.describe(e));
       }
     }
   }

@@ -14,7 +14,7 @@ import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.l1.WriterSettings;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.settlement.LightClientCalls;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public final class Phases implements Destination {
       try {
         return calls.confirm(inbox.toString());
       } catch (ClientException e) {
-        throw new IOException(Problems.text(e), e);
+        throw new IOException(FailureText.text(e), e);
       }
     }
   }
@@ -73,7 +73,7 @@ public final class Phases implements Destination {
     try {
       return (operator.isPresent() ? phase1 : phase2).next(rollup);
     } catch (ClientException e) {
-      throw new IOException(Problems.text(e), e);
+      throw new IOException(FailureText.text(e), e);
     }
   }
 }

@@ -9,7 +9,7 @@ import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.Keccak;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -118,7 +118,7 @@ public final class PostedParts implements AutoCloseable {
         if (failures == MAX_FAILURES) {
           throw new IOException(
               "cannot get the events of L1 block %d: %s"
-                  .formatted(search.lowestUnread(), Problems.text(e)),
+                  .formatted(search.lowestUnread(), FailureText.text(e)),
               e);
         }
         Thread.sleep(pause.toMillis() * failures);

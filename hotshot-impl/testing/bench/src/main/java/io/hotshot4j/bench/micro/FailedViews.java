@@ -19,20 +19,20 @@ import io.hotshot4j.core.Input;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.custody.RetrievalSink;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
-import io.hotshot4j.runtime.internal.inbox.Frame;
+import io.hotshot4j.runtime.internal.inbox.InboxFrame;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
-import io.hotshot4j.runtime.internal.verify.Arrival;
-import io.hotshot4j.runtime.internal.verify.EpochSink;
+import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
 import io.hotshot4j.runtime.internal.verify.FrameReader;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
-import io.hotshot4j.runtime.internal.verify.Rejections;
+import io.hotshot4j.runtime.internal.verify.RejectedFrameCounter;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
+import io.hotshot4j.runtime.internal.verify.ReplicaWorkItem;
 import io.hotshot4j.runtime.internal.verify.RequestSink;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
@@ -133,7 +133,8 @@ final class FailedViews {
     private Member() {
       CryptoSuite crypto = Ed25519.suite(members.keys.get(0));
       Application none = new NoApplication();
-      Custody custody = Custody.of(members.genesis, members.keys.get(0).publicKey());
+      PayloadAssignment assignment =
+          PayloadAssignment.of(members.genesis, members.keys.get(0).publicKey());
       reader =
           new FrameReader(
               new FrameReader.Shared(
@@ -141,18 +142,18 @@ final class FailedViews {
                       members.genesis,
                       crypto.quorums(),
                       MemoryStorage.create(),
-                      custody,
+                      assignment,
                       EpochSettings.defaults()),
                   codec,
                   none,
                   crypto.verifier(),
-                  new PayloadMemory(none, custody, members.genesis.maxBlockBytes()),
+                  new PayloadAndShareCache(none, assignment, members.genesis.maxBlockBytes()),
                   RetrievalSink.NOTHING,
                   new PendingRequests(),
-                  new Rejections(() -> 0),
+                  new RejectedFrameCounter(() -> 0),
                   () -> new ReplicaProgress(view, CERTIFIED, View.GENESIS, BlockHeight.GENESIS),
                   new NoRequests(),
-                  new EpochSink() {}),
+                  new EpochMessageSink() {}),
               max -> List.of());
     }
 
@@ -164,9 +165,10 @@ final class FailedViews {
     private int takeAll(List<Bytes> frames) {
       for (int i = 0; i < frames.size(); i++) {
         inbox.offer(members.keys.get(i + 1).publicKey().toPeerId(), frames.get(i));
-        Frame frame = inbox.poll();
+        InboxFrame frame = inbox.poll();
         if (frame == null
-            || !(reader.read(frame).map(Arrival::input).orElse(null) instanceof Input.Received)) {
+            || !(reader.read(frame).map(ReplicaWorkItem::input).orElse(null)
+                instanceof Input.Received)) {
           throw new IllegalStateException("A timeout message was rejected");
         }
         inbox.release(frame);

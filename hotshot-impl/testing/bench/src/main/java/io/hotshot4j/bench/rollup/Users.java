@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.bench.bank.Wallets;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
-import io.hotshot4j.state.internal.wire.EthereumForm;
+import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
 import io.hotshot4j.state.typed.Account;
 import io.hotshot4j.state.typed.Codec;
 import java.io.IOException;
@@ -80,7 +80,7 @@ final class Users {
         keys.computeIfAbsent(random.nextInt(Math.min(among, accounts)), Users::key);
     String call = Codec.of(Token.Transfer.class).encode(new Token.Transfer(anyAccount(), 1)).utf8();
     long expiry = Instant.now().plusSeconds(Wallets.LIFETIME_SECONDS).toEpochMilli();
-    return EthereumForm.sign(genesis, sender, random.nextLong(Long.MAX_VALUE), expiry, call)
+    return Eip712RequestCodec.sign(genesis, sender, random.nextLong(Long.MAX_VALUE), expiry, call)
         .encoded()
         .bytes()
         .toByteArray();

@@ -12,7 +12,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
-import io.hotshot4j.runtime.internal.context.Voting;
+import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.storage.MemoryStorage;
@@ -110,7 +110,7 @@ final class WanRun {
               MemoryStorage.create(STORAGE_BYTES),
               new Recorder(i),
               NodeOptions.defaults().withStartMode(StartMode.FOUNDING),
-              new Voting(settings.voteBroadcastLimit, settings.commitVotes),
+              new VoteBroadcastPolicy(settings.voteBroadcastLimit, settings.commitVotes),
               false,
               EpochSettings.defaults());
       nodes.start(parts, UnaryOperator.identity());

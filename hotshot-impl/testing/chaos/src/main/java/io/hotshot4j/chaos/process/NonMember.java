@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.harness.ScenarioException;
-import io.hotshot4j.runtime.internal.net.Outbound;
+import io.hotshot4j.runtime.internal.net.OutboundSender;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
@@ -42,7 +42,7 @@ final class NonMember implements InboundHandler {
               problem
                   .filter(why -> why.contains(REFUSAL))
                   .ifPresent(why -> peer.wasRefused = true));
-      mesh.start(Set.of(Outbound.TOPIC), peer).toCompletableFuture().join();
+      mesh.start(Set.of(OutboundSender.TOPIC), peer).toCompletableFuture().join();
       Duration refusal =
           Stages.timed(
               () ->

@@ -10,7 +10,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.runtime.internal.net.Outbound;
+import io.hotshot4j.runtime.internal.net.OutboundSender;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.transport.Admission;
@@ -43,7 +43,7 @@ final class Impostor implements InboundHandler, CdnClientListener, AutoCloseable
             this);
     genesis = client.network().toCompletableFuture().join().genesis();
     transport = client.transport();
-    transport.start(Set.of(Outbound.TOPIC), this).toCompletableFuture().join();
+    transport.start(Set.of(OutboundSender.TOPIC), this).toCompletableFuture().join();
   }
 
   String member() {
@@ -67,7 +67,7 @@ final class Impostor implements InboundHandler, CdnClientListener, AutoCloseable
             genesis.committee().indexOf(key.publicKey()).orElseThrow(),
             suite.signer().sign(statement).toCompletableFuture().join());
     WireCodec codec = new WireCodec(WireLimits.of(genesis, suite.quorums()));
-    transport.broadcast(Outbound.TOPIC, codec.encode(vote).toFrame());
+    transport.broadcast(OutboundSender.TOPIC, codec.encode(vote).toFrame());
   }
 
   @Override

@@ -98,7 +98,7 @@ public final class ChangesFuzz {
   private static Change otherScheme() {
     Roster next = new Roster(List.of(Seat.of(new Member(PublicKey.parse("02".repeat(33)), 1))));
     return new Change(GENESIS.domain(), Epoch.FIRST, next.committee(), 1, Instant.EPOCH, next)
-        .with(List.of(new Approval(0, new Signature(Bytes.wrap(new byte[96])))));
+        .with(List.of(new ChangeApproval(0, new Signature(Bytes.wrap(new byte[96])))));
   }
 
   private static Seat seat(int seed, boolean hasAddress) {

@@ -23,10 +23,10 @@ public final class EndsFileFuzz {
 
   /** One execution. */
   public static void fuzzerTestOneInput(byte[] data) {
-    ImageDisk disk = new ImageDisk(new TreeMap<>(Map.of(EndsFile.NAME, data.clone())));
+    ImageDisk disk = new ImageDisk(new TreeMap<>(Map.of(EpochEndsFile.NAME, data.clone())));
     byte[] expected = data;
     try {
-      EndsFile file = new EndsFile(disk);
+      EpochEndsFile file = new EpochEndsFile(disk);
       List<Bytes> ends = new ArrayList<>(file.read());
       ends.add(NEXT);
       expected = written(ends);
@@ -34,14 +34,16 @@ public final class EndsFileFuzz {
     } catch (IOException e) {
       requireReason(e);
     }
-    require(Arrays.equals(expected, disk.image().get(EndsFile.NAME)), "another file than expected");
+    require(
+        Arrays.equals(expected, disk.image().get(EpochEndsFile.NAME)),
+        "another file than expected");
   }
 
   /** Inputs to begin with. */
   public static Map<String, byte[]> seeds() {
     byte[] whole = written(List.of(Bytes.ofUtf8("the first end"), Bytes.ofUtf8("the second")));
     byte[] unmarked = whole.clone();
-    unmarked[EndsFile.MARK_AT] ^= 1;
+    unmarked[EpochEndsFile.MARK_AT] ^= 1;
     return new TreeMap<>(
         Map.of(
             "whole", whole, "torn", Arrays.copyOf(whole, whole.length + 11), "unmarked", unmarked));
@@ -49,7 +51,7 @@ public final class EndsFileFuzz {
 
   private static byte[] written(List<Bytes> ends) {
     ImageDisk disk = new ImageDisk(new TreeMap<>());
-    EndsFile file = new EndsFile(disk);
+    EpochEndsFile file = new EpochEndsFile(disk);
     try {
       for (Bytes end : ends) {
         file.append(end);
@@ -57,6 +59,6 @@ public final class EndsFileFuzz {
     } catch (IOException e) {
       throw new AssertionError(e);
     }
-    return Objects.requireNonNull(disk.image().get(EndsFile.NAME));
+    return Objects.requireNonNull(disk.image().get(EpochEndsFile.NAME));
   }
 }

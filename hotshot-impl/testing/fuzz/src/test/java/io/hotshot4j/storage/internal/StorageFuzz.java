@@ -264,20 +264,25 @@ public final class StorageFuzz {
 
     private static void repairFrames(ByteBuffer file, byte[] content) {
       int at = Segment.HEADER_BYTES;
-      int magic = Frame.magic(file.getInt(24));
-      while (at + Frame.FIXED_BYTES <= content.length && file.getInt(at) == magic) {
-        int count = file.getInt(at + Frame.FIXED_BYTES - 4);
-        if (count < 0 || count > (content.length - at - Frame.FIXED_BYTES) / Item.Head.BYTES) {
+      int magic = LogFrameHeader.magic(file.getInt(24));
+      while (at + LogFrameHeader.FIXED_BYTES <= content.length && file.getInt(at) == magic) {
+        int count = file.getInt(at + LogFrameHeader.FIXED_BYTES - 4);
+        if (count < 0
+            || count
+                > (content.length - at - LogFrameHeader.FIXED_BYTES)
+                    / PendingLogRecord.Head.BYTES) {
           return;
         }
-        int headBytes = Frame.FIXED_BYTES + count * Item.Head.BYTES;
+        int headBytes = LogFrameHeader.FIXED_BYTES + count * PendingLogRecord.Head.BYTES;
         CRC32C crc = new CRC32C();
         crc.update(content, 24, 4);
         crc.update(content, at + 8, headBytes - 8);
         file.putInt(at + 4, (int) crc.getValue());
         long next = at + headBytes;
         for (int i = 0; i < count; i++) {
-          next += file.getInt(at + Frame.FIXED_BYTES + (i + 1) * Item.Head.BYTES - 8);
+          next +=
+              file.getInt(
+                  at + LogFrameHeader.FIXED_BYTES + (i + 1) * PendingLogRecord.Head.BYTES - 8);
         }
         if (next <= at || next > content.length) {
           return;

@@ -15,7 +15,7 @@ import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FakeCrypto;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.state.StateRules;
-import io.hotshot4j.state.internal.app.LocalInbox;
+import io.hotshot4j.state.internal.app.SimulatedL1Inbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -36,7 +36,7 @@ final class Run<A extends Application> {
   final Universe universe;
   final Genesis genesis;
   final SimNet net;
-  final LocalInbox inbox;
+  final SimulatedL1Inbox inbox;
   final History history = new History();
   private final Dice dice;
   private final List<Member<A>> members = new ArrayList<>();
@@ -65,7 +65,7 @@ final class Run<A extends Application> {
             .map(it -> StateRules.third(plain, it.get().machineVersion()))
             .orElse(plain);
     inbox =
-        new LocalInbox(
+        new SimulatedL1Inbox(
             genesis, keys.stream().map(key -> PaddedSignatures.signer(crypto, key)).toList());
     net = new SimNet(universe, dice.split(), keys.stream().map(PublicKey::toPeerId).toList());
     for (PublicKey key : keys) {

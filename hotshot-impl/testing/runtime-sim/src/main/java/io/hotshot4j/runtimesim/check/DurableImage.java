@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import io.hotshot4j.runtimesim.disk.Platter;
@@ -19,7 +19,7 @@ import io.hotshot4j.runtimesim.disk.SimDisk;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.storage.internal.Disk;
 import io.hotshot4j.storage.internal.DiskStorage;
-import io.hotshot4j.storage.internal.Writing;
+import io.hotshot4j.storage.internal.WriteExecutor;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -109,11 +109,11 @@ record DurableImage(
   }
 
   boolean holdsPayloadOf(Block block) {
-    return new BlockLog(storage, block).hasPayload(block);
+    return new BlockLogReader(storage, block).hasPayload(block);
   }
 
   boolean holdsPartOf(Block block) {
-    return new BlockLog(storage, block)
+    return new BlockLogReader(storage, block)
         .block(block.commitment())
         .filter(record -> !record.payload().isEmpty() || record.share().isPresent())
         .isPresent();
@@ -136,7 +136,7 @@ record DurableImage(
   }
 
   /** Nothing is written to a copy. */
-  private static final class NoWriting implements Writing {
+  private static final class NoWriting implements WriteExecutor {
     @Override
     public void start(BooleanSupplier round) {
       // There is nothing to write.

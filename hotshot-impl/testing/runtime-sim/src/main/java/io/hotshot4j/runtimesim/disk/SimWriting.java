@@ -1,14 +1,14 @@
 package io.hotshot4j.runtimesim.disk;
 
 import io.hotshot4j.runtimesim.kit.Universe;
-import io.hotshot4j.storage.internal.Writing;
+import io.hotshot4j.storage.internal.WriteExecutor;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** The writing thread of a storage in virtual time: a round takes as long as the disk says. */
-public final class SimWriting implements Writing {
+public final class SimWriting implements WriteExecutor {
   private static final BooleanSupplier NOTHING = () -> true;
 
   private final Universe universe;

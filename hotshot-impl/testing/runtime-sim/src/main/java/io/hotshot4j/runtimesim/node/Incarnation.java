@@ -23,7 +23,7 @@ import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.internal.NodeRuntime;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
-import io.hotshot4j.runtime.internal.context.Voting;
+import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
 import io.hotshot4j.runtimesim.disk.SimDisk;
 import io.hotshot4j.runtimesim.disk.SimWriting;
 import io.hotshot4j.runtimesim.kit.Fault;
@@ -110,7 +110,7 @@ public final class Incarnation
                 storage,
                 world.mutant().application(application),
                 host.options(),
-                new Voting(Voting.DEFAULT.broadcastLimit(), commitVotes),
+                new VoteBroadcastPolicy(VoteBroadcastPolicy.DEFAULT.broadcastLimit(), commitVotes),
                 false,
                 host.settings())
             .withPacing(host.pacing().spacing(host.index), host.pacing().trails(host.index));

@@ -11,10 +11,10 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.runtime.internal.NodeRuntime;
+import io.hotshot4j.runtime.internal.context.JointRecoveryPlan;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
-import io.hotshot4j.runtime.internal.context.RecoveryPlan;
 import io.hotshot4j.runtime.internal.context.RetainedHistory;
-import io.hotshot4j.runtime.internal.context.Voting;
+import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtimesim.disk.DiskFaults;
 import io.hotshot4j.runtimesim.disk.Platter;
@@ -60,7 +60,7 @@ public final class SimProcess {
   private final SimTransport transport;
   private boolean forcesRejoin;
   private Optional<SigningHold> hold = Optional.empty();
-  private Optional<RecoveryPlan> recovery = Optional.empty();
+  private Optional<JointRecoveryPlan> recovery = Optional.empty();
   private Optional<BiPredicate<Block, Block>> history = Optional.empty();
   private UnaryOperator<ConsensusStorage> storageWrapper = UnaryOperator.identity();
   private Duration blockSpacing = Duration.ZERO;
@@ -90,7 +90,7 @@ public final class SimProcess {
   }
 
   /** Sets the joint recovery in which the node takes part. */
-  public void setRecovery(Optional<RecoveryPlan> plan) {
+  public void setRecovery(Optional<JointRecoveryPlan> plan) {
     recovery = plan;
   }
 
@@ -146,7 +146,7 @@ public final class SimProcess {
                 storageWrapper.apply(storage),
                 application.apply(storage),
                 options,
-                new Voting(Voting.DEFAULT.broadcastLimit(), true),
+                new VoteBroadcastPolicy(VoteBroadcastPolicy.DEFAULT.broadcastLimit(), true),
                 forcesRejoin,
                 epochs)
             .withPacing(blockSpacing, !blockSpacing.isZero())

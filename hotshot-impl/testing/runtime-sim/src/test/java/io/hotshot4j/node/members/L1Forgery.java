@@ -36,7 +36,7 @@ public enum L1Forgery {
       BlockDraft draft, L1Entry entry, SimulatedInbox inbox, Committee committee, Dice dice) {
     L1Batch batch = entry.batch();
     List<L1Message> messages = new ArrayList<>(batch.messages());
-    List<Transaction> all = new ArrayList<>(L1Content.of(entry).transactions());
+    List<Transaction> all = new ArrayList<>(L1EntryTransactions.of(entry).transactions());
     L1Position position = batch.position();
     Bytes prefix = position.headerPrefix();
     Transaction other = new NamespacedTransaction(7, Bytes.ofUtf8("forged")).toTransaction();
@@ -78,12 +78,15 @@ public enum L1Forgery {
 
   /** Returns a valid draft with nothing but an entry and its copies. */
   public static BlockDraft with(BlockDraft draft, L1Entry entry) {
-    return with(draft, entry.batch().position().headerPrefix(), L1Content.of(entry).transactions());
+    return with(
+        draft,
+        entry.batch().position().headerPrefix(),
+        L1EntryTransactions.of(entry).transactions());
   }
 
   private static BlockDraft with(BlockDraft draft, Bytes prefix, List<Transaction> all) {
     return new BlockDraft(
-        new L1Content(all).addedTo(Payload.EMPTY),
+        new L1EntryTransactions(all).addedTo(Payload.EMPTY),
         draft.stateCommitment(),
         ChainFormat.concat(prefix, L1Position.afterPrefix(draft.header())));
   }

@@ -30,7 +30,7 @@ import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.query.store.SequencerApplication;
-import io.hotshot4j.runtime.internal.net.Outbound;
+import io.hotshot4j.runtime.internal.net.OutboundSender;
 import io.hotshot4j.runtimesim.internal.host.SimHost;
 import io.hotshot4j.runtimesim.internal.host.SimHosts;
 import io.hotshot4j.runtimesim.kit.SimScheduler;
@@ -209,7 +209,7 @@ public final class BlockBytes {
 
     @Override
     public SendResult broadcast(Topic topic, ByteBuffer frame) {
-      count(topic.equals(Outbound.KEEPERS) ? peers.subList(0, daCommittee) : peers, frame);
+      count(topic.equals(OutboundSender.KEEPERS) ? peers.subList(0, daCommittee) : peers, frame);
       return super.broadcast(topic, frame);
     }
 

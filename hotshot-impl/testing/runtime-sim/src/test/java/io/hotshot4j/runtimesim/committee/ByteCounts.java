@@ -3,11 +3,11 @@ package io.hotshot4j.runtimesim.committee;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.tcp.MeshOptions;
-import io.hotshot4j.transport.tcp.internal.pieces.Coder;
-import io.hotshot4j.transport.tcp.internal.pieces.Members;
-import io.hotshot4j.transport.tcp.internal.pieces.Splitter;
-import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.pieces.AsyncErasureCoder;
+import io.hotshot4j.transport.tcp.internal.pieces.BroadcastSplitter;
+import io.hotshot4j.transport.tcp.internal.pieces.PieceTransport;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
+import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -32,8 +32,11 @@ final class ByteCounts {
     sentToCdn[peers.indexOf(from)] += frame.remaining();
     sentByCdn += (long) frame.remaining() * to.size();
     var splitter =
-        new Splitter(
-            from, new Pieces(from, to), new Coder(Runnable::run), MeshOptions.DEFAULT_PIECES_FROM);
+        new BroadcastSplitter(
+            from,
+            new Pieces(from, to),
+            new AsyncErasureCoder(Runnable::run),
+            MeshOptions.DEFAULT_PIECES_FROM);
     if (splitter.pays(frame.remaining(), to.size())) {
       splitter.send(frame, to);
     } else {
@@ -49,7 +52,7 @@ final class ByteCounts {
   }
 
   /** Each recipient passes its piece on to all the others. */
-  private final class Pieces implements Members {
+  private final class Pieces implements PieceTransport {
     private final PeerId origin;
     private final List<PeerId> recipients;
 
@@ -59,10 +62,10 @@ final class ByteCounts {
     }
 
     @Override
-    public void send(PeerId to, Outgoing frame) {
+    public void send(PeerId to, OutgoingFrame frame) {
       int bytes = frame.prefix().length() + frame.payload().remaining();
       carry(origin, to, bytes);
-      if (frame.type() == Wire.PIECE) {
+      if (frame.type() == MeshWireFormat.PIECE) {
         recipients.forEach(it -> carry(to, it, bytes));
       }
     }
@@ -73,7 +76,7 @@ final class ByteCounts {
     }
 
     @Override
-    public boolean relay(PeerId to, Outgoing frame) {
+    public boolean relay(PeerId to, OutgoingFrame frame) {
       throw new UnsupportedOperationException("an origin relays nothing");
     }
 

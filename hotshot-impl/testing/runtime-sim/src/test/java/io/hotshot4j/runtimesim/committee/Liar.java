@@ -20,7 +20,7 @@ import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.ethereum.internal.types.TreeCertificate;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.node.internal.CertifiedTree;
+import io.hotshot4j.node.internal.CertifiedSettlementTree;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.sim.kit.Dice;
@@ -166,11 +166,12 @@ final class Liar extends Tap {
     }
     SnapshotRecord real = SnapshotRecord.decode(stored.get());
     Block at = real.block();
-    CertifiedTree.Parts parts = CertifiedTree.split(at, real.state(), site.engine().epochs());
-    CertifiedTree tree =
+    CertifiedSettlementTree.SplitSnapshot parts =
+        CertifiedSettlementTree.split(at, real.state(), site.engine().epochs());
+    CertifiedSettlementTree tree =
         at.view().value() % 2 == 0
             ? falseTree(at)
-            : new CertifiedTree(originalsBelow(at), parts.tree().certificate());
+            : new CertifiedSettlementTree(originalsBelow(at), parts.tree().certificate());
     Bytes content =
         SnapshotRecord.of(at, real.proof(), Bytes.EMPTY, tree.appendedTo(parts.own())).content();
     var offer =
@@ -188,10 +189,10 @@ final class Liar extends Tap {
         at, originalsBelow(at).root(), world.oracle.state(at.height().value()).nextCommittee());
   }
 
-  private CertifiedTree falseTree(Block at) {
+  private CertifiedSettlementTree falseTree(Block at) {
     FinalizedState state = falseState(at);
     Epoch epoch = at.leaf().epoch();
-    return new CertifiedTree(
+    return new CertifiedSettlementTree(
         originalsBelow(at),
         new TreeCertificate(
             state.words(),

@@ -10,7 +10,7 @@ import io.hotshot4j.runtimesim.linear.Operation.Kind;
 import io.hotshot4j.runtimesim.linear.Operation.Status;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
-import io.hotshot4j.state.internal.front.Frontend;
+import io.hotshot4j.state.internal.front.RequestFrontend;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
@@ -219,7 +219,7 @@ final class Clients {
   private <T> void call(
       Server server,
       Operation operation,
-      Function<Frontend<Long>, CompletableFuture<T>> call,
+      Function<RequestFrontend<Long>, CompletableFuture<T>> call,
       Consumer<T> onValue) {
     FaultyBackend backend = server.backend;
     server.log(() -> "gets " + operation);

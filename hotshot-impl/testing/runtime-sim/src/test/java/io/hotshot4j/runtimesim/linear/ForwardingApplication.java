@@ -10,7 +10,7 @@ import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.app.StateApplication;
-import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -22,9 +22,9 @@ abstract class ForwardingApplication implements StreamingSnapshotApplication {
     this.real = real;
   }
 
-  static Envelope open(Transaction request) {
+  static RequestEnvelope open(Transaction request) {
     try {
-      return Envelope.decode(request);
+      return RequestEnvelope.decode(request);
     } catch (DecodeException e) {
       throw new IllegalArgumentException(e);
     }

@@ -20,12 +20,12 @@ import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.state.internal.app.StateApplication;
 import io.hotshot4j.state.internal.exec.OutdatedMachine;
-import io.hotshot4j.state.internal.exec.Regime;
-import io.hotshot4j.state.internal.front.Frontend;
+import io.hotshot4j.state.internal.exec.VersionRegime;
 import io.hotshot4j.state.internal.front.FrontendContext;
+import io.hotshot4j.state.internal.front.RequestFrontend;
 import io.hotshot4j.state.internal.store.BackendException;
-import io.hotshot4j.state.internal.store.Batching;
-import io.hotshot4j.state.internal.store.Versions;
+import io.hotshot4j.state.internal.store.BatchingSettings;
+import io.hotshot4j.state.internal.store.VersionedStore;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
@@ -66,7 +66,7 @@ final class Server {
 
   private @Nullable SimProcess process;
   private @Nullable HotShotNode engine;
-  private @Nullable Frontend<Long> frontend;
+  private @Nullable RequestFrontend<Long> frontend;
   private @Nullable StateApplication<Long> running;
   private String lastStop = "";
   private int starts;
@@ -110,10 +110,11 @@ final class Server {
               crypto,
               cacheBytes,
               own.scheduling::nanoTime);
-      Versions versions = state.decided().versions();
+      VersionedStore versions = state.decided().versions();
       if (cluster.backendsLag && index > 0) {
         versions.writeBehind(
-            Batching.of(4_000L * index), () -> whileRunning(SECOND / 20, () -> write(versions)));
+            BatchingSettings.of(4_000L * index),
+            () -> whileRunning(SECOND / 20, () -> write(versions)));
       }
       Application application =
           isHonest
@@ -138,7 +139,7 @@ final class Server {
         engine = node;
         running = state;
         frontend =
-            Frontend.start(
+            RequestFrontend.start(
                 new FrontendContext<>(
                     cluster.genesis,
                     crypto.signer(),
@@ -155,7 +156,7 @@ final class Server {
   }
 
   /** Stands in for the thread that writes flushes, whose failure stops the node. */
-  private void write(Versions versions) {
+  private void write(VersionedStore versions) {
     try {
       versions.writeFlush();
     } catch (BackendException e) {
@@ -238,7 +239,7 @@ final class Server {
   }
 
   /** Calls the frontend, which must answer in time unless its process dies. */
-  <T> CompletableFuture<T> call(Function<Frontend<Long>, CompletableFuture<T>> call) {
+  <T> CompletableFuture<T> call(Function<RequestFrontend<Long>, CompletableFuture<T>> call) {
     if (frontend == null) {
       return CompletableFuture.failedFuture(new ConnectionLost());
     }
@@ -249,7 +250,7 @@ final class Server {
   }
 
   /** Approves the switch after a regime, if this member has that regime and the code. */
-  void approveEndOf(Regime regime) {
+  void approveEndOf(VersionRegime regime) {
     if (frontend != null
         && engine != null
         && running != null

@@ -24,8 +24,8 @@ import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.internal.app.StateApplication;
-import io.hotshot4j.state.internal.front.Frontend;
 import io.hotshot4j.state.internal.front.FrontendContext;
+import io.hotshot4j.state.internal.front.RequestFrontend;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
@@ -52,7 +52,7 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
   private final int index;
   private final VirtualTime time;
   private final StateApplication<Long> real;
-  private @Nullable Frontend<Long> frontend;
+  private @Nullable RequestFrontend<Long> frontend;
   private @Nullable HotShotNode engine;
   private long spentNanos;
   private long busyUntilNanos;
@@ -105,7 +105,7 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
         () -> {
           engine = process.start(genesis, crypto, application, options, genesis.protocolVersion());
           frontend =
-              Frontend.start(
+              RequestFrontend.start(
                   new FrontendContext<>(
                       genesis,
                       crypto.signer(),
@@ -138,7 +138,7 @@ final class TimedNode implements StateMachine<Long>, InvocationHandler {
     return Objects.requireNonNull(engine);
   }
 
-  Frontend<Long> frontend() {
+  RequestFrontend<Long> frontend() {
     return Objects.requireNonNull(frontend);
   }
 

@@ -1,6 +1,6 @@
 package io.hotshot4j.runtimesim.load;
 
-import io.hotshot4j.runtime.internal.lane.Stages;
+import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.sim.kit.VirtualTime;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,7 +36,7 @@ final class CallTime {
 
   /** Makes a call, and delays its result or failure until all work so far is done. */
   <T> CompletionStage<T> call(Supplier<CompletionStage<T>> call) {
-    CompletionStage<T> stage = Stages.called(call);
+    CompletionStage<T> stage = CompletionStages.called(call);
     long nanos = busyUntilNanos - time.nowNanos();
     if (nanos > 0) {
       occupy.accept(nanos);

@@ -2,12 +2,12 @@ package io.hotshot4j.transport.cdn;
 
 import io.hotshot4j.api.LocalNode;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.cdn.internal.client.RelayClient;
 import io.hotshot4j.transport.cdn.internal.client.RelayClient.Notice;
-import io.hotshot4j.transport.cdn.internal.protocol.Messages;
+import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import java.net.InetAddress;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -68,7 +68,8 @@ public final class CdnClient implements AutoCloseable {
    */
   public static Transport connect(LocalNode node, CdnClientOptions options, CdnStartup startup) {
     CdnAddress server = options.address();
-    CdnConnection connection = new CdnConnection(node, options, startup, System::nanoTime);
+    CdnConnectionMonitor connection =
+        new CdnConnectionMonitor(node, options, startup, System::nanoTime);
     CdnClient client = create(options, connection);
     try {
       return connection.open(client.network, client.transport());
@@ -80,7 +81,8 @@ public final class CdnClient implements AutoCloseable {
       client.close();
       throw e.getCause() instanceof TransportException refusal
           ? refusal
-          : new TransportException("cannot join through " + server + ": " + Problems.message(e), e);
+          : new TransportException(
+              "cannot join through " + server + ": " + FailureText.message(e), e);
     } catch (InterruptedException e) {
       client.close();
       Thread.currentThread().interrupt();
@@ -152,15 +154,15 @@ public final class CdnClient implements AutoCloseable {
 
     @Override
     public void onNotice(Notice cause, String text) {
-      if (listener instanceof CdnConnection connection) {
+      if (listener instanceof CdnConnectionMonitor connection) {
         connection.onNotice(cause, text);
       } else {
-        listener.onNotice(CdnConnection.describe(cause, text));
+        listener.onNotice(CdnConnectionMonitor.describe(cause, text));
       }
     }
 
     @Override
-    public void onStart(Messages.Start start) {
+    public void onStart(ControlMessages.Start start) {
       OptionalInt index = start.genesis().committee().indexOf(options.signer().publicKey());
       network.complete(new NetworkConfig(start.genesis(), start.timing(), start.founding(), index));
     }

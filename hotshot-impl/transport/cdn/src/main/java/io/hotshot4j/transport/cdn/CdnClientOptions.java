@@ -4,7 +4,7 @@ import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.transport.cdn.internal.client.ClientSettings;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import java.util.Optional;
 
 /**
@@ -33,7 +33,7 @@ public record CdnClientOptions(
     CdnQueues queues,
     Bytes memberData) {
   /** The maximum length of {@code memberData}, in bytes. */
-  public static final int MAX_MEMBER_DATA = Wire.MAX_MEMBER_DATA;
+  public static final int MAX_MEMBER_DATA = CdnWireFormat.MAX_MEMBER_DATA;
 
   /** Validates the member data and the chain id, which must match the genesis. */
   public CdnClientOptions {

@@ -1,8 +1,8 @@
 package io.hotshot4j.transport.cdn;
 
-import io.hotshot4j.support.internal.file.OpenFiles;
-import io.hotshot4j.support.internal.warmup.NodeLog;
-import io.hotshot4j.transport.netty.internal.Admissions;
+import io.hotshot4j.support.internal.file.FileDescriptorBudget;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
+import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
 
 /**
  * Limits on a server's connections. Each client needs 2. At the handshake limit, a new connection
@@ -16,7 +16,7 @@ import io.hotshot4j.transport.netty.internal.Admissions;
  *     address may use an eighth of them.
  */
 public record CdnConnectionLimits(int total, int perAddress, int handshakes) {
-  private static final NodeLog LOG = new NodeLog(CdnConnectionLimits.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(CdnConnectionLimits.class);
   private static final int DEFAULT_PER_ADDRESS = 1_024;
   private static final int DEFAULT_HANDSHAKES = 512;
   private static final int DEFAULT_OTHERS = 4_096;
@@ -58,9 +58,9 @@ public record CdnConnectionLimits(int total, int perAddress, int handshakes) {
    * Returns these limits, reduced to fit the process's limit on open files, but always leaving 2
    * connections for each member.
    */
-  Admissions.Limits limits(int members, OpenFiles files) {
+  ConnectionLimiter.Limits limits(int members, FileDescriptorBudget files) {
     if (total <= files.forServer()) {
-      return new Admissions.Limits(total, perAddress, handshakes, handshakes / 8);
+      return new ConnectionLimiter.Limits(total, perAddress, handshakes, handshakes / 8);
     }
     int pending = Math.min(handshakes, Math.max(files.forHandshakes(), 2 * members));
     int allowed = Math.min(total, Math.max(files.forServer(), pending + 2 * members + 1));
@@ -70,7 +70,8 @@ public record CdnConnectionLimits(int total, int perAddress, int handshakes) {
             files.limit(),
             allowed,
             total);
-    return new Admissions.Limits(allowed, perAddress, pending, Math.min(pending, handshakes / 8));
+    return new ConnectionLimiter.Limits(
+        allowed, perAddress, pending, Math.min(pending, handshakes / 8));
   }
 
   void checkFor(int nodes) {

@@ -7,10 +7,10 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.transport.cdn.internal.server.ClientVerifiers;
 import io.hotshot4j.transport.cdn.internal.server.FrameMemory;
 import io.hotshot4j.transport.cdn.internal.server.RelayServer;
 import io.hotshot4j.transport.cdn.internal.server.ServerStatus;
-import io.hotshot4j.transport.cdn.internal.server.Trust;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -47,24 +47,24 @@ public final class CdnServer implements AutoCloseable {
    * @param verifier the verifier for the network's signature scheme
    */
   public static Builder builder(CdnServerOptions options, Verifier verifier) {
-    return new Builder(options, Trust.of(verifier));
+    return new Builder(options, ClientVerifiers.of(verifier));
   }
 
   /** Configures a server beyond its options. Not thread-safe. */
   public static final class Builder {
     private final CdnServerOptions options;
-    private Trust trust;
+    private ClientVerifiers verifiers;
     private int protocolVersion;
 
-    private Builder(CdnServerOptions options, Trust trust) {
+    private Builder(CdnServerOptions options, ClientVerifiers verifiers) {
       this.options = options;
-      this.trust = trust;
+      this.verifiers = verifiers;
       this.protocolVersion = options.defaultVersion();
     }
 
     /** Sets the network's quorum scheme. The default is a list of the verifier's signatures. */
     public Builder quorumScheme(QuorumScheme quorums) {
-      trust = new Trust(trust.verifier(), quorums, trust.checkpoint());
+      verifiers = new ClientVerifiers(verifiers.verifier(), quorums, verifiers.checkpoint());
       return this;
     }
 
@@ -79,7 +79,8 @@ public final class CdnServer implements AutoCloseable {
         throw new IllegalStateException(
             "a checkpoint needs a genesis; set it with CdnServerOptions.withGenesis");
       }
-      trust = new Trust(trust.verifier(), trust.quorums(), Optional.of(endingBlock));
+      verifiers =
+          new ClientVerifiers(verifiers.verifier(), verifiers.quorums(), Optional.of(endingBlock));
       return this;
     }
 
@@ -107,7 +108,7 @@ public final class CdnServer implements AutoCloseable {
     public CdnServer start() throws IOException {
       for (Member member :
           options.genesis().map(it -> it.committee().members()).orElse(List.of())) {
-        if (!trust.verifier().isValidKey(member.key())) {
+        if (!verifiers.verifier().isValidKey(member.key())) {
           throw new IllegalArgumentException(
               ("the genesis lists %s, which is not a valid key for this verifier: pass the verifier"
                       + " of the members' signature scheme%s")
@@ -119,7 +120,8 @@ public final class CdnServer implements AutoCloseable {
         }
       }
       long frameBytes = FRAME_BYTES + options.nodes() * FrameMemory.BYTES_PER_MEMBER;
-      return new CdnServer(RelayServer.start(options.settings(protocolVersion), trust, frameBytes));
+      return new CdnServer(
+          RelayServer.start(options.settings(protocolVersion), verifiers, frameBytes));
     }
   }
 

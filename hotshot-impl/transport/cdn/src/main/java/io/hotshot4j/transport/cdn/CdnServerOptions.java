@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.SigningDomain;
-import io.hotshot4j.support.internal.file.OpenFiles;
+import io.hotshot4j.support.internal.file.FileDescriptorBudget;
 import io.hotshot4j.transport.cdn.internal.server.ServerSettings;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -258,7 +258,7 @@ public record CdnServerOptions(
   }
 
   ServerSettings settings(int protocolVersion) {
-    OpenFiles files = OpenFiles.ofProcess();
+    FileDescriptorBudget files = FileDescriptorBudget.ofProcess();
     return new ServerSettings(
         address,
         port,

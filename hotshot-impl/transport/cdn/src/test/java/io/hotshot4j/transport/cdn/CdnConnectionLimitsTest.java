@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.support.internal.file.OpenFiles;
+import io.hotshot4j.support.internal.file.FileDescriptorBudget;
 import org.junit.jupiter.api.Test;
 
 class CdnConnectionLimitsTest {
@@ -37,10 +37,11 @@ class CdnConnectionLimitsTest {
 
   @Test
   void aLowLimitOnOpenFilesLeavesRoomOnlyForTheMembersBeyondItsShare() {
-    var files = new OpenFiles(1_024);
+    var files = new FileDescriptorBudget(1_024);
     assertEquals(345, CdnConnectionLimits.defaults(4).limits(4, files).total());
     assertEquals(76, CdnConnectionLimits.defaults(4).limits(4, files).handshakes());
     assertEquals(401, CdnConnectionLimits.defaults(100).limits(100, files).total());
-    assertEquals(4_616, CdnConnectionLimits.defaults(4).limits(4, new OpenFiles(16_384)).total());
+    assertEquals(
+        4_616, CdnConnectionLimits.defaults(4).limits(4, new FileDescriptorBudget(16_384)).total());
   }
 }

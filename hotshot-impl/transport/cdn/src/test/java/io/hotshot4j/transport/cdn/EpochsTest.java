@@ -16,11 +16,11 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.tiers.Loopback;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Transport;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
-import io.hotshot4j.transport.cdn.internal.protocol.Lane;
 import io.hotshot4j.transport.cdn.internal.protocol.RawPeer;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -189,7 +189,7 @@ class EpochsTest extends CdnTestBase {
       crowd.add(closing(new RawPeer(server.port(), seed)).register());
     }
     socket.connect(new InetSocketAddress("127.0.0.1", server.port()));
-    new RawPeer(socket, 4, Wire.VERSION).register();
+    new RawPeer(socket, 4, CdnWireFormat.VERSION).register();
     assertEquals(CloseReason.BUSY, crowd.get(2).closeReason().reason());
     assertThrows(AssertionError.class, closing(new RawPeer(server.port(), 12))::register);
     assertCounts(server, 0, 2, 3);
@@ -306,7 +306,7 @@ class EpochsTest extends CdnTestBase {
         "the receiver's bulk connection",
         () -> back.send(sender.peer(), ByteBuffer.allocate(20_000)) == SendResult.SENT);
     Transport transport = sender.client.transport();
-    int longest = Wire.maxPayload(Genesis.MOST_BLOCK_BYTES, Committee.MAX_MEMBERS);
+    int longest = CdnWireFormat.maxPayload(Genesis.MOST_BLOCK_BYTES, Committee.MAX_MEMBERS);
     assertEquals(longest, transport.maxFrameLength());
     Await.until(
         "the bulk connection",
@@ -319,15 +319,16 @@ class EpochsTest extends CdnTestBase {
     CdnServer server = fixed();
     Node sender = restarted(0, server, List.of());
     RawPeer older = closing(new RawPeer(server.port(), 9, 1)).register().subscribe();
-    RawPeer bulk = closing(new RawPeer(server.port(), 9, 1)).authenticate(Lane.BULK, older.session);
+    RawPeer bulk =
+        closing(new RawPeer(server.port(), 9, 1)).authenticate(CdnTrafficLane.BULK, older.session);
     Await.until("presence", () -> sender.inbox.present.contains(older.peer()));
     Transport transport = sender.client.transport();
-    int longest = Wire.maxPayload(Genesis.DEFAULT_MAX_BLOCK_BYTES, Committee.MAX_MEMBERS);
+    int longest = CdnWireFormat.maxPayload(Genesis.DEFAULT_MAX_BLOCK_BYTES, Committee.MAX_MEMBERS);
     assertEquals(longest, transport.maxFrameLength());
     Await.until(
         "the bulk connection",
         () -> transport.send(older.peer(), ByteBuffer.allocate(longest)) == SendResult.SENT);
     transport.send(older.peer(), ByteBuffer.allocate(20_000));
-    assertTrue(bulk.next(Wire.DIRECT).length() < 21_000);
+    assertTrue(bulk.next(CdnWireFormat.DIRECT).length() < 21_000);
   }
 }

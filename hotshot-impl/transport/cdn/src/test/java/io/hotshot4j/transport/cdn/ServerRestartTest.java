@@ -9,9 +9,9 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.transport.ReportingTransport;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
-import io.hotshot4j.transport.cdn.internal.protocol.Messages;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
+import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.RawPeer;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -149,13 +149,15 @@ class ServerRestartTest extends CdnTestBase {
         socket.setSoTimeout(30_000);
         DataInputStream in = new DataInputStream(socket.getInputStream());
         RawPeer.send(
-            socket, Wire.CHALLENGE, new Messages.Challenge(Wire.VERSION, Hash.ZERO).encoded());
-        assertEquals(Wire.HELLO, RawPeer.next(in).type());
-        RawPeer.send(socket, Wire.ACCEPTED, new Messages.Accepted(1).encoded());
-        assertEquals(Wire.REGISTER, RawPeer.next(in).type());
-        RawPeer.send(socket, Wire.PROGRESS, new Messages.Progress(1, 2).encoded());
+            socket,
+            CdnWireFormat.CHALLENGE,
+            new ControlMessages.Challenge(CdnWireFormat.VERSION, Hash.ZERO).encoded());
+        assertEquals(CdnWireFormat.HELLO, RawPeer.next(in).type());
+        RawPeer.send(socket, CdnWireFormat.ACCEPTED, new ControlMessages.Accepted(1).encoded());
+        assertEquals(CdnWireFormat.REGISTER, RawPeer.next(in).type());
+        RawPeer.send(socket, CdnWireFormat.PROGRESS, new ControlMessages.Progress(1, 2).encoded());
         assertEquals(
-            List.of(Wire.SUBSCRIBE, Wire.BROADCAST),
+            List.of(CdnWireFormat.SUBSCRIBE, CdnWireFormat.BROADCAST),
             List.of(RawPeer.next(in).type(), RawPeer.next(in).type()));
       }
     }

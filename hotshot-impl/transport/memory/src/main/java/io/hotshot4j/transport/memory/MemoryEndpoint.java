@@ -13,13 +13,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** One peer's transport: the sending side and the lifecycle; {@link Delivery} is the other half. */
+/**
+ * One peer's transport: the sending side and the lifecycle; {@link InboundDeliveryQueue} is the
+ * other half.
+ */
 final class MemoryEndpoint implements Transport {
   private final MemoryNetwork network;
   private final PeerId self;
   private boolean startCalled;
   private volatile boolean closed;
-  private volatile @Nullable Delivery delivery;
+  private volatile @Nullable InboundDeliveryQueue delivery;
 
   MemoryEndpoint(MemoryNetwork network, PeerId self) {
     this.network = network;
@@ -33,14 +36,14 @@ final class MemoryEndpoint implements Transport {
   @Override
   public CompletionStage<Void> start(Set<Topic> topics, InboundHandler handler) {
     try {
-      startOnce(new Delivery(self, Set.copyOf(topics), handler));
+      startOnce(new InboundDeliveryQueue(self, Set.copyOf(topics), handler));
       return CompletableFuture.completedFuture(null);
     } catch (TransportException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private synchronized void startOnce(Delivery started) {
+  private synchronized void startOnce(InboundDeliveryQueue started) {
     if (closed || startCalled) {
       throw new TransportException(
           "the transport of peer " + self + (closed ? " is closed" : " was already started"));
@@ -84,7 +87,7 @@ final class MemoryEndpoint implements Transport {
 
   @Override
   public void subscribe(Set<Topic> topics) {
-    Delivery target = delivery;
+    InboundDeliveryQueue target = delivery;
     if (target != null) {
       target.subscribe(Set.copyOf(topics));
     }
@@ -101,17 +104,17 @@ final class MemoryEndpoint implements Transport {
   }
 
   private SendResult offer(PeerId from, ByteBuffer frame) {
-    Delivery target = delivery;
+    InboundDeliveryQueue target = delivery;
     return target == null ? SendResult.UNREACHABLE : target.offer(from, frame);
   }
 
   private boolean subscribes(Topic topic) {
-    Delivery target = delivery;
+    InboundDeliveryQueue target = delivery;
     return target != null && target.subscribes(topic);
   }
 
   void notePeer(PeerId peer, boolean present) {
-    Delivery target = delivery;
+    InboundDeliveryQueue target = delivery;
     if (target != null) {
       target.notePeer(peer, present);
     }
@@ -119,7 +122,7 @@ final class MemoryEndpoint implements Transport {
 
   @Override
   public Duration discoveryTime() {
-    Delivery started = delivery;
+    InboundDeliveryQueue started = delivery;
     return started != null && started.hasReportedPeers()
         ? Duration.ZERO
         : Transport.super.discoveryTime();
@@ -135,7 +138,7 @@ final class MemoryEndpoint implements Transport {
     synchronized (this) {
       closed = true;
     }
-    Delivery target = delivery;
+    InboundDeliveryQueue target = delivery;
     if (target != null) {
       // Stop first, so that peers that see this one leave can rely on it having stopped.
       target.stop();

@@ -2,9 +2,9 @@ package io.hotshot4j.transport.nats;
 
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.transport.nats.internal.Access;
-import io.hotshot4j.transport.nats.internal.Login;
-import io.hotshot4j.transport.nats.internal.Server;
+import io.hotshot4j.transport.nats.internal.ClusterAccessSettings;
+import io.hotshot4j.transport.nats.internal.LoginCredentials;
+import io.hotshot4j.transport.nats.internal.ServerUrl;
 import io.hotshot4j.transport.nats.internal.Tls;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,10 +20,11 @@ public final class NatsOptions {
 
   private final Genesis genesis;
   private final CryptoSuite crypto;
-  private final Access access;
+  private final ClusterAccessSettings access;
   private final String subjectPrefix;
 
-  private NatsOptions(Genesis genesis, CryptoSuite crypto, Access access, String subjectPrefix) {
+  private NatsOptions(
+      Genesis genesis, CryptoSuite crypto, ClusterAccessSettings access, String subjectPrefix) {
     this.genesis = genesis;
     this.crypto = crypto;
     this.access = access;
@@ -41,7 +42,8 @@ public final class NatsOptions {
    * @throws IllegalArgumentException if there is no URL, or one is malformed
    */
   public static NatsOptions of(Genesis genesis, CryptoSuite crypto, List<String> serverUrls) {
-    return new NatsOptions(genesis, crypto, Access.of(serverUrls), DEFAULT_SUBJECT_PREFIX);
+    return new NatsOptions(
+        genesis, crypto, ClusterAccessSettings.of(serverUrls), DEFAULT_SUBJECT_PREFIX);
   }
 
   /**
@@ -52,7 +54,7 @@ public final class NatsOptions {
    * @throws IllegalArgumentException if the file cannot be read or holds no seed
    */
   public NatsOptions withCredentialsFile(Path file) {
-    return with(access.with(Login.ofFile(file)));
+    return with(access.with(LoginCredentials.ofFile(file)));
   }
 
   /**
@@ -61,7 +63,7 @@ public final class NatsOptions {
    * @throws IllegalArgumentException if the user or the password is empty
    */
   public NatsOptions withUser(String user, String password) {
-    return with(access.with(Login.ofUser(user, password)));
+    return with(access.with(LoginCredentials.ofUser(user, password)));
   }
 
   /**
@@ -70,7 +72,7 @@ public final class NatsOptions {
    * @throws IllegalArgumentException if the token is empty
    */
   public NatsOptions withToken(String token) {
-    return with(access.with(Login.ofToken(token)));
+    return with(access.with(LoginCredentials.ofToken(token)));
   }
 
   /**
@@ -108,13 +110,13 @@ public final class NatsOptions {
     return new NatsOptions(genesis, crypto, access, prefix);
   }
 
-  private NatsOptions with(Access other) {
+  private NatsOptions with(ClusterAccessSettings other) {
     return new NatsOptions(genesis, crypto, other, subjectPrefix);
   }
 
   /** Returns the URLs of the servers, without credentials. */
   public List<String> serverUrls() {
-    return access.servers().stream().map(Server::toString).toList();
+    return access.servers().stream().map(ServerUrl::toString).toList();
   }
 
   /** Returns the prefix of all subjects. */
@@ -130,7 +132,7 @@ public final class NatsOptions {
     return crypto;
   }
 
-  Access access() {
+  ClusterAccessSettings access() {
     return access;
   }
 

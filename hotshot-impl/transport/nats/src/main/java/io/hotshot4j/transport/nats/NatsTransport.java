@@ -2,7 +2,7 @@ package io.hotshot4j.transport.nats;
 
 import io.hotshot4j.api.LocalNode;
 import io.hotshot4j.transport.ForwardingTransport;
-import io.hotshot4j.transport.nats.internal.Client;
+import io.hotshot4j.transport.nats.internal.NatsTransportClient;
 import java.util.List;
 
 /**
@@ -14,14 +14,14 @@ import java.util.List;
  * transport retries whatever fails, and tells the {@linkplain #reportTo listener} why.
  */
 public final class NatsTransport extends ForwardingTransport {
-  private NatsTransport(Client client) {
+  private NatsTransport(NatsTransportClient client) {
     super(client);
   }
 
   /** Returns a transport that connects in the background, and keeps trying until it is closed. */
   public static NatsTransport open(NatsOptions options) {
     return new NatsTransport(
-        Client.open(
+        NatsTransportClient.open(
             options.genesis(), options.crypto(), options.access(), options.subjectPrefix()));
   }
 

@@ -1,7 +1,7 @@
 package io.hotshot4j.transport.tcp;
 
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.ReportingTransport;
@@ -9,10 +9,10 @@ import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.TransportException;
-import io.hotshot4j.transport.netty.internal.Frames;
-import io.hotshot4j.transport.netty.internal.Loops;
-import io.hotshot4j.transport.tcp.internal.Directory;
-import io.hotshot4j.transport.tcp.internal.Problem;
+import io.hotshot4j.transport.netty.internal.EventLoops;
+import io.hotshot4j.transport.netty.internal.OutboundFrameChecks;
+import io.hotshot4j.transport.tcp.internal.ConnectionProblem;
+import io.hotshot4j.transport.tcp.internal.PeerDiscovery;
 import io.hotshot4j.transport.tcp.internal.fallback.Router;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * addresses over the second, and relay frames only for peers that the second does not reach.
  */
 public final class FallbackTransport implements ReportingTransport {
-  private static final NodeLog LOG = new NodeLog(FallbackTransport.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(FallbackTransport.class);
 
   /** How a peer is reached. */
   public enum Path {
@@ -52,8 +52,8 @@ public final class FallbackTransport implements ReportingTransport {
 
   private final Transport first;
   private final Transport second;
-  private final Loops timer = new Loops(1, "hotshot-fallback");
-  private final Problem problem = new Problem();
+  private final EventLoops timer = new EventLoops(1, "hotshot-fallback");
+  private final ConnectionProblem problem = new ConnectionProblem();
   private final Map<Path, String> problems = new EnumMap<>(Path.class); // Guarded by itself.
   private volatile @Nullable Router router;
   private volatile boolean isClosed;
@@ -103,8 +103,9 @@ public final class FallbackTransport implements ReportingTransport {
   /** Starts both transports. Returns the first transport's stage, since the second may be down. */
   @Override
   public CompletionStage<@Nullable Void> start(Set<Topic> topics, InboundHandler handler) {
-    Directory directory = first instanceof MeshTransport mesh ? mesh.directory() : Directory.NONE;
-    Router created = new Router(first, second, directory, handler, System::nanoTime);
+    PeerDiscovery discovery =
+        first instanceof MeshTransport mesh ? mesh.directory() : PeerDiscovery.NONE;
+    Router created = new Router(first, second, discovery, handler, System::nanoTime);
     synchronized (this) {
       if (isClosed || router != null) {
         return CompletableFuture.failedFuture(
@@ -112,7 +113,7 @@ public final class FallbackTransport implements ReportingTransport {
                 isClosed ? "the transport is closed" : "the transport was already started"));
       }
       router = created;
-      directory.useFallback(created::hasSecond);
+      discovery.useFallback(created::hasSecond);
       timer.scheduleWithFixedDelay(created::tick, 0, Router.TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
     second
@@ -128,20 +129,20 @@ public final class FallbackTransport implements ReportingTransport {
               "continuing without the fallback transport, which did not start: {}. The node"
                   + " reaches only directly connected peers until you correct the cause and"
                   + " restart it",
-              Problems.describe(failure));
+              FailureText.describe(failure));
     }
   }
 
   @Override
   public SendResult send(PeerId to, ByteBuffer frame) {
-    Frames.check(frame, maxFrameLength());
+    OutboundFrameChecks.check(frame, maxFrameLength());
     Router running = router;
     return running == null || isClosed ? SendResult.CLOSED : running.send(to, frame);
   }
 
   @Override
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
-    Frames.check(frame, maxFrameLength());
+    OutboundFrameChecks.check(frame, maxFrameLength());
     Router running = router;
     return running == null || isClosed ? SendResult.CLOSED : running.broadcast(topic, frame);
   }

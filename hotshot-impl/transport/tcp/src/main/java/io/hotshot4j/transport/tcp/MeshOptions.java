@@ -3,11 +3,11 @@ package io.hotshot4j.transport.tcp;
 import io.hotshot4j.api.LocalNode;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.support.internal.file.OpenFiles;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.file.FileDescriptorBudget;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
-import io.hotshot4j.transport.tcp.internal.mesh.Settings;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.mesh.MeshTransportSettings;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class MeshOptions {
   /** The default of {@link #withPiecesFrom}: 1 MiB. */
   public static final long DEFAULT_PIECES_FROM = 1 << 20;
 
-  private static final NodeLog LOG = new NodeLog(MeshOptions.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(MeshOptions.class);
   private static final int MAX_OBSERVERS = 1_024;
 
   private final Genesis genesis;
@@ -155,12 +155,12 @@ public final class MeshOptions {
    * Returns the settings. Observers have two connections each, and get at most half of the mesh's
    * files.
    */
-  Settings settings(OpenFiles files) {
+  MeshTransportSettings settings(FileDescriptorBudget files) {
     int observers = Math.min(values.observers, files.forHandshakes() / 4);
     if (observers < values.observers) {
       LOG.get().warn("the mesh admits only {} observers: raise ulimit -n for more", observers);
     }
-    return new Settings(
+    return new MeshTransportSettings(
         genesis,
         crypto,
         values.host,
@@ -171,7 +171,7 @@ public final class MeshOptions {
         values.addressFile,
         observers,
         files.forHandshakes() - 2 * observers,
-        8L * Wire.maxPayload(genesis),
+        8L * MeshWireFormat.maxPayload(genesis),
         values.piecesFrom,
         InetAddress::getAllByName);
   }

@@ -1,11 +1,11 @@
 package io.hotshot4j.transport.tcp;
 
 import io.hotshot4j.api.LocalNode;
-import io.hotshot4j.support.internal.file.OpenFiles;
+import io.hotshot4j.support.internal.file.FileDescriptorBudget;
 import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.TransportException;
-import io.hotshot4j.transport.tcp.internal.Directory;
+import io.hotshot4j.transport.tcp.internal.PeerDiscovery;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
 import io.hotshot4j.transport.tcp.internal.mesh.Counters;
 import io.hotshot4j.transport.tcp.internal.mesh.Mesh;
@@ -35,7 +35,7 @@ public final class MeshTransport extends ForwardingTransport {
    * @throws TransportException if the port or the interface is not available
    */
   public static MeshTransport open(MeshOptions options) {
-    return new MeshTransport(new Mesh(options.settings(OpenFiles.ofProcess())));
+    return new MeshTransport(new Mesh(options.settings(FileDescriptorBudget.ofProcess())));
   }
 
   /**
@@ -86,7 +86,7 @@ public final class MeshTransport extends ForwardingTransport {
     return mesh.failures();
   }
 
-  Directory directory() {
+  PeerDiscovery directory() {
     return mesh;
   }
 }

@@ -21,8 +21,8 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.tcp.internal.wire.Hello;
-import io.hotshot4j.transport.tcp.internal.wire.Lane;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -59,7 +59,7 @@ class MeshAdmissionTest {
   }
 
   private Hello hello(int number) {
-    return RawPeer.hello(genesis, number, Lane.CONTROL);
+    return RawPeer.hello(genesis, number, MeshTrafficLane.CONTROL);
   }
 
   @Test
@@ -67,7 +67,12 @@ class MeshAdmissionTest {
     MeshTransport mesh = started(network.options(0).withObservers(1));
     for (PeerId claimed : List.of(peer(1), peer(0), PeerId.of(new byte[1]))) {
       Hello forged =
-          new Hello(genesis.hash(), claimed, hello(2).signature(), Lane.CONTROL, Optional.empty());
+          new Hello(
+              genesis.hash(),
+              claimed,
+              hello(2).signature(),
+              MeshTrafficLane.CONTROL,
+              Optional.empty());
       assertEquals("invalid signature", refusal(mesh, forged));
     }
     try (RawPeer replayer = RawPeer.connect(mesh.address(), RawPeer.newKey())) {
@@ -80,7 +85,7 @@ class MeshAdmissionTest {
     MeshTransport mesh = started(network.options(0));
     assertEquals(
         "the two nodes have different genesis files",
-        refusal(mesh, RawPeer.hello(genesis.withMaxTransactions(7), 1, Lane.CONTROL)));
+        refusal(mesh, RawPeer.hello(genesis.withMaxTransactions(7), 1, MeshTrafficLane.CONTROL)));
     assertEquals("only members may connect", refusal(mesh, hello(5)));
     assertEquals(
         "another node than the expected one listens at this address",
@@ -90,17 +95,17 @@ class MeshAdmissionTest {
                 genesis.hash(),
                 peer(1),
                 hello(1).signature(),
-                Lane.CONTROL,
+                MeshTrafficLane.CONTROL,
                 Optional.of(peer(2)))));
   }
 
   @Test
   void observersAreLimitedAndMembersAreNot() throws Exception {
     MeshTransport mesh = started(network.options(0).withObservers(1));
-    try (RawPeer observer = RawPeer.join(mesh.address(), genesis, 5, Lane.CONTROL)) {
-      observer.next(Wire.TOPICS);
+    try (RawPeer observer = RawPeer.join(mesh.address(), genesis, 5, MeshTrafficLane.CONTROL)) {
+      observer.next(MeshWireFormat.TOPICS);
       assertEquals("the limit of 1 observers has been reached", refusal(mesh, hello(6)));
-      RawPeer.join(mesh.address(), genesis, 1, Lane.CONTROL).close();
+      RawPeer.join(mesh.address(), genesis, 1, MeshTrafficLane.CONTROL).close();
     }
   }
 
@@ -130,7 +135,7 @@ class MeshAdmissionTest {
     Inbox.of(network.open(network.options(5).withPeers(List.of(mesh.address()))));
     inbox.awaitPeers(1, 5);
     mesh.onEpochEnd(endNaming(0, 6));
-    RawPeer.join(mesh.address(), genesis, 6, Lane.CONTROL).close();
+    RawPeer.join(mesh.address(), genesis, 6, MeshTrafficLane.CONTROL).close();
     assertTrue(mesh.maySubmit(peer(5)), "a key stays named until the set is replaced");
     mesh.onMembersNamed(Set.of()); // As the engine does when the epoch begins.
     // A former member stays for one epoch; a node that was only named does not.
@@ -149,9 +154,9 @@ class MeshAdmissionTest {
     mesh.onEpochEnd(endNaming(6, 0));
     mesh.onEpochEnd(endNaming(6, 0, 7));
     Inbox.of(mesh);
-    try (RawPeer former = RawPeer.join(mesh.address(), dispersed, 1, Lane.CONTROL)) {
+    try (RawPeer former = RawPeer.join(mesh.address(), dispersed, 1, MeshTrafficLane.CONTROL)) {
       mesh.onEpochEnd(endNaming(0, 7));
-      assertEquals("it is no longer a member", former.next(Wire.CLOSE).utf8());
+      assertEquals("it is no longer a member", former.next(MeshWireFormat.CLOSE).utf8());
     }
   }
 
@@ -185,17 +190,22 @@ class MeshAdmissionTest {
     Inbox inbox = Inbox.of(mesh);
     assertEquals("only members may connect", refusal(mesh, hello(5).withEpoch(2)));
     Hello forged =
-        new Hello(genesis.hash(), peer(5), hello(4).signature(), Lane.CONTROL, Optional.empty())
+        new Hello(
+                genesis.hash(),
+                peer(5),
+                hello(4).signature(),
+                MeshTrafficLane.CONTROL,
+                Optional.empty())
             .withEpoch(1);
     assertEquals("invalid signature", refusal(mesh, forged));
     try (RawPeer visitor = RawPeer.connect(mesh.address(), RawPeer.TLS)) {
-      visitor.send(Wire.HELLO, hello(5).withEpoch(1).encoded());
-      assertEquals(2, Hello.decode(visitor.next(Wire.HELLO)).epoch());
-      visitor.send(Wire.DATA, Bytes.ofHex("0101"));
-      visitor.send(Wire.DATA, Bytes.wrap(ENDS_REQUEST.duplicate()));
+      visitor.send(MeshWireFormat.HELLO, hello(5).withEpoch(1).encoded());
+      assertEquals(2, Hello.decode(visitor.next(MeshWireFormat.HELLO)).epoch());
+      visitor.send(MeshWireFormat.DATA, Bytes.ofHex("0101"));
+      visitor.send(MeshWireFormat.DATA, Bytes.wrap(ENDS_REQUEST.duplicate()));
       inbox.awaitFrame(5, ENDS_REQUEST);
       assertEquals(1, inbox.frameCount());
-      assertEquals("only members may connect", visitor.next(Wire.CLOSE).utf8());
+      assertEquals("only members may connect", visitor.next(MeshWireFormat.CLOSE).utf8());
     }
   }
 
@@ -255,8 +265,8 @@ class MeshAdmissionTest {
       try (RawPeer bulk = answer(server, 5)) {
         control.close();
         try (RawPeer next = answer(server, 6)) {
-          next.next(Wire.TOPICS);
-          assertEquals("there are too many observers", bulk.next(Wire.CLOSE).utf8());
+          next.next(MeshWireFormat.TOPICS);
+          assertEquals("there are too many observers", bulk.next(MeshWireFormat.CLOSE).utf8());
         }
       }
     }
@@ -329,8 +339,8 @@ class MeshAdmissionTest {
 
   private RawPeer answer(SSLServerSocket server, int number) throws IOException {
     RawPeer raw = new RawPeer(server.accept());
-    raw.next(Wire.HELLO);
-    raw.send(Wire.HELLO, hello(number).encoded());
+    raw.next(MeshWireFormat.HELLO);
+    raw.send(MeshWireFormat.HELLO, hello(number).encoded());
     return raw;
   }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotshot4j.api.types.Signature;
-import io.hotshot4j.support.internal.transport.Interfaces;
+import io.hotshot4j.support.internal.transport.LocalAddresses;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.tiers.Loopback;
 import io.hotshot4j.transport.netty.internal.Dialer;
@@ -98,7 +98,7 @@ class MeshCausesTest {
   @Test
   void loopbackIsNotAnnouncedBesideOtherAddresses() throws Exception {
     assumeTrue(
-        !Interfaces.all().get(0).isLoopbackAddress(),
+        !LocalAddresses.all().get(0).isLoopbackAddress(),
         "the host does not support an address other than loopback");
     MeshTransport mesh = network.open(network.options(0).withHost("0.0.0.0"));
     Inbox.of(mesh);
@@ -148,7 +148,7 @@ class MeshCausesTest {
   @Tag("slow")
   void movesFromLoopbackWhenTheNamesResolve() throws Exception {
     Optional<InetAddress> own =
-        Interfaces.all().stream()
+        LocalAddresses.all().stream()
             .filter(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
             .findFirst();
     assumeTrue(own.isPresent(), "the host does not support an address other than loopback");
@@ -171,7 +171,7 @@ class MeshCausesTest {
     }
     isKnown.set(true);
     inboxes[0].awaitPeers(1);
-    String host = Interfaces.text(own.get());
+    String host = LocalAddresses.text(own.get());
     assertTrue(meshes[0].address().host().equals(host) || meshes[1].address().host().equals(host));
   }
 }

@@ -11,8 +11,8 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
-import io.hotshot4j.transport.tcp.internal.wire.Lane;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -54,12 +54,12 @@ class MeshLimitsTest {
     return keep(new RawPeer(new Socket(mesh.address().host(), mesh.address().port())));
   }
 
-  private RawPeer join(int number, Lane lane) throws IOException {
+  private RawPeer join(int number, MeshTrafficLane lane) throws IOException {
     return keep(RawPeer.join(mesh.address(), network.genesis, number, lane));
   }
 
   private static byte[] claim(int length) {
-    return ByteBuffer.allocate(5).putInt(length).put((byte) Wire.DATA).array();
+    return ByteBuffer.allocate(5).putInt(length).put((byte) MeshWireFormat.DATA).array();
   }
 
   @Test
@@ -69,7 +69,7 @@ class MeshLimitsTest {
       plain();
     }
     opened.get(0).awaitEnd(1_500);
-    join(1, Lane.CONTROL);
+    join(1, MeshTrafficLane.CONTROL);
     opened.get(199).awaitEnd(6_000);
   }
 
@@ -79,27 +79,28 @@ class MeshLimitsTest {
     outside.write(claim(512 * MIB));
     outside.awaitEnd(4_000);
     RawPeer unidentified = keep(RawPeer.connect(mesh.address(), RawPeer.TLS));
-    unidentified.write(claim(Wire.HELLO_BYTES + 1));
+    unidentified.write(claim(MeshWireFormat.HELLO_BYTES + 1));
     unidentified.awaitEnd(4_000);
-    for (Lane lane : Lane.values()) {
-      int longest = lane == Lane.CONTROL ? Wire.CONTROL_BYTES : mesh.maxFrameLength();
+    for (MeshTrafficLane lane : MeshTrafficLane.values()) {
+      int longest =
+          lane == MeshTrafficLane.CONTROL ? MeshWireFormat.CONTROL_BYTES : mesh.maxFrameLength();
       RawPeer member = join(1, lane);
-      member.write(claim(longest + Wire.PREFIX_BYTES + 1));
+      member.write(claim(longest + MeshWireFormat.PREFIX_BYTES + 1));
       member.awaitEnd(4_000);
     }
   }
 
   @Test
   void keysMayBeUpdatedButNotAllTheTime() throws Exception {
-    RawPeer control = join(1, Lane.CONTROL);
-    join(1, Lane.BULK);
+    RawPeer control = join(1, MeshTrafficLane.CONTROL);
+    join(1, MeshTrafficLane.BULK);
     inbox.awaitPeers(1);
     Bytes vote = Bytes.ofUtf8("vote");
     control.updateKeys();
-    control.send(Wire.DATA, vote);
+    control.send(MeshWireFormat.DATA, vote);
     inbox.awaitFrame(1, vote.toFrame());
     mesh.send(peer(1), vote.toFrame());
-    assertEquals(vote, control.next(Wire.DATA));
+    assertEquals(vote, control.next(MeshWireFormat.DATA));
     try {
       for (int i = 0; i < 100; i++) {
         control.updateKeys();
@@ -113,20 +114,20 @@ class MeshLimitsTest {
   @Test
   @Tag("slow")
   void aSlowMemberLosesItsOldestPayloadsAndGetsVotesAtOnce() throws Exception {
-    RawPeer control = join(1, Lane.CONTROL);
-    RawPeer bulk = join(1, Lane.BULK);
+    RawPeer control = join(1, MeshTrafficLane.CONTROL);
+    RawPeer bulk = join(1, MeshTrafficLane.BULK);
     inbox.awaitPeers(1);
     int sent = 8;
     for (int i = 1; i <= sent; i++) {
       assertEquals(SENT, mesh.send(peer(1), ByteBuffer.allocate(4 * MIB).put(0, (byte) i)));
     }
     mesh.send(peer(1), Bytes.ofUtf8("vote").toFrame());
-    assertEquals("vote", control.next(Wire.DATA).utf8());
+    assertEquals("vote", control.next(MeshWireFormat.DATA).utf8());
     long dropped = mesh.status().droppedFrames();
     assertTrue(dropped > 0);
     int last = 0;
     for (int i = 0; i < sent - dropped; i++) {
-      int next = bulk.next(Wire.DATA).get(0);
+      int next = bulk.next(MeshWireFormat.DATA).get(0);
       assertTrue(next > last);
       last = next;
     }
@@ -135,18 +136,18 @@ class MeshLimitsTest {
 
   @Test
   void aBurstOfSmallForwardsDoesNotQueueAheadOfAVote() throws Exception {
-    RawPeer control = join(1, Lane.CONTROL);
-    RawPeer bulk = join(1, Lane.BULK);
+    RawPeer control = join(1, MeshTrafficLane.CONTROL);
+    RawPeer bulk = join(1, MeshTrafficLane.BULK);
     inbox.awaitPeers(1);
     ByteBuffer forward = ByteBuffer.allocate(10_000).put(0, (byte) 1).put(1, (byte) 10);
     IntStream.range(0, 300).forEach(i -> mesh.send(peer(1), forward));
     mesh.send(peer(1), Bytes.ofUtf8("vote").toFrame());
     int ahead = 0;
-    while (control.next(Wire.DATA).length() == forward.remaining()) {
+    while (control.next(MeshWireFormat.DATA).length() == forward.remaining()) {
       ahead++;
     }
     assertTrue(ahead < 100, ahead + " forwards were ahead of the vote");
-    assertEquals(forward.remaining(), bulk.next(Wire.DATA).length());
+    assertEquals(forward.remaining(), bulk.next(MeshWireFormat.DATA).length());
   }
 
   @Test
@@ -155,7 +156,7 @@ class MeshLimitsTest {
       MeshTransport other = large.open(large.options(0).withObservers(3));
       Inbox itsInbox = Inbox.of(other);
       for (int number : new int[] {5, 6, 7, 1}) {
-        for (Lane lane : Lane.values()) {
+        for (MeshTrafficLane lane : MeshTrafficLane.values()) {
           keep(RawPeer.join(other.address(), large.genesis, number, lane));
         }
       }
@@ -171,21 +172,21 @@ class MeshLimitsTest {
   @Test
   void anObserverThatDoesNotReadIsDroppedAndAMemberIsNot() throws Exception {
     for (int number : new int[] {5, 6, 1}) {
-      join(number, Lane.CONTROL);
-      join(number, Lane.BULK);
+      join(number, MeshTrafficLane.CONTROL);
+      join(number, MeshTrafficLane.BULK);
     }
     inbox.awaitPeers(1, 5, 6);
     ByteBuffer frame = ByteBuffer.allocate(5 * MIB);
     IntStream.of(1, 1, 5, 5).forEach(to -> mesh.send(peer(to), frame));
-    assertEquals("it reads too slowly", opened.get(0).next(Wire.CLOSE).utf8());
+    assertEquals("it reads too slowly", opened.get(0).next(MeshWireFormat.CLOSE).utf8());
     inbox.awaitPeers(1, 6);
   }
 
   @Test
   void incompleteFramesOfNonMembersShareOneLimit() throws Exception {
     for (int number : new int[] {5, 6}) {
-      join(number, Lane.CONTROL);
-      join(number, Lane.BULK);
+      join(number, MeshTrafficLane.CONTROL);
+      join(number, MeshTrafficLane.BULK);
     }
     inbox.awaitPeers(5, 6);
     opened.get(1).write(Arrays.copyOf(claim(MIB), MIB / 7));
@@ -196,15 +197,15 @@ class MeshLimitsTest {
   /** All connections are decrypted into one array, while an observer's frames wait for time. */
   @Test
   void framesThatWaitForTheirTurnAreNotOverwritten() throws Exception {
-    join(5, Lane.CONTROL);
-    RawPeer observer = join(5, Lane.BULK);
-    join(1, Lane.CONTROL);
-    RawPeer member = join(1, Lane.BULK);
+    join(5, MeshTrafficLane.CONTROL);
+    RawPeer observer = join(5, MeshTrafficLane.BULK);
+    join(1, MeshTrafficLane.CONTROL);
+    RawPeer member = join(1, MeshTrafficLane.BULK);
     inbox.awaitPeers(1, 5);
     int count = 2_000;
     for (int i = 0; i < count; i++) {
-      observer.send(Wire.DATA, Bytes.ofUtf8("observer " + i));
-      member.send(Wire.DATA, Bytes.ofUtf8("member " + i));
+      observer.send(MeshWireFormat.DATA, Bytes.ofUtf8("observer " + i));
+      member.send(MeshWireFormat.DATA, Bytes.ofUtf8("member " + i));
     }
     inbox.await(() -> inbox.frameCount() == 2 * count);
     for (int i = 0; i < count; i++) {
@@ -215,13 +216,14 @@ class MeshLimitsTest {
   @Test
   @Tag("slow")
   void recordsBeyondAPeersBudgetAreSkippedAndRequestedAgain() throws Exception {
-    RawPeer member = join(1, Lane.CONTROL);
+    RawPeer member = join(1, MeshTrafficLane.CONTROL);
     Signature wrong = RawPeer.sign(network.genesis, 1, Hash.ZERO);
     for (int i = 0; i < 100; i++) {
-      member.send(Wire.ADDRESS, new AddressRecord(peer(2), 1, false, List.of(), wrong).encoded());
+      member.send(
+          MeshWireFormat.ADDRESS, new AddressRecord(peer(2), 1, false, List.of(), wrong).encoded());
     }
-    member.next(Wire.ADDRESS_REQUEST);
-    member.send(Wire.ADDRESS_REQUEST, Bytes.EMPTY);
-    assertEquals(peer(0), AddressRecord.decode(member.next(Wire.ADDRESS)).key());
+    member.next(MeshWireFormat.ADDRESS_REQUEST);
+    member.send(MeshWireFormat.ADDRESS_REQUEST, Bytes.EMPTY);
+    assertEquals(peer(0), AddressRecord.decode(member.next(MeshWireFormat.ADDRESS)).key());
   }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.support.internal.file.OpenFiles;
-import io.hotshot4j.support.internal.transport.Interfaces;
+import io.hotshot4j.support.internal.file.FileDescriptorBudget;
+import io.hotshot4j.support.internal.transport.LocalAddresses;
 import io.hotshot4j.transport.TransportException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -57,12 +57,12 @@ class MeshOptionsTest {
   void observersAndHandshakesFitTheLimitOnOpenFiles() {
     try (Networks network = new Networks(1)) {
       MeshOptions options = network.options(0).withObservers(1_024);
-      var few = new OpenFiles(1_024);
+      var few = new FileDescriptorBudget(1_024);
       assertEquals(19, options.settings(few).observers());
       assertEquals(76 - 2 * 19, options.settings(few).handshakes());
       assertEquals(76, options.withObservers(0).settings(few).handshakes());
-      assertEquals(403, options.settings(new OpenFiles(16_384)).observers());
-      assertEquals(1_024, options.settings(new OpenFiles(65_536)).observers());
+      assertEquals(403, options.settings(new FileDescriptorBudget(16_384)).observers());
+      assertEquals(1_024, options.settings(new FileDescriptorBudget(65_536)).observers());
     }
   }
 
@@ -72,8 +72,8 @@ class MeshOptionsTest {
     byte[] mapped = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1, 127, 0, 0, 1};
     for (InetAddress local :
         List.of(InetAddress.getLoopbackAddress(), Inet6Address.getByAddress(null, mapped, 0))) {
-      assertFalse(Interfaces.mayDial(local, false), local.toString());
-      assertTrue(Interfaces.mayDial(local, true));
+      assertFalse(LocalAddresses.mayDial(local, false), local.toString());
+      assertTrue(LocalAddresses.mayDial(local, true));
     }
   }
 }

@@ -10,8 +10,8 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.tcp.internal.wire.Hello;
-import io.hotshot4j.transport.tcp.internal.wire.Lane;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ class MeshRelayTest {
     atZero.awaitPeers(1, 2, 3, 4, 5);
     atZero.await(() -> zero.status().connected().size() == 4);
     others.get(0).awaitPeers(0, 2, 3, 4, 5);
-    for (int length : new int[] {0, Wire.CONTROL_BYTES, 300_000, zero.maxFrameLength()}) {
+    for (int length : new int[] {0, MeshWireFormat.CONTROL_BYTES, 300_000, zero.maxFrameLength()}) {
       ByteBuffer frame = ByteBuffer.allocate(length);
       assertEquals(SendResult.SENT, one.send(peer(0), frame));
       atZero.awaitFrame(1, frame);
@@ -115,24 +115,28 @@ class MeshRelayTest {
         Raw target = new Raw(4, 2);
         Raw origin = new Raw(5, 2)) {
       // The relay looks for the members that it misses, once it takes a peer for a relay itself.
-      origin.control.next(Wire.RELAY);
-      observer.control.send(Wire.RELAY, addressed(4, "from an observer"));
-      observer.control.send(Wire.DATA, Bytes.wrap(VOTE));
+      origin.control.next(MeshWireFormat.RELAY);
+      observer.control.send(MeshWireFormat.RELAY, addressed(4, "from an observer"));
+      observer.control.send(MeshWireFormat.DATA, Bytes.wrap(VOTE));
       atRelay.awaitFrame(9, VOTE);
-      origin.control.send(Wire.RELAY, addressed(3, "to version 1"));
-      origin.control.send(Wire.RELAY, addressed(9, "to an observer"));
-      origin.bulk.send(Wire.RELAY, addressed(4, "to a member"));
-      assertEquals(addressed(5, "to a member"), target.bulk.next(Wire.RELAYED));
-      origin.control.send(Wire.DATA, Bytes.wrap(VOTE));
+      origin.control.send(MeshWireFormat.RELAY, addressed(3, "to version 1"));
+      origin.control.send(MeshWireFormat.RELAY, addressed(9, "to an observer"));
+      origin.bulk.send(MeshWireFormat.RELAY, addressed(4, "to a member"));
+      assertEquals(addressed(5, "to a member"), target.bulk.next(MeshWireFormat.RELAYED));
+      origin.control.send(MeshWireFormat.DATA, Bytes.wrap(VOTE));
       atRelay.awaitFrame(5, VOTE);
       for (int number : new int[] {3, 4, 9}) {
         relay.send(peer(number), VOTE);
       }
-      assertTrue(old.control.typesUntil(Wire.DATA).stream().allMatch(type -> type < Wire.RELAY));
-      assertTrue(observer.control.typesUntil(Wire.DATA).stream().allMatch(it -> it < Wire.RELAY));
-      assertFalse(target.control.typesUntil(Wire.DATA).contains(Wire.RELAYED));
-      old.control.send(Wire.RELAY, addressed(4, "from version 1"));
-      assertTrue(old.control.next(Wire.CLOSE).utf8().contains("version 1 has no frame"));
+      assertTrue(
+          old.control.typesUntil(MeshWireFormat.DATA).stream()
+              .allMatch(type -> type < MeshWireFormat.RELAY));
+      assertTrue(
+          observer.control.typesUntil(MeshWireFormat.DATA).stream()
+              .allMatch(it -> it < MeshWireFormat.RELAY));
+      assertFalse(target.control.typesUntil(MeshWireFormat.DATA).contains(MeshWireFormat.RELAYED));
+      old.control.send(MeshWireFormat.RELAY, addressed(4, "from version 1"));
+      assertTrue(old.control.next(MeshWireFormat.CLOSE).utf8().contains("version 1 has no frame"));
     }
   }
 
@@ -154,7 +158,7 @@ class MeshRelayTest {
 
   private static Bytes addressed(int number, String envelope) {
     return new CanonicalWriter(64)
-        .bytes(Wire.bytesOf(peer(number)))
+        .bytes(MeshWireFormat.bytesOf(peer(number)))
         .raw(Bytes.ofUtf8(envelope))
         .toBytes();
   }
@@ -165,12 +169,12 @@ class MeshRelayTest {
     final RawPeer bulk;
 
     Raw(int number, int version) throws Exception {
-      control = join(number, version, Lane.CONTROL);
-      bulk = join(number, version, Lane.BULK);
+      control = join(number, version, MeshTrafficLane.CONTROL);
+      bulk = join(number, version, MeshTrafficLane.BULK);
       atRelay.await(() -> relay.status().connected().contains(peer(number)));
     }
 
-    private RawPeer join(int number, int version, Lane lane) throws Exception {
+    private RawPeer join(int number, int version, MeshTrafficLane lane) throws Exception {
       Hello own = RawPeer.hello(network.genesis, number, lane);
       return RawPeer.join(
           relay.address(),

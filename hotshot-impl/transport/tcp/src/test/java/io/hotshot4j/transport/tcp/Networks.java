@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.support.internal.file.OpenFiles;
+import io.hotshot4j.support.internal.file.FileDescriptorBudget;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.cdn.CdnAddress;
@@ -16,7 +16,7 @@ import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import io.hotshot4j.transport.netty.internal.Dialer;
 import io.hotshot4j.transport.tcp.internal.mesh.Mesh;
-import io.hotshot4j.transport.tcp.internal.mesh.Settings;
+import io.hotshot4j.transport.tcp.internal.mesh.MeshTransportSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,11 +73,11 @@ final class Networks implements AutoCloseable {
 
   /** The same with the settings that have no option. */
   MeshTransport open(MeshOptions options, long observersBytes, Dialer.Resolver resolver) {
-    Settings s = options.settings(OpenFiles.ofProcess());
+    MeshTransportSettings s = options.settings(FileDescriptorBudget.ofProcess());
     MeshTransport mesh =
         new MeshTransport(
             new Mesh(
-                new Settings(
+                new MeshTransportSettings(
                     s.genesis(),
                     s.crypto(),
                     s.host(),

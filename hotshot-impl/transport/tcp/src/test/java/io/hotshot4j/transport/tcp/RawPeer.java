@@ -10,9 +10,9 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.transport.tcp.internal.tls.TlsContext;
 import io.hotshot4j.transport.tcp.internal.wire.Hello;
-import io.hotshot4j.transport.tcp.internal.wire.Lane;
-import io.hotshot4j.transport.tcp.internal.wire.Topics;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
+import io.hotshot4j.transport.tcp.internal.wire.TopicSubscriptionFrame;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -64,21 +64,22 @@ final class RawPeer implements AutoCloseable {
   }
 
   /** Returns the valid hello of a key for {@link #TLS}. */
-  static Hello hello(Genesis genesis, int number, Lane lane) {
+  static Hello hello(Genesis genesis, int number, MeshTrafficLane lane) {
     Signature signature = sign(genesis, number, Hello.subject(TLS.fingerprint()));
     return new Hello(genesis.hash(), peer(number), signature, lane, Optional.empty());
   }
 
   /** Opens one lane, and subscribes to {@link Inbox#TOPIC}. */
-  static RawPeer join(PeerAddress to, Genesis genesis, int number, Lane lane) throws IOException {
+  static RawPeer join(PeerAddress to, Genesis genesis, int number, MeshTrafficLane lane)
+      throws IOException {
     return join(to, hello(genesis, number, lane));
   }
 
   static RawPeer join(PeerAddress to, Hello hello) throws IOException {
     RawPeer raw = connect(to, TLS);
-    raw.send(Wire.HELLO, hello.encoded());
-    raw.next(Wire.HELLO);
-    raw.send(Wire.TOPICS, Topics.encode(Set.of(Inbox.TOPIC)));
+    raw.send(MeshWireFormat.HELLO, hello.encoded());
+    raw.next(MeshWireFormat.HELLO);
+    raw.send(MeshWireFormat.TOPICS, TopicSubscriptionFrame.encode(Set.of(Inbox.TOPIC)));
     raw.pingSoon();
     return raw;
   }
@@ -89,7 +90,7 @@ final class RawPeer implements AutoCloseable {
         .execute(
             () -> {
               try {
-                send(Wire.PING, Bytes.EMPTY);
+                send(MeshWireFormat.PING, Bytes.EMPTY);
                 pingSoon();
               } catch (IOException e) {
                 // The connection has ended.
@@ -120,8 +121,8 @@ final class RawPeer implements AutoCloseable {
       if (type == wanted) {
         return body;
       }
-      assertTrue(type != Wire.HELLO, "the peer was admitted");
-      skipped += type == Wire.RELAY ? 0 : 1; // The search for missing members never ends.
+      assertTrue(type != MeshWireFormat.HELLO, "the peer was admitted");
+      skipped += type == MeshWireFormat.RELAY ? 0 : 1; // The search for missing members never ends.
     }
   }
 
@@ -145,8 +146,8 @@ final class RawPeer implements AutoCloseable {
   }
 
   String refusalOf(Hello hello) throws IOException {
-    send(Wire.HELLO, hello.encoded());
-    return next(Wire.CLOSE).utf8();
+    send(MeshWireFormat.HELLO, hello.encoded());
+    return next(MeshWireFormat.CLOSE).utf8();
   }
 
   /** Fails unless the other end closes the connection within so many milliseconds. */

@@ -9,15 +9,15 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Entry;
-import io.hotshot4j.state.internal.exec.Abandoned;
-import io.hotshot4j.state.internal.exec.BlockRun;
-import io.hotshot4j.state.internal.exec.JvmFailure;
-import io.hotshot4j.state.internal.exec.Layer;
-import io.hotshot4j.state.internal.exec.Slot;
-import io.hotshot4j.state.internal.store.Lru;
-import io.hotshot4j.state.internal.wire.EntryForm;
-import io.hotshot4j.state.internal.wire.Envelope;
-import io.hotshot4j.state.internal.wire.EthereumForm;
+import io.hotshot4j.state.internal.exec.BlockContext;
+import io.hotshot4j.state.internal.exec.BlockExecutor;
+import io.hotshot4j.state.internal.exec.ExecutionAbandoned;
+import io.hotshot4j.state.internal.exec.NodeLocalFailure;
+import io.hotshot4j.state.internal.exec.SpeculativeState;
+import io.hotshot4j.state.internal.store.LruCache;
+import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
+import io.hotshot4j.state.internal.wire.L1EntryCodec;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -43,7 +43,7 @@ final class BlockAssembler<R> {
    * The maximum total weight of a block's requests. It limits the time to verify their signatures,
    * which a voter spends before its budget for the block begins.
    */
-  static final int MAX_WEIGHT = Quarantine.MAX_REQUESTS + MAX_BARRIERS;
+  static final int MAX_WEIGHT = RequestQuarantine.MAX_REQUESTS + MAX_BARRIERS;
 
   /** The time after which a leader that builds a block starts no further call. */
   private static final long BUILD_NANOS = 200_000_000;
@@ -54,30 +54,30 @@ final class BlockAssembler<R> {
    */
   private static final long MIN_CALL_NANOS = 5_000_000_000L;
 
-  private final Signatures signatures;
-  private final Admissions admissions;
-  private final Quarantine quarantine;
-  private final L1Entries l1;
+  private final RequestSignatureCache signatures;
+  private final RequestAdmission requestAdmission;
+  private final RequestQuarantine quarantine;
+  private final L1EntrySelector l1;
   private final LongSupplier nanoTime;
 
   /** Requests that could not run. They are tried last, so that they cannot crowd out others. */
-  private final Lru<Hash, Boolean> passedOver = new Lru<>(32_768, any -> 1);
+  private final LruCache<Hash, Boolean> passedOver = new LruCache<>(32_768, any -> 1);
 
   /**
    * An executed block.
    *
    * @param skipped the calls of the last request that were not executed
    */
-  record Draft<R>(Payload payload, Bytes skipped, Layer<R> layer) {}
+  record Draft<R>(Payload payload, Bytes skipped, SpeculativeState<R> layer) {}
 
   BlockAssembler(
-      Signatures signatures,
-      Admissions admissions,
-      Quarantine quarantine,
-      L1Entries l1,
+      RequestSignatureCache signatures,
+      RequestAdmission requestAdmission,
+      RequestQuarantine quarantine,
+      L1EntrySelector l1,
       LongSupplier nanoTime) {
     this.signatures = signatures;
-    this.admissions = admissions;
+    this.requestAdmission = requestAdmission;
     this.quarantine = quarantine;
     this.l1 = l1;
     this.nanoTime = nanoTime;
@@ -91,18 +91,18 @@ final class BlockAssembler<R> {
    * @param entries offers the block's entry from L1
    */
   Draft<R> draft(
-      Slot slot,
-      Function<BooleanSupplier, BlockRun<R>> begin,
+      BlockContext blockContext,
+      Function<BooleanSupplier, BlockExecutor<R>> begin,
       Supplier<Optional<L1Entry>> entries,
       BuildContext context)
       throws DecodeException {
-    quarantine.onProposing(slot);
-    Map<Boolean, List<Envelope>> isBarrier =
+    quarantine.onProposing(blockContext);
+    Map<Boolean, List<RequestEnvelope>> isBarrier =
         inOrder(context.pending()).stream()
             .collect(Collectors.partitioningBy(each -> each.calls().isEmpty()));
     Job job =
         new Job(begin, quarantine.awaitsDecision() ? Optional.empty() : entries.get(), context);
-    boolean hasMessages = Attempt.hasMessages(job.entry);
+    boolean hasMessages = BlockAttempt.hasMessages(job.entry);
     job.take(isBarrier.getOrDefault(true, List.of()), MAX_BARRIERS);
     boolean allowsCalls = !hasMessages || !l1.areSuspect();
     for (var group :
@@ -112,27 +112,28 @@ final class BlockAssembler<R> {
         break;
       }
     }
-    admissions.onDrafted(slot.height(), job.hasCalled && job.isAtLimit(context));
-    Layer<R> layer = job.run.finish();
-    quarantine.onAttempt(new Attempt(slot, hasMessages, job.taken, job.skipped, true));
+    requestAdmission.onDrafted(blockContext.height(), job.hasCalled && job.isAtLimit(context));
+    SpeculativeState<R> layer = job.run.finish();
+    quarantine.onAttempt(new BlockAttempt(blockContext, hasMessages, job.taken, job.skipped, true));
     Payload payload =
         Payload.of(
             Stream.concat(
-                    job.entry.map(EntryForm::encode).stream(),
-                    job.taken.stream().map(Envelope::encoded))
+                    job.entry.map(L1EntryCodec::encode).stream(),
+                    job.taken.stream().map(RequestEnvelope::encoded))
                 .toList());
     return new Draft<>(payload, Bytes.wrap(job.skipped.toByteArray()), layer);
   }
 
   /**
    * Estimates whether another leader's block was full, from its size and the time that its calls
-   * took on this node, and reports that to {@code admissions}.
+   * took on this node, and reports that to {@code requestAdmission}.
    */
-  void onExecuted(Slot slot, BlockRun<R> run, List<Envelope> requests, long nanos) {
+  void onExecuted(
+      BlockContext blockContext, BlockExecutor<R> run, List<RequestEnvelope> requests, long nanos) {
     if (requests.stream().anyMatch(request -> !request.calls().isEmpty())) {
-      Genesis limits = slot.epoch().genesis();
-      admissions.onExecuted(
-          slot.height(),
+      Genesis limits = blockContext.epoch().genesis();
+      requestAdmission.onExecuted(
+          blockContext.height(),
           nanos > BUILD_NANOS / 2
               || run.isOverLimit()
               || !run.hasRoomFor(requests.get(requests.size() - 1))
@@ -144,17 +145,18 @@ final class BlockAssembler<R> {
    * Returns whether the requests reach the count limit or exceed half of the byte limit. The engine
    * offers only requests that fit, so a block of half the size may already lack space for more.
    */
-  private static boolean isLarge(List<Envelope> requests, int maxTransactions, int maxBytes) {
-    return requests.size() >= Math.min(maxTransactions - 1, Quarantine.MAX_REQUESTS)
+  private static boolean isLarge(
+      List<RequestEnvelope> requests, int maxTransactions, int maxBytes) {
+    return requests.size() >= Math.min(maxTransactions - 1, RequestQuarantine.MAX_REQUESTS)
         || requests.stream().mapToLong(it -> Payload.encodedLength(it.encoded())).sum()
             > maxBytes / 2;
   }
 
   /** Returns the requests in order of preference, which also holds within each group. */
-  private List<Envelope> inOrder(List<Transaction> pending) throws DecodeException {
-    List<Envelope> requests = new ArrayList<>(pending.size());
+  private List<RequestEnvelope> inOrder(List<Transaction> pending) throws DecodeException {
+    List<RequestEnvelope> requests = new ArrayList<>(pending.size());
     for (Transaction each :
-        admissions.inOrder(
+        requestAdmission.inOrder(
             pending, nanoTime.getAsLong(), it -> passedOver.get(it.hash()) == null)) {
       requests.add(signatures.open(each));
     }
@@ -162,14 +164,14 @@ final class BlockAssembler<R> {
   }
 
   private final class Job {
-    final List<Envelope> taken = new ArrayList<>();
+    final List<RequestEnvelope> taken = new ArrayList<>();
     final BitSet skipped = new BitSet();
     final Map<PublicKey, Long> nanosOfClient = new HashMap<>();
-    final Function<BooleanSupplier, BlockRun<R>> begin;
+    final Function<BooleanSupplier, BlockExecutor<R>> begin;
     final long deadlineNanos;
     final long callNanos;
     Optional<L1Entry> entry;
-    BlockRun<R> run;
+    BlockExecutor<R> run;
 
     /**
      * The number of requests that still fit. The engine offers requests for a whole block, but the
@@ -192,7 +194,7 @@ final class BlockAssembler<R> {
     long runningSinceNanos;
 
     Job(
-        Function<BooleanSupplier, BlockRun<R>> begin,
+        Function<BooleanSupplier, BlockExecutor<R>> begin,
         Optional<L1Entry> offered,
         BuildContext context) {
       this.begin = begin;
@@ -202,7 +204,7 @@ final class BlockAssembler<R> {
       this.transactionsLeft = entry.isEmpty() ? Integer.MAX_VALUE : context.maxTransactions() - 1;
       this.bytesLeft =
           entry
-              .map(EntryForm::encode)
+              .map(L1EntryCodec::encode)
               .map(
                   it ->
                       (long) context.maxPayloadBytes() - Integer.BYTES - Payload.encodedLength(it))
@@ -223,7 +225,7 @@ final class BlockAssembler<R> {
         Optional<String> objection = run.deliver(offered);
         objection.ifPresent(why -> l1.onUndeliverable(why, null));
         return objection.isEmpty();
-      } catch (JvmFailure e) {
+      } catch (NodeLocalFailure e) {
         l1.onNoOutcome(run.lastMessage(), e);
         run = begin.apply(this::interrupts);
         run.begin();
@@ -231,7 +233,7 @@ final class BlockAssembler<R> {
       }
     }
 
-    private boolean hasRoomFor(Envelope request) {
+    private boolean hasRoomFor(RequestEnvelope request) {
       return transactionsLeft > 0
           && weightLeft > 0
           && Payload.encodedLength(request.encoded()) <= bytesLeft
@@ -242,7 +244,7 @@ final class BlockAssembler<R> {
      * Adds up to {@code limit} of the requests that fit and can run to the block, and returns their
      * number.
      */
-    int take(List<Envelope> requests, int limit) {
+    int take(List<RequestEnvelope> requests, int limit) {
       int count = 0;
       for (int i = 0; i < requests.size() && count < limit && !isFull(); i++) {
         boolean hasRoom = hasRoomFor(requests.get(i));
@@ -271,7 +273,7 @@ final class BlockAssembler<R> {
       return hasCalled && now - deadlineNanos > 0;
     }
 
-    private boolean offer(Envelope request) {
+    private boolean offer(RequestEnvelope request) {
       long start = nanoTime.getAsLong();
       skipped.or(quarantine.skips(request));
       hasRefused = false;
@@ -279,12 +281,12 @@ final class BlockAssembler<R> {
       if (isTaken) {
         taken.add(request);
         transactionsLeft--;
-        weightLeft -= EthereumForm.weight(request.encoded());
+        weightLeft -= Eip712RequestCodec.weight(request.encoded());
         bytesLeft -= Payload.encodedLength(request.encoded());
 
       } else {
         skipped.clear();
-        admissions.onPostponed(request);
+        requestAdmission.onPostponed(request);
         passedOver.put(request.encoded().hash(), true);
       }
       long nanos = nanoTime.getAsLong() - start;
@@ -299,17 +301,17 @@ final class BlockAssembler<R> {
      * node, the block is executed again with that call skipped; the call comes back later in a
      * request of its own.
      */
-    private boolean execute(Envelope request) {
+    private boolean execute(RequestEnvelope request) {
       for (boolean isFirst = true; ; isFirst = false) {
         try {
           return run.add(request, call -> skips(request, call)).isEmpty();
-        } catch (JvmFailure | Abandoned e) {
+        } catch (NodeLocalFailure | ExecutionAbandoned e) {
           if (running < 0) {
             throw e; // A hook has failed.
           }
           skipped.set(running);
           quarantine.exclude(request, running, String.valueOf(e.getMessage()), e);
-          if (e instanceof Abandoned) {
+          if (e instanceof ExecutionAbandoned) {
             throw e; // The block is late.
           }
         } finally {
@@ -326,14 +328,14 @@ final class BlockAssembler<R> {
       }
     }
 
-    private boolean skips(Envelope request, int call) {
+    private boolean skips(RequestEnvelope request, int call) {
       long now = nanoTime.getAsLong();
       if (skipped.get(call) || run.isOverLimit() || (running >= 0 || hasRefused) && isTimeUp(now)) {
         skipped.set(call);
         return true;
       }
       hasCalled = true;
-      if (admissions.refuses(request, call)) {
+      if (requestAdmission.refuses(request, call)) {
         hasRefused = true;
         skipped.set(call);
         return true;

@@ -4,16 +4,16 @@ import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.state.internal.exec.Executed;
-import io.hotshot4j.state.internal.exec.Reading;
-import io.hotshot4j.state.internal.exec.RequestTable;
+import io.hotshot4j.state.internal.exec.ExecutedRequest;
+import io.hotshot4j.state.internal.exec.ExecutedRequestTable;
+import io.hotshot4j.state.internal.exec.ReadOnlyStateView;
 import io.hotshot4j.state.internal.store.BackendException;
-import io.hotshot4j.state.internal.store.Lru;
-import io.hotshot4j.state.internal.store.Retention;
-import io.hotshot4j.state.internal.store.Version;
-import io.hotshot4j.state.internal.store.Versions;
-import io.hotshot4j.state.internal.trie.ChunkWriter;
-import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.store.LruCache;
+import io.hotshot4j.state.internal.store.StateVersion;
+import io.hotshot4j.state.internal.store.VersionRetention;
+import io.hotshot4j.state.internal.store.VersionedStore;
+import io.hotshot4j.state.internal.trie.SnapshotChunkWriter;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import io.hotshot4j.state.machine.StateView;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
@@ -25,14 +25,14 @@ import java.util.function.Function;
 public final class DecidedState<R> {
   private static final int REMEMBERED_RESULTS = 16_384;
 
-  private final Versions versions;
+  private final VersionedStore versions;
 
   /**
    * Recent results by request id, to answer retries. The references are soft, because results have
    * an unknown size and must not fill the heap.
    */
-  private final Lru<Hash, SoftReference<Executed<R>>> results =
-      new Lru<>(REMEMBERED_RESULTS, any -> 1);
+  private final LruCache<Hash, SoftReference<ExecutedRequest<R>>> results =
+      new LruCache<>(REMEMBERED_RESULTS, any -> 1);
 
   private volatile BlockHeight decidedAtStart = BlockHeight.GENESIS;
 
@@ -41,9 +41,9 @@ public final class DecidedState<R> {
    *
    * @param isExpired whether it is too old for the state to remember it for certain
    */
-  public record Trace<R>(Optional<Executed<R>> executed, boolean isExpired) {}
+  public record Trace<R>(Optional<ExecutedRequest<R>> executed, boolean isExpired) {}
 
-  DecidedState(Versions versions) {
+  DecidedState(VersionedStore versions) {
     this.versions = versions;
   }
 
@@ -58,12 +58,12 @@ public final class DecidedState<R> {
   }
 
   /** Returns the latest version of the state. It is not pinned, so its entries must not be read. */
-  public Version version() {
+  public StateVersion version() {
     return versions.current();
   }
 
   /** Returns the store of the state's versions, for the code that flushes them to the backend. */
-  public Versions versions() {
+  public VersionedStore versions() {
     return versions;
   }
 
@@ -80,7 +80,7 @@ public final class DecidedState<R> {
   }
 
   /** Retains past versions. Call it before the start. */
-  public void retain(Retention limits) {
+  public void retain(VersionRetention limits) {
     versions.retain(limits);
   }
 
@@ -94,13 +94,13 @@ public final class DecidedState<R> {
    * is empty.
    */
   public <T> T read(Optional<BlockHeight> height, Function<StateView, T> query) {
-    try (Versions.Pin pin = versions.pin(height)) {
-      return Reading.run(pin.version().trie(), pin.version().height(), query);
+    try (VersionedStore.Pin pin = versions.pin(height)) {
+      return ReadOnlyStateView.run(pin.version().trie(), pin.version().height(), query);
     }
   }
 
   /** Pins the version at the given applied height, or the latest version if the height is empty. */
-  public Versions.Pin pin(Optional<BlockHeight> height) {
+  public VersionedStore.Pin pin(Optional<BlockHeight> height) {
     return versions.pin(height);
   }
 
@@ -108,13 +108,13 @@ public final class DecidedState<R> {
    * Returns whether and how a request has been executed in the latest state, and whether it has
    * expired.
    */
-  public Trace<R> trace(Envelope request) {
-    try (Versions.Pin pin = versions.pin()) {
-      Optional<Executed<R>> executed =
+  public Trace<R> trace(RequestEnvelope request) {
+    try (VersionedStore.Pin pin = versions.pin()) {
+      Optional<ExecutedRequest<R>> executed =
           Optional.ofNullable(results.get(request.id()))
               .map(SoftReference::get)
               .filter(known -> !known.height().isAfter(pin.version().height()))
-              .or(() -> RequestTable.find(pin.version().trie(), request));
+              .or(() -> ExecutedRequestTable.find(pin.version().trie(), request));
       return new Trace<>(executed, request.isExpiredAt(pin.version().millis()));
     }
   }
@@ -123,8 +123,8 @@ public final class DecidedState<R> {
    * Caches the results of the requests that have exactly one call, because only those can be
    * retried.
    */
-  void remember(List<Executed<R>> executed) {
-    for (Executed<R> each : executed) {
+  void remember(List<ExecutedRequest<R>> executed) {
+    for (ExecutedRequest<R> each : executed) {
       if (each.results().size() == 1) {
         results.put(each.request(), new SoftReference<>(each));
       }
@@ -132,8 +132,8 @@ public final class DecidedState<R> {
   }
 
   SnapshotChunks openSnapshot() {
-    Versions.Pin pin = versions.pin();
-    ChunkWriter writer = new ChunkWriter(pin.version().trie());
+    VersionedStore.Pin pin = versions.pin();
+    SnapshotChunkWriter writer = new SnapshotChunkWriter(pin.version().trie());
     return new SnapshotChunks() {
       @Override
       public Optional<Bytes> next() throws IOException {

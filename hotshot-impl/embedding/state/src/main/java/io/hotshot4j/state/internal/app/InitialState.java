@@ -4,12 +4,12 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.state.internal.exec.BlockRun;
+import io.hotshot4j.state.internal.exec.BlockExecutor;
 import io.hotshot4j.state.internal.store.BackendException;
-import io.hotshot4j.state.internal.store.Versions;
-import io.hotshot4j.state.internal.trie.Nodes;
-import io.hotshot4j.state.internal.trie.Ref;
+import io.hotshot4j.state.internal.store.VersionedStore;
+import io.hotshot4j.state.internal.trie.SubtreeRef;
 import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.internal.trie.TrieNodeLoader;
 import io.hotshot4j.state.machine.StateMachine;
 import java.util.List;
 
@@ -28,13 +28,17 @@ final class InitialState {
   private final StateMachine<?> machine;
   private final Verifier keys;
   private final Genesis genesis;
-  private final Versions versions;
+  private final VersionedStore versions;
   private final long partBytes;
   private boolean hasPart;
   private boolean isComplete;
 
   InitialState(
-      StateMachine<?> machine, Verifier keys, Genesis genesis, Versions versions, long partBytes) {
+      StateMachine<?> machine,
+      Verifier keys,
+      Genesis genesis,
+      VersionedStore versions,
+      long partBytes) {
     this.machine = machine;
     this.keys = keys;
     this.genesis = genesis;
@@ -49,7 +53,7 @@ final class InitialState {
   /** Creates the state if it is missing. On the thread that writes. */
   void create() {
     if (isMissing()) {
-      GenesisCheck.requireDeclared(genesis, compute().commitment());
+      InitialStateCheck.requireDeclared(genesis, compute().commitment());
       isComplete = true;
     }
   }
@@ -57,8 +61,8 @@ final class InitialState {
   private Trie compute() {
     hasPart = false;
     try {
-      Nodes nodes = versions.current().trie().nodes();
-      return BlockRun.genesis(machine, keys, genesis, nodes, partBytes, this::store);
+      TrieNodeLoader nodes = versions.current().trie().nodes();
+      return BlockExecutor.genesis(machine, keys, genesis, nodes, partBytes, this::store);
     } catch (BackendException e) {
       throw e;
     } catch (RuntimeException e) {
@@ -67,7 +71,7 @@ final class InitialState {
     }
   }
 
-  private void store(Trie trie, List<Ref> replaced) {
+  private void store(Trie trie, List<SubtreeRef> replaced) {
     if (hasPart) {
       versions.amend(trie, replaced);
     } else {

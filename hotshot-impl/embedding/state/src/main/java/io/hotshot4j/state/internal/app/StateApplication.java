@@ -31,25 +31,25 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.state.internal.exec.BlockRun;
+import io.hotshot4j.state.internal.exec.BlockContext;
+import io.hotshot4j.state.internal.exec.BlockExecutor;
 import io.hotshot4j.state.internal.exec.CallResult;
-import io.hotshot4j.state.internal.exec.Committees;
-import io.hotshot4j.state.internal.exec.Executed;
-import io.hotshot4j.state.internal.exec.Layer;
+import io.hotshot4j.state.internal.exec.CommitteeTable;
+import io.hotshot4j.state.internal.exec.ExecutedRequest;
 import io.hotshot4j.state.internal.exec.OutdatedMachine;
-import io.hotshot4j.state.internal.exec.Reading;
-import io.hotshot4j.state.internal.exec.Regime;
-import io.hotshot4j.state.internal.exec.Slot;
+import io.hotshot4j.state.internal.exec.ReadOnlyStateView;
+import io.hotshot4j.state.internal.exec.SpeculativeState;
+import io.hotshot4j.state.internal.exec.VersionRegime;
 import io.hotshot4j.state.internal.receipt.ReceiptLog;
 import io.hotshot4j.state.internal.store.BackendException;
-import io.hotshot4j.state.internal.store.Versions;
-import io.hotshot4j.state.internal.trie.ChunkReader;
+import io.hotshot4j.state.internal.store.VersionedStore;
+import io.hotshot4j.state.internal.trie.SnapshotChunkReader;
 import io.hotshot4j.state.internal.trie.Trie;
-import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.typed.Query;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -71,7 +71,7 @@ import org.jspecify.annotations.Nullable;
  * kept, and blocks are skipped until the chain reaches it and confirms it.
  */
 public final class StateApplication<R> implements StreamingSnapshotApplication {
-  private static final NodeLog LOG = new NodeLog(StateApplication.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(StateApplication.class);
 
   /**
    * Validation waits while more than this many decided blocks are unapplied, so that speculative
@@ -88,28 +88,28 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     long nowMillis();
 
     /** Reports an applied block. Must not block. */
-    void onApplied(Block block, List<Executed<R>> executed);
+    void onApplied(Block block, List<ExecutedRequest<R>> executed);
 
     /** Reports that the blocks up to this one were skipped with a snapshot. Must not block. */
     void onRestored(Block block);
   }
 
-  private final Speculation<R> speculation;
-  private final Quarantine quarantine;
-  private final L1Entries l1;
-  private final Switches switches = new Switches();
+  private final SpeculativeExecutor<R> speculation;
+  private final RequestQuarantine quarantine;
+  private final L1EntrySelector l1;
+  private final RulesUpgradeProposer upgradeProposer = new RulesUpgradeProposer();
   private final StateMachine<R> machine;
   private final Verifier verifier;
-  private final Versions versions;
+  private final VersionedStore versions;
   private final ReceiptLog receipts;
-  private final Signatures signatures;
-  private final Admissions admissions;
+  private final RequestSignatureCache signatures;
+  private final RequestAdmission requestAdmission;
   private final DecidedState<R> decided;
   private final LongSupplier nanoTime;
   private final ArrayDeque<Runnable> postponed = new ArrayDeque<>();
-  private final GenesisCheck genesisCheck;
+  private final InitialStateCheck initialStateCheck;
   private final InitialState initial;
-  private final CurrentRegime regime;
+  private final VersionRegimeTracker regime;
   private volatile @Nullable EpochHistory epochs;
   private volatile @Nullable Host<R> host;
   private volatile boolean isAhead;
@@ -132,37 +132,46 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       CryptoSuite crypto,
       long cacheBytes,
       LongSupplier nanoTime) {
-    this.versions = new Versions(backend, genesis, crypto.signer().publicKey(), cacheBytes);
+    this.versions = new VersionedStore(backend, genesis, crypto.signer().publicKey(), cacheBytes);
     this.verifier = crypto.verifier();
-    this.signatures = new Signatures(genesis, verifier);
-    this.l1 = new L1Entries(nanoTime);
-    this.quarantine = new Quarantine(l1, nanoTime);
-    this.admissions =
-        new Admissions(
+    this.signatures = new RequestSignatureCache(genesis, verifier);
+    this.l1 = new L1EntrySelector(nanoTime);
+    this.quarantine = new RequestQuarantine(l1, nanoTime);
+    this.requestAdmission =
+        new RequestAdmission(
             machine, versions, signatures, this::regime, this::objectionTo, quarantine::isHeavy);
-    Speculation.RunFactory<R> runs =
-        (parent, slot, interrupts) ->
-            new BlockRun<>(
+    SpeculativeExecutor.RunFactory<R> runs =
+        (parent, blockContext, interrupts) ->
+            new BlockExecutor<>(
                 machine,
                 verifier,
                 parent,
-                slot,
-                () -> slot.missedLeaders(Objects.requireNonNull(epochs)),
+                blockContext,
+                () -> blockContext.missedLeaders(Objects.requireNonNull(epochs)),
                 hasMembers,
                 interrupts);
     this.speculation =
-        new Speculation<>(
-            runs, versions, signatures, admissions, quarantine, l1, switches, nanoTime);
+        new SpeculativeExecutor<>(
+            runs,
+            versions,
+            signatures,
+            requestAdmission,
+            quarantine,
+            l1,
+            upgradeProposer,
+            nanoTime);
     this.decided = new DecidedState<>(versions);
     this.machine = machine;
-    this.genesisCheck = new GenesisCheck(genesis, machine.machineVersion());
+    this.initialStateCheck = new InitialStateCheck(genesis, machine.machineVersion());
     this.receipts = new ReceiptLog(versions.records(), decided.height());
     this.nanoTime = nanoTime;
     this.initial = new InitialState(machine, verifier, genesis, versions, InitialState.PART_BYTES);
     regime =
-        new CurrentRegime(
+        new VersionRegimeTracker(
             versions,
-            initial.isMissing() ? Regime.of(genesis) : Regime.of(versions.current().trie()));
+            initial.isMissing()
+                ? VersionRegime.of(genesis)
+                : VersionRegime.of(versions.current().trie()));
   }
 
   /**
@@ -203,13 +212,20 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   /** Answers a query on a view of the decided state. Any thread. */
   public <A> A answer(StateView state, Query<A> query) {
-    return ((Reading) state).answer(machine, query);
+    return ((ReadOnlyStateView) state).answer(machine, query);
   }
 
   /** Executes a call on a view of the decided state, and discards its writes. Any thread. */
-  public CallResult<R> simulate(StateView state, Slot slot, PublicKey client, Transaction call) {
-    return new BlockRun<>(
-            machine, verifier, ((Reading) state).trie(), slot, List::of, hasMembers, () -> false)
+  public CallResult<R> simulate(
+      StateView state, BlockContext blockContext, PublicKey client, Transaction call) {
+    return new BlockExecutor<>(
+            machine,
+            verifier,
+            ((ReadOnlyStateView) state).trie(),
+            blockContext,
+            List::of,
+            hasMembers,
+            () -> false)
         .simulate(client, call);
   }
 
@@ -218,7 +234,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   }
 
   /** Returns the rules and the version that are in force after the applied block. Any thread. */
-  public Regime regime() {
+  public VersionRegime regime() {
     return regime.get();
   }
 
@@ -226,23 +242,23 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
    * Returns whether this node's state machine implements the version of the next upgrade.
    * Thread-safe.
    */
-  public boolean implementsNext(Regime current) {
+  public boolean implementsNext(VersionRegime current) {
     return current.next().machineVersion() <= machine.machineVersion();
   }
 
-  public Switches switches() {
-    return switches;
+  public RulesUpgradeProposer switches() {
+    return upgradeProposer;
   }
 
-  public L1Entries l1() {
+  public L1EntrySelector l1() {
     return l1;
   }
 
-  public Admissions admissions() {
-    return admissions;
+  public RequestAdmission admissions() {
+    return requestAdmission;
   }
 
-  public Signatures signatures() {
+  public RequestSignatureCache signatures() {
     return signatures;
   }
 
@@ -252,7 +268,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   }
 
   /** Returns why blocks with a request have failed, if they have. Any thread. */
-  public Optional<String> quarantined(Envelope request) {
+  public Optional<String> quarantined(RequestEnvelope request) {
     return quarantine.cause(request.id());
   }
 
@@ -278,7 +294,9 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
    * or a snapshot has brought the state of a later version of the machine. Any thread.
    */
   public Optional<String> objectionToReads() {
-    return outdated().map(Throwable::getMessage).or(() -> genesisCheck.doubt(decided.height()));
+    return outdated()
+        .map(Throwable::getMessage)
+        .or(() -> initialStateCheck.doubt(decided.height()));
   }
 
   /** Returns why this node cannot execute the next block, if it lacks the code. Any thread. */
@@ -327,9 +345,9 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   @Override
   public Optional<Committee> committee(StateRef after) {
     if (after.reference() instanceof Trie trie) {
-      return Committees.named(trie);
+      return CommitteeTable.named(trie);
     }
-    return isAhead ? Optional.empty() : Committees.named(versions.current().trie());
+    return isAhead ? Optional.empty() : CommitteeTable.named(versions.current().trie());
   }
 
   @Override
@@ -339,7 +357,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   @Override
   public Optional<Screening> screening() {
-    return Optional.of(admissions);
+    return Optional.of(requestAdmission);
   }
 
   /**
@@ -354,20 +372,21 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   @Override
   public Optional<String> objectionToPending(Transaction transaction) {
-    Predicate<Envelope> hasRun = request -> decided.trace(request).executed().isPresent();
-    return admissions.objectionToPending(transaction, () -> objection(transaction, hasRun));
+    Predicate<RequestEnvelope> hasRun = request -> decided.trace(request).executed().isPresent();
+    return requestAdmission.objectionToPending(transaction, () -> objection(transaction, hasRun));
   }
 
-  private Optional<String> objection(Transaction transaction, Predicate<Envelope> hasRun) {
+  private Optional<String> objection(Transaction transaction, Predicate<RequestEnvelope> hasRun) {
     try {
-      Envelope request = signatures.open(transaction);
+      RequestEnvelope request = signatures.open(transaction);
       if (request.isExpiredAt(decided.millis())) {
         return Optional.of(request + " has expired");
       }
       Host<R> node = host;
       // Reject a request with a distant expiry: it will become valid, but must not occupy the pool
       // until then.
-      if (node != null && request.isPrematureAt(node.nowMillis() + Envelope.MAX_LIFETIME_MILLIS)) {
+      if (node != null
+          && request.isPrematureAt(node.nowMillis() + RequestEnvelope.MAX_LIFETIME_MILLIS)) {
         return Optional.of(request + " expires too far in the future");
       }
       return hasRun.test(request) ? Optional.of(request + " has been executed") : Optional.empty();
@@ -381,19 +400,19 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     Block parent = context.parent();
     Epoch epoch = parent.leaf().epoch();
     Membership members = membership(parent.header().end().isPresent() ? epoch.next() : epoch);
-    Slot slot =
-        new Slot(
+    BlockContext blockContext =
+        new BlockContext(
             parent.commitment(),
             parent.height().next(),
             stamp.timestampMillis(),
             members,
             context.view());
     try {
-      genesisCheck.requireMaySupport(slot.height());
+      initialStateCheck.requireMaySupport(blockContext.height());
       return CompletableFuture.completedStage(
-          speculation.build(slot, context, stamp.end().isPresent()));
+          speculation.build(blockContext, context, stamp.end().isPresent()));
     } catch (DecodeException | HotShotException e) {
-      switches.onFailed(slot.height(), e);
+      upgradeProposer.onFailed(blockContext.height(), e);
       return CompletableFuture.failedStage(e);
     }
   }
@@ -415,18 +434,18 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       return applied.thenCompose(next -> validate(proposed, vote));
     }
     try {
-      vote.ifPresent(any -> genesisCheck.requireMaySupport(proposed.block().height()));
+      vote.ifPresent(any -> initialStateCheck.requireMaySupport(proposed.block().height()));
       Trie after =
           proposed.block().commitment().equals(versions.current().leaf())
               ? versions.current().trie()
               : execute(proposed.block(), proposed.payload(), vote).trie();
-      genesisCheck.onExecuted(proposed.block(), after.commitment());
+      initialStateCheck.onExecuted(proposed.block(), after.commitment());
       return CompletableFuture.completedStage(
           Verdict.accept(new StateRef(after.commitment(), after)));
     } catch (DecodeException e) {
       return CompletableFuture.completedStage(Verdict.reject(String.valueOf(e.getMessage())));
     } catch (HotShotException e) {
-      switches.onFailed(proposed.block().height(), e);
+      upgradeProposer.onFailed(proposed.block().height(), e);
       return CompletableFuture.failedStage(doubt().map(HotShotException::new).orElse(e));
     }
   }
@@ -437,16 +456,17 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     return block.height().value() > limit && node != null && node.decidedHeight().value() > limit;
   }
 
-  private Layer<R> execute(Block block, Payload payload, Optional<VoteContext> vote)
+  private SpeculativeState<R> execute(Block block, Payload payload, Optional<VoteContext> vote)
       throws DecodeException {
     // Needed here too, because a wrapping application may not forward stateCommitmentAtStart.
     initialize();
     Leaf leaf = block.leaf();
     long millis = block.header().timestampMillis();
-    Slot slot =
-        new Slot(leaf.parent(), leaf.height(), millis, membership(leaf.epoch()), leaf.view());
+    BlockContext blockContext =
+        new BlockContext(
+            leaf.parent(), leaf.height(), millis, membership(leaf.epoch()), leaf.view());
     ValidationBudget budget = vote.map(it -> new ValidationBudget(it, nanoTime)).orElse(null);
-    return speculation.execute(block, slot, payload, ownData, budget);
+    return speculation.execute(block, blockContext, payload, ownData, budget);
   }
 
   private Membership membership(Epoch epoch) {
@@ -490,11 +510,11 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private void apply(DecidedBlock decision) {
     Block block = decision.block();
     confirm(block.leaf().parent());
-    Layer<R> layer =
-        Divergence.check(block, () -> execute(block, decision.payload(), Optional.empty()));
-    switches.onDecided(layer);
+    SpeculativeState<R> layer =
+        DivergenceDetector.check(block, () -> execute(block, decision.payload(), Optional.empty()));
+    upgradeProposer.onDecided(layer);
     decided.remember(layer.executed());
-    Regime before = regime();
+    VersionRegime before = regime();
     regime.expect(block.height(), layer.regime());
     receipts.append(
         decision.payload(),
@@ -509,7 +529,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     regime().requireImplementedBy(machine, block.height());
   }
 
-  private void onChanged(Regime before) {
+  private void onChanged(VersionRegime before) {
     if (!regime().equals(before)) {
       LOG.get().info("in force after height {}: {}", decided.height(), regime());
     }
@@ -540,17 +560,19 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   @Override
   public SnapshotVerifier snapshotVerifier(Hash stateCommitment) {
-    return new ChunkReader(stateCommitment);
+    return new SnapshotChunkReader(stateCommitment);
   }
 
   @Override
   public CompletionStage<Void> restore(Block at, SnapshotChunks chunks) {
-    Regime before = regime();
+    VersionRegime before = regime();
     try {
       if (at.height().isAfter(decided.height())) {
-        regime.expect(at.height(), Regime.FIRST);
+        regime.expect(at.height(), VersionRegime.FIRST);
         versions.restore(
-            at, chunks, node -> Regime.in(node).ifPresent(it -> regime.expect(at.height(), it)));
+            at,
+            chunks,
+            node -> VersionRegime.in(node).ifPresent(it -> regime.expect(at.height(), it)));
         receipts.skipTo(at.height());
         speculation.clear();
         isAhead = false;

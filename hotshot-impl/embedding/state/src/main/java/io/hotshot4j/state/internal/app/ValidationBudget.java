@@ -1,9 +1,9 @@
 package io.hotshot4j.state.internal.app;
 
 import io.hotshot4j.api.app.VoteContext;
-import io.hotshot4j.state.internal.exec.Abandoned;
-import io.hotshot4j.state.internal.exec.BlockRun;
-import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.exec.BlockExecutor;
+import io.hotshot4j.state.internal.exec.ExecutionAbandoned;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -75,8 +75,12 @@ final class ValidationBudget {
     }
   }
 
-  /** Calls {@link BlockRun#add}, and throws if it is too late or the block has used up its work. */
-  Optional<String> add(BlockRun<?> run, int index, Envelope request, IntPredicate skips) {
+  /**
+   * Calls {@link BlockExecutor#add}, and throws if it is too late or the block has used up its
+   * work.
+   */
+  Optional<String> add(
+      BlockExecutor<?> run, int index, RequestEnvelope request, IntPredicate skips) {
     beforeRequest(index);
     Optional<String> objection =
         run.add(
@@ -94,7 +98,7 @@ final class ValidationBudget {
 
   private void beforeCall(boolean isOverLimit) {
     if (isOverLimit) {
-      throw new Abandoned("not voting: the block begins a call beyond its work limit");
+      throw new ExecutionAbandoned("not voting: the block begins a call beyond its work limit");
     }
     afterCall();
     isInCall = true;
@@ -125,7 +129,7 @@ final class ValidationBudget {
 
   private void requireTime() {
     if (isLate()) {
-      throw new Abandoned(
+      throw new ExecutionAbandoned(
           "not voting: the block takes more than %d ms; its leader is faulty, or much faster than this node"
               .formatted(nanos / 1_000_000));
     }

@@ -3,7 +3,7 @@ package io.hotshot4j.state.internal.backend;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.support.internal.jdbc.DatabaseAddress;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -16,19 +16,19 @@ import javax.sql.DataSource;
 
 /** Keeps the records in a SQL database, with one transaction for each update. */
 public final class JdbcBackend implements StateBackend {
-  private static final NodeLog LOG = new NodeLog(JdbcBackend.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(JdbcBackend.class);
   private static final int SILENCE_SECONDS = 60;
 
-  private final Connections connections;
+  private final JdbcConnections connections;
   private final String prefix;
-  private final Tables tables;
-  private final Retries retries;
+  private final SqlTables tables;
+  private final TransientFailureRetries retries;
   private volatile boolean hasOpened;
 
-  JdbcBackend(Connections connections, String prefix, Retries retries) {
+  JdbcBackend(JdbcConnections connections, String prefix, TransientFailureRetries retries) {
     this.connections = connections;
     this.prefix = prefix;
-    this.tables = new Tables(prefix);
+    this.tables = new SqlTables(prefix);
     this.retries = retries;
   }
 
@@ -50,9 +50,9 @@ public final class JdbcBackend implements StateBackend {
     return of(() -> connect(address), name, prefix);
   }
 
-  private static JdbcBackend of(Connections.Source source, String name, String prefix) {
-    Connections connections = new Connections(source, name, 1000 * SILENCE_SECONDS);
-    return new JdbcBackend(connections, prefix, new Retries());
+  private static JdbcBackend of(JdbcConnections.Source source, String name, String prefix) {
+    JdbcConnections connections = new JdbcConnections(source, name, 1000 * SILENCE_SECONDS);
+    return new JdbcBackend(connections, prefix, new TransientFailureRetries());
   }
 
   private static Connection connect(DatabaseAddress address) throws SQLException {
@@ -71,7 +71,7 @@ public final class JdbcBackend implements StateBackend {
    * repeats failed calls itself.
    */
   JdbcBackend withoutRetries() {
-    return new JdbcBackend(connections, prefix, Retries.none());
+    return new JdbcBackend(connections, prefix, TransientFailureRetries.none());
   }
 
   @Override
@@ -82,7 +82,7 @@ public final class JdbcBackend implements StateBackend {
       LOG.get().warn("A crash can damage the state in {}; add ;WRITE_DELAY=0 to its URL", this);
     }
     // Separate calls, because a missing table aborts a transaction of PostgreSQL.
-    Optional<Tables.Row> found = query(loan -> tables.findHead(loan.connection()));
+    Optional<SqlTables.Row> found = query(loan -> tables.findHead(loan.connection()));
     if (found.isPresent() && retries.repeats && !hasOpened) {
       // Wait for the lock on the head row, because the backend of a closed node may still be
       // committing.
@@ -118,8 +118,8 @@ public final class JdbcBackend implements StateBackend {
     return transact(
         loan -> {
           Connection connection = loan.connection();
-          Dialect dialect = loan.dialect();
-          boolean isDurable = syncs && Durability.request(loan, prefix);
+          SqlDialect dialect = loan.dialect();
+          boolean isDurable = syncs && CommitDurability.request(loan, prefix);
           dialect.beforeWrite(connection);
           // If the commit of an earlier attempt is still running, this waits for its outcome.
           if (tables.swapHead(connection, update)) {
@@ -128,7 +128,7 @@ public final class JdbcBackend implements StateBackend {
             mayHaveCommitted.set(true);
             return isDurable;
           }
-          Tables.Row found = tables.head(connection);
+          SqlTables.Row found = tables.head(connection);
           if (!mayHaveCommitted.get() || !found.head().equals(Optional.of(update.head()))) {
             throw conflict(found);
           }
@@ -138,19 +138,19 @@ public final class JdbcBackend implements StateBackend {
         });
   }
 
-  private static IOException conflict(Tables.Row found) {
-    return new HeadConflict(
+  private static IOException conflict(SqlTables.Row found) {
+    return new HeadConflictException(
         "its head, at height "
             + found.height()
             + ", is not the one that this node last saw."
             + " If another node uses these tables, give each its own database or table prefix");
   }
 
-  private <T> T query(Connections.Work<T> work) throws IOException {
+  private <T> T query(JdbcConnections.Work<T> work) throws IOException {
     return retries.run(this, () -> connections.use(false, work));
   }
 
-  private <T> T transact(Connections.Work<T> work) throws IOException {
+  private <T> T transact(JdbcConnections.Work<T> work) throws IOException {
     return retries.run(this, () -> connections.use(true, work));
   }
 

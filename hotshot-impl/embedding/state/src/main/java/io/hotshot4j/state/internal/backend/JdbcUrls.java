@@ -24,11 +24,11 @@ final class JdbcUrls {
    */
   static void check(String url) {
     String[] parts = url.split(":", 3);
-    Dialect dialect =
-        Dialect.named(parts.length == 3 && parts[0].equals("jdbc") ? parts[1] : "")
+    SqlDialect dialect =
+        SqlDialect.named(parts.length == 3 && parts[0].equals("jdbc") ? parts[1] : "")
             .orElseThrow(() -> new IllegalArgumentException("Unsupported JDBC URL: " + FORM));
     String place = url.split("\\?", 2)[0];
-    if (dialect == Dialect.POSTGRESQL && !display(url).equals(place)) {
+    if (dialect == SqlDialect.POSTGRESQL && !display(url).equals(place)) {
       throw new IllegalArgumentException(
           "The user, password and other parameters must follow a question mark: " + FORM);
     }

@@ -35,7 +35,8 @@ public final class MemoryBackend implements StateBackend {
   @Override
   public synchronized void write(Update update) throws IOException {
     if (!head.equals(update.expected())) {
-      throw new HeadConflict("another node writes to this backend; give each node its own");
+      throw new HeadConflictException(
+          "another node writes to this backend; give each node its own");
     }
     update.removed().forEach(this::remove);
     records.putAll(update.added());

@@ -20,7 +20,7 @@ import java.util.function.ToLongFunction;
  */
 public final class RetryingBackend implements StateBackend {
   private final Shared shared;
-  private final Outage.Waiter run;
+  private final BackendOutageRetrier.Waiter run;
   private final Runnable restart;
 
   /** Held during each attempt that uses the head, so that such calls never overlap. */
@@ -38,7 +38,7 @@ public final class RetryingBackend implements StateBackend {
   /** The state that all runs of a node share. */
   public static final class Shared {
     private final StateBackend backend;
-    private final Outage outage;
+    private final BackendOutageRetrier outage;
     private final ToLongFunction<Bytes> revision;
 
     /** The latest revision of the head that this node has opened or may have written. */
@@ -51,7 +51,8 @@ public final class RetryingBackend implements StateBackend {
      *
      * @param revision returns the number of writes that have led to a head
      */
-    public Shared(StateBackend backend, Outage outage, ToLongFunction<Bytes> revision) {
+    public Shared(
+        StateBackend backend, BackendOutageRetrier outage, ToLongFunction<Bytes> revision) {
       this.backend = backend;
       this.outage = outage;
       this.revision = revision;
@@ -63,7 +64,7 @@ public final class RetryingBackend implements StateBackend {
    *
    * @param restart replaces the run, without blocking
    */
-  public RetryingBackend(Shared shared, Outage.Waiter run, Runnable restart) {
+  public RetryingBackend(Shared shared, BackendOutageRetrier.Waiter run, Runnable restart) {
     this.shared = shared;
     this.run = run;
     this.restart = restart;
@@ -161,7 +162,7 @@ public final class RetryingBackend implements StateBackend {
           backend.write(update);
         }
       } catch (IOException e) {
-        if (!(e instanceof HeadConflict)) {
+        if (!(e instanceof HeadConflictException)) {
           inDoubt = next;
           reach(next);
         }
@@ -213,7 +214,7 @@ public final class RetryingBackend implements StateBackend {
     return new IOException("it has lost updates, as in a failover; the node replays their blocks");
   }
 
-  private <T> T withHead(Outage.Attempt<T> attempt) throws IOException {
+  private <T> T withHead(BackendOutageRetrier.Attempt<T> attempt) throws IOException {
     try {
       if (!headLock.tryLock()) {
         if (run.timeoutNanos() == 0) {
@@ -232,7 +233,7 @@ public final class RetryingBackend implements StateBackend {
     }
   }
 
-  private <T> T call(Outage.Attempt<T> attempt) throws IOException {
+  private <T> T call(BackendOutageRetrier.Attempt<T> attempt) throws IOException {
     if (!waits) {
       return attempt.run();
     }

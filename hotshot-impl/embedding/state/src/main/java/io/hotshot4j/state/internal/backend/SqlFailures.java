@@ -1,8 +1,8 @@
 package io.hotshot4j.state.internal.backend;
 
-import static io.hotshot4j.support.internal.jdbc.ServerErrors.origin;
+import static io.hotshot4j.support.internal.jdbc.PostgresErrors.origin;
 
-import io.hotshot4j.support.internal.jdbc.ServerErrors;
+import io.hotshot4j.support.internal.jdbc.PostgresErrors;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
@@ -91,7 +91,7 @@ final class SqlFailures {
           "the user needs SELECT, INSERT, UPDATE and DELETE on the tables, and the right to create"
               + " them if they are missing";
       case "25006", "90097" -> "connect to a database that accepts writes";
-      default -> ServerErrors.hint(ServerErrors.state(failure));
+      default -> PostgresErrors.hint(PostgresErrors.state(failure));
     };
   }
 }

@@ -11,9 +11,9 @@ import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.state.internal.exec.BridgeAccount;
 import io.hotshot4j.state.internal.exec.KeyProofs;
 import io.hotshot4j.state.internal.exec.L1Table;
-import io.hotshot4j.state.internal.front.Reads;
+import io.hotshot4j.state.internal.front.ConsistentReads;
 import io.hotshot4j.state.internal.trie.Trie;
-import io.hotshot4j.state.internal.wire.EntryForm;
+import io.hotshot4j.state.internal.wire.L1EntryCodec;
 import io.hotshot4j.state.request.RequestException;
 import java.util.List;
 import java.util.Optional;
@@ -21,10 +21,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Reads the L1 bridge's account and withdrawals, with their proofs, from a node's state. */
-public record BridgeReads(Reads.Source node) implements BridgeAccess {
+public record BridgeReads(ConsistentReads.Source node) implements BridgeAccess {
   @Override
   public boolean isIdle(Payload payload) throws DecodeException {
-    return EntryForm.isIdle(payload);
+    return L1EntryCodec.isIdle(payload);
   }
 
   @Override

@@ -21,18 +21,18 @@ import java.util.stream.Stream;
  */
 public final class BridgeAccount {
   private static final Bytes ZERO_ADDRESS = Bytes.wrap(new byte[20]);
-  private static final Bytes KEY = Space.ACCOUNT.prefix();
+  private static final Bytes KEY = KeySpace.ACCOUNT.prefix();
   private static final Bytes ABSENT = encode(0, BlockTree.EMPTY);
 
-  private final Overlay state;
+  private final WriteOverlay state;
 
-  BridgeAccount(Overlay state) {
+  BridgeAccount(WriteOverlay state) {
     this.state = state;
   }
 
   /** Returns the account in a state, for the current thread. */
   public static BridgeAccount of(Trie state) {
-    return new BridgeAccount(new Overlay(state));
+    return new BridgeAccount(new WriteOverlay(state));
   }
 
   /** Returns how many gwei the machine may still withdraw. */
@@ -99,7 +99,7 @@ public final class BridgeAccount {
                 next.commitment(),
                 (level, index, root) ->
                     writes.put(subtreeKey(level, index), Bytes.wrap(root.toByteArray())));
-    writes.put(Space.WITHDRAWALS.key(Bytes.ofLong(next.index())), next.encoded());
+    writes.put(KeySpace.WITHDRAWALS.key(Bytes.ofLong(next.index())), next.encoded());
     writes.put(recipientKey(next.to(), next.index()), Bytes.EMPTY);
     writes.put(KEY, encode(held, tree));
     state.setAll(writes);
@@ -111,7 +111,7 @@ public final class BridgeAccount {
     if (fromIndex < 0) {
       throw new IllegalArgumentException("an index must not be negative: " + fromIndex);
     }
-    Bytes prefix = Space.RECIPIENTS.key(address(to));
+    Bytes prefix = KeySpace.RECIPIENTS.key(address(to));
     return state
         .scan(prefix, recipientKey(to, fromIndex))
         .map(entry -> withdrawal(entry.getKey().slice(prefix.length(), Long.BYTES).toLong()));
@@ -127,7 +127,7 @@ public final class BridgeAccount {
   }
 
   private Withdrawal withdrawal(long index) {
-    Bytes stored = state.get(Space.WITHDRAWALS.key(Bytes.ofLong(index))).orElseThrow();
+    Bytes stored = state.get(KeySpace.WITHDRAWALS.key(Bytes.ofLong(index))).orElseThrow();
     try {
       return Withdrawal.read(new CanonicalReader(stored));
     } catch (DecodeException e) {
@@ -142,11 +142,11 @@ public final class BridgeAccount {
   }
 
   private static Bytes subtreeKey(int level, long index) {
-    return Space.SUBTREES.key(new CanonicalWriter(9).u8(level).i64(index).toBytes());
+    return KeySpace.SUBTREES.key(new CanonicalWriter(9).u8(level).i64(index).toBytes());
   }
 
   private static Bytes recipientKey(Bytes to, long index) {
-    return Space.RECIPIENTS.key(new CanonicalWriter(28).raw(to).i64(index).toBytes());
+    return KeySpace.RECIPIENTS.key(new CanonicalWriter(28).raw(to).i64(index).toBytes());
   }
 
   private static Bytes address(Bytes to) {

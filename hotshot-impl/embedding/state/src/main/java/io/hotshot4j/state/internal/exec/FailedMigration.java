@@ -6,10 +6,10 @@ import io.hotshot4j.api.HotShotException;
 public final class FailedMigration extends HotShotException {
   private static final long serialVersionUID = 1L;
 
-  FailedMigration(Regime regime, Slot slot, Throwable cause) {
+  FailedMigration(VersionRegime regime, BlockContext blockContext, Throwable cause) {
     super(
         "the migration to version %s has failed at height %s: %s; correct migrate and restart the members"
-            .formatted(regime.machineVersion(), slot.height(), cause),
+            .formatted(regime.machineVersion(), blockContext.height(), cause),
         cause);
   }
 }

@@ -11,20 +11,20 @@ public final class KeyProofs {
 
   /** Returns the proof of a key's value or absence. */
   public static StateProof of(Trie state, Bytes key) {
-    return ofWhole(state, Space.APPLICATION.key(key));
+    return ofWhole(state, KeySpace.APPLICATION.key(key));
   }
 
   /** Returns the encoded proof of the position on L1. */
   public static Bytes position(Trie state) {
-    return ofWhole(state, Space.L1_POSITION.prefix()).write(new CanonicalWriter(1024)).toBytes();
+    return ofWhole(state, KeySpace.L1_POSITION.prefix()).write(new CanonicalWriter(1024)).toBytes();
   }
 
   /** Returns the encoded proof of the bridge's account. */
   public static Bytes account(Trie state) {
-    return ofWhole(state, Space.ACCOUNT.prefix()).write(new CanonicalWriter(1024)).toBytes();
+    return ofWhole(state, KeySpace.ACCOUNT.prefix()).write(new CanonicalWriter(1024)).toBytes();
   }
 
   private static StateProof ofWhole(Trie state, Bytes key) {
-    return new StateProof(state.size(), state.path(key), state.path(Space.REGIME.prefix()));
+    return new StateProof(state.size(), state.path(key), state.path(KeySpace.REGIME.prefix()));
   }
 }

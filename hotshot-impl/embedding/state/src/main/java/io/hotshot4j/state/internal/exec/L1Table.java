@@ -16,11 +16,11 @@ public final class L1Table {
 
   /** Returns the position that a state records. */
   public static Optional<L1Position> position(Trie state) {
-    return state.get(Space.L1_POSITION.prefix()).map(L1Table::decode);
+    return state.get(KeySpace.L1_POSITION.prefix()).map(L1Table::decode);
   }
 
-  static Optional<L1Position> position(Overlay state) {
-    return state.get(Space.L1_POSITION.prefix()).map(L1Table::decode);
+  static Optional<L1Position> position(WriteOverlay state) {
+    return state.get(KeySpace.L1_POSITION.prefix()).map(L1Table::decode);
   }
 
   private static L1Position decode(Bytes stored) {
@@ -31,22 +31,22 @@ public final class L1Table {
     }
   }
 
-  static void advance(Overlay state, L1Position position) {
-    state.set(Space.L1_POSITION.prefix(), Optional.of(position.encoded()));
+  static void advance(WriteOverlay state, L1Position position) {
+    state.set(KeySpace.L1_POSITION.prefix(), Optional.of(position.encoded()));
   }
 
-  static void addFailure(Overlay state, long index, BlockHeight height) {
+  static void addFailure(WriteOverlay state, long index, BlockHeight height) {
     state.set(failureOf(index), Optional.of(Bytes.ofLong(height.value())));
   }
 
-  static Optional<BlockHeight> failure(Overlay state, long index) {
+  static Optional<BlockHeight> failure(WriteOverlay state, long index) {
     return state.get(failureOf(index)).map(height -> new BlockHeight(height.toLong()));
   }
 
   /** Returns the undelivered messages that the operators have agreed to fail. */
   public static List<Long> skips(Trie state) {
-    return new Overlay(state)
-        .scan(Space.L1_SKIPS.prefix(), Bytes.EMPTY)
+    return new WriteOverlay(state)
+        .scan(KeySpace.L1_SKIPS.prefix(), Bytes.EMPTY)
         .map(entry -> entry.getKey().slice(1, Long.BYTES).toLong())
         .toList();
   }
@@ -55,16 +55,16 @@ public final class L1Table {
    * Records that an L1 message must fail without being executed. Does nothing unless the index is
    * within the range of the next batch.
    */
-  static void addSkip(Overlay state, long index) {
+  static void addSkip(WriteOverlay state, long index) {
     long next = position(state).map(L1Position::next).orElse(0L);
     if (index >= next && index - next < L1Batch.MAX_MESSAGES) {
-      state.set(Space.L1_SKIPS.key(Bytes.ofLong(index)), Optional.of(Bytes.EMPTY));
+      state.set(KeySpace.L1_SKIPS.key(Bytes.ofLong(index)), Optional.of(Bytes.EMPTY));
     }
   }
 
   /** Removes the record that an L1 message must fail, and returns whether there was one. */
-  static boolean takeSkip(Overlay state, long index) {
-    Bytes key = Space.L1_SKIPS.key(Bytes.ofLong(index));
+  static boolean takeSkip(WriteOverlay state, long index) {
+    Bytes key = KeySpace.L1_SKIPS.key(Bytes.ofLong(index));
     boolean isPresent = state.get(key).isPresent();
     if (isPresent) {
       state.set(key, Optional.empty());
@@ -73,6 +73,6 @@ public final class L1Table {
   }
 
   private static Bytes failureOf(long index) {
-    return Space.L1_FAILURES.key(Bytes.ofLong(index));
+    return KeySpace.L1_FAILURES.key(Bytes.ofLong(index));
   }
 }

@@ -17,33 +17,33 @@ final class AdmissionQueue<R> {
           Comparator.comparing((PendingRequest<R> pending) -> pending.rank())
               .thenComparingLong(pending -> pending.entry().number));
   private final FrontendContext<R> node;
-  private final Congestion congestion;
+  private final CongestionClock congestion;
 
   // Heavy clients, which have recently slowed down a block, have their own queue. Leaders alternate
   // between them and the others, so each kind has its own delay.
-  private final WaitQueue<R> ordinary;
-  private final WaitQueue<R> heavy;
+  private final BlockSpaceWaitQueue<R> ordinary;
+  private final BlockSpaceWaitQueue<R> heavy;
 
   private long bytes;
   private long count;
 
   /** A request's place in the queues, which only this class changes. */
   static final class Entry<R> {
-    private Rank rank = Rank.FIRST;
+    private EvictionRank rank = EvictionRank.FIRST;
 
     /** The order of admission, or 0 before it. */
     private long number;
 
     /** The calls' current or last position in a wait queue. */
-    private WaitQueue.@Nullable Position<R> position;
+    private BlockSpaceWaitQueue.@Nullable Position<R> position;
 
     /**
      * The value of the congestion clock after which the calls count as crowded out, or {@code
      * NEVER} if they wait for something other than block space.
      */
-    private long mark = Congestion.NEVER;
+    private long mark = CongestionClock.NEVER;
 
-    Rank rank() {
+    EvictionRank rank() {
       return rank;
     }
 
@@ -64,34 +64,34 @@ final class AdmissionQueue<R> {
 
   AdmissionQueue(FrontendContext<R> node) {
     this.node = node;
-    this.congestion = new Congestion(node.scheduler()::nanoTime, node.lifetime());
-    this.ordinary = new WaitQueue<>(node.scheduler(), congestion);
-    this.heavy = new WaitQueue<>(node.scheduler(), congestion);
+    this.congestion = new CongestionClock(node.scheduler()::nanoTime, node.lifetime());
+    this.ordinary = new BlockSpaceWaitQueue<>(node.scheduler(), congestion);
+    this.heavy = new BlockSpaceWaitQueue<>(node.scheduler(), congestion);
   }
 
   /**
    * Returns the wait queue for a client: the heavy one if the client has recently slowed down a
    * block, otherwise the ordinary one. Thread-safe.
    */
-  WaitQueue<R> queueOf(PublicKey client) {
+  BlockSpaceWaitQueue<R> queueOf(PublicKey client) {
     return node.application().admissions().isHeavy(client) ? heavy : ordinary;
   }
 
-  private WaitQueue<R> queueOf(PendingRequest<R> pending) {
+  private BlockSpaceWaitQueue<R> queueOf(PendingRequest<R> pending) {
     return queueOf(
         pending.request() == null ? node.signer().publicKey() : pending.request().client());
   }
 
   /** Admits a request, and evicts lower-ranked ones if necessary. */
   boolean add(PendingRequest<R> pending, Consumer<PendingRequest<R>> evict) {
-    while (bytes + weight(pending) > Capacity.BYTES) {
+    while (bytes + weight(pending) > PendingCallLimiter.BYTES) {
       Optional<PendingRequest<R>> victim = below(pending.rank(), false);
       if (victim.isEmpty()) {
         return false;
       }
       evict.accept(victim.get());
     }
-    WaitQueue<R> queue = queueOf(pending);
+    BlockSpaceWaitQueue<R> queue = queueOf(pending);
     // Use the default deadline, not the request's own: a short expiry must not let it evict others
     // sooner.
     long dueNanos = node.nextDueNanos();
@@ -102,13 +102,13 @@ final class AdmissionQueue<R> {
     }
     bytes += weight(pending);
     pending.entry().number = ++count;
-    if (!pending.rank().equals(Rank.LAST)) {
+    if (!pending.rank().equals(EvictionRank.LAST)) {
       enqueue(pending, queue);
     }
     return taken.add(pending);
   }
 
-  private void enqueue(PendingRequest<R> pending, WaitQueue<R> queue) {
+  private void enqueue(PendingRequest<R> pending, BlockSpaceWaitQueue<R> queue) {
     Entry<R> entry = pending.entry();
     if (entry.isNew()) {
       entry.mark = congestion.mark(pending.dueNanos());
@@ -141,7 +141,7 @@ final class AdmissionQueue<R> {
   }
 
   void onServed(PendingRequest<R> pending, int calls) {
-    WaitQueue.Position<R> at = pending.entry().position;
+    BlockSpaceWaitQueue.Position<R> at = pending.entry().position;
     if (at != null) {
       at.queue().onServed(pending, at, calls);
     }
@@ -152,11 +152,11 @@ final class AdmissionQueue<R> {
    * queue instead if it is postponed or later requests have overtaken it.
    */
   void review(PendingRequest<R> pending, boolean isPostponed) {
-    WaitQueue.Position<R> at = pending.entry().position;
-    WaitQueue<R> queue = queueOf(pending);
+    BlockSpaceWaitQueue.Position<R> at = pending.entry().position;
+    BlockSpaceWaitQueue<R> queue = queueOf(pending);
     boolean leaves = isPostponed || queue.isOvertaken(pending);
     if (leaves) {
-      pending.entry().mark = Congestion.NEVER;
+      pending.entry().mark = CongestionClock.NEVER;
     }
     if (at != null
         && (leaves || at.queue() != queue || at.priority() != pending.rank().priority())
@@ -167,11 +167,11 @@ final class AdmissionQueue<R> {
   }
 
   private static long weight(PendingRequest<?> pending) {
-    return pending.length() + (long) Capacity.OVERHEAD * pending.calls().size();
+    return pending.length() + (long) PendingCallLimiter.OVERHEAD * pending.calls().size();
   }
 
   void remove(PendingRequest<R> pending) {
-    WaitQueue.Position<R> at = pending.entry().position;
+    BlockSpaceWaitQueue.Position<R> at = pending.entry().position;
     if (at != null) {
       at.queue().remove(pending, at);
     }
@@ -181,7 +181,7 @@ final class AdmissionQueue<R> {
   }
 
   /** Changes the rank of a request, unless it has been admitted and removed again. */
-  void rerank(PendingRequest<R> pending, Rank rank) {
+  void rerank(PendingRequest<R> pending, EvictionRank rank) {
     Entry<R> entry = pending.entry();
     if (entry.number == 0) {
       entry.rank = rank;
@@ -192,7 +192,7 @@ final class AdmissionQueue<R> {
   }
 
   /** Returns the lowest-ranked request below a rank, optionally only a submitted one. */
-  Optional<PendingRequest<R>> below(Rank rank, boolean isSubmitted) {
+  Optional<PendingRequest<R>> below(EvictionRank rank, boolean isSubmitted) {
     for (PendingRequest<R> each : taken) {
       if (each.rank().compareTo(rank) >= 0) {
         break;

@@ -2,8 +2,8 @@ package io.hotshot4j.state.internal.front;
 
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.app.DecidedState;
-import io.hotshot4j.state.internal.exec.KeyChanges;
-import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.exec.KeyChangeTracker;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,22 +24,26 @@ final class PendingRequest<R> {
   }
 
   private final Kind kind;
-  private final List<Call<R>> calls;
+  private final List<PendingCall<R>> calls;
   private final long expiry;
   private final long dueNanos;
   private final AdmissionQueue.Entry<R> entry;
-  private @Nullable Envelope request;
+  private @Nullable RequestEnvelope request;
   private boolean isUnobserved;
-  private long checkMark = Congestion.NEVER;
+  private long checkMark = CongestionClock.NEVER;
   private long submittedNanos;
   private long submittedHeight;
 
   // The keys that the last check has read, and its time. Set on a checking thread.
-  private volatile KeyChanges.@Nullable ReadSet reads;
+  private volatile KeyChangeTracker.@Nullable ReadSet reads;
   private volatile long checkedNanos;
 
   PendingRequest(
-      Kind kind, List<Call<R>> calls, long expiry, long dueNanos, AdmissionQueue.Entry<R> entry) {
+      Kind kind,
+      List<PendingCall<R>> calls,
+      long expiry,
+      long dueNanos,
+      AdmissionQueue.Entry<R> entry) {
     this.kind = kind;
     this.calls = calls;
     this.expiry = expiry;
@@ -48,7 +52,7 @@ final class PendingRequest<R> {
   }
 
   /** Returns a new, unchecked request for some of the calls, which keep deadline, rank and age. */
-  PendingRequest<R> successor(List<Call<R>> some) {
+  PendingRequest<R> successor(List<PendingCall<R>> some) {
     return new PendingRequest<>(Kind.OWN, some, expiry, dueNanos, entry.successor());
   }
 
@@ -56,7 +60,7 @@ final class PendingRequest<R> {
    * Returns a new request for the accepted calls, like {@code successor}, that also keeps the
    * result of the last check.
    */
-  PendingRequest<R> checkedPart(List<Call<R>> accepted) {
+  PendingRequest<R> checkedPart(List<PendingCall<R>> accepted) {
     PendingRequest<R> part = successor(accepted);
     part.onChecked(reads, checkedNanos);
     return part;
@@ -71,22 +75,22 @@ final class PendingRequest<R> {
    * first check, or {@code NEVER} once it is signed or verified.
    */
   long checkMark() {
-    return request == null ? checkMark : Congestion.NEVER;
+    return request == null ? checkMark : CongestionClock.NEVER;
   }
 
-  void onChecked(KeyChanges.@Nullable ReadSet keys, long nowNanos) {
+  void onChecked(KeyChangeTracker.@Nullable ReadSet keys, long nowNanos) {
     reads = keys;
     checkedNanos = nowNanos;
   }
 
   /** Returns whether the request has been checked, and the result may be out of date. */
   boolean needsRecheck(long nowNanos) {
-    KeyChanges.ReadSet keys = reads;
+    KeyChangeTracker.ReadSet keys = reads;
     return keys != null && (keys.mayHaveChanged() || nowNanos - checkedNanos >= RECHECK_NANOS);
   }
 
   /** Records the signed form, once this node has created or verified the signature. */
-  void onSigned(Envelope signed) {
+  void onSigned(RequestEnvelope signed) {
     request = signed;
   }
 
@@ -100,7 +104,7 @@ final class PendingRequest<R> {
   }
 
   /** Returns one call for each transaction, or all the reads that share a barrier. */
-  List<Call<R>> calls() {
+  List<PendingCall<R>> calls() {
     return calls;
   }
 
@@ -118,12 +122,12 @@ final class PendingRequest<R> {
     return entry;
   }
 
-  Rank rank() {
+  EvictionRank rank() {
     return entry.rank();
   }
 
   /** Returns the signed form, or null before {@link #onSigned}. */
-  @Nullable Envelope request() {
+  @Nullable RequestEnvelope request() {
     return request;
   }
 
@@ -152,13 +156,13 @@ final class PendingRequest<R> {
   }
 
   List<Transaction> transactions() {
-    return calls.stream().map(Call::transaction).toList();
+    return calls.stream().map(PendingCall::transaction).toList();
   }
 
   /** Returns the total length of the calls. */
   long length() {
     long length = 0;
-    for (Call<R> call : calls) {
+    for (PendingCall<R> call : calls) {
       length += call.length();
     }
     return length;

@@ -3,10 +3,10 @@ package io.hotshot4j.state.internal.front;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.state.internal.app.Admissions;
 import io.hotshot4j.state.internal.app.DecidedState;
-import io.hotshot4j.state.internal.exec.KeyChanges;
-import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.app.RequestAdmission;
+import io.hotshot4j.state.internal.exec.KeyChangeTracker;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.request.RequestException.Reason;
@@ -30,7 +30,7 @@ final class RequestChecker<R> {
     void onChecked(PendingRequest<R> pending, List<Admission> answers);
 
     /** Reports that a caller's request has a valid signature, and is not refused. */
-    void onVerified(PendingRequest<R> pending, Envelope request, long priority);
+    void onVerified(PendingRequest<R> pending, RequestEnvelope request, long priority);
 
     /** Reports that a submitted request is still accepted. */
     void onRechecked(PendingRequest<R> pending, long priority);
@@ -46,9 +46,9 @@ final class RequestChecker<R> {
   }
 
   private final FrontendContext<R> node;
-  private final Admissions admissions;
+  private final RequestAdmission requestAdmission;
   private final Listener<R> listener;
-  private final Function<PublicKey, WaitQueue<R>> queueOf;
+  private final Function<PublicKey, BlockSpaceWaitQueue<R>> queueOf;
 
   // Separate queues, so that a flood of one kind does not delay the others.
   private final Backlog calls;
@@ -62,15 +62,16 @@ final class RequestChecker<R> {
    * verified together. It returns the second step, which yields the action that reports the result.
    */
   private interface Job {
-    Supplier<Runnable> begin(List<Envelope> toVerify);
+    Supplier<Runnable> begin(List<RequestEnvelope> toVerify);
   }
 
   /** Jobs that are passed to the checking threads a few at a time. */
   private final class Backlog {
     private final ArrayDeque<Job> jobs = new ArrayDeque<>();
-    private final Congestion congestion =
-        new Congestion(node.scheduler()::nanoTime, node.lifetime());
-    private final QueueDelay delay = new QueueDelay(node.scheduler()::nanoTime, congestion);
+    private final CongestionClock congestion =
+        new CongestionClock(node.scheduler()::nanoTime, node.lifetime());
+    private final QueueDelayEstimator delay =
+        new QueueDelayEstimator(node.scheduler()::nanoTime, congestion);
     private final int perTask;
     private int tasks;
 
@@ -82,7 +83,7 @@ final class RequestChecker<R> {
     void offer(PendingRequest<R> pending, Runnable onEnd, Job job) {
       if (pending.entry().isNew() && delay.refuses(node.nextDueNanos())) {
         onEnd.run();
-        listener.onRejected(pending, QueueDelay.busy(pending.isShared()));
+        listener.onRejected(pending, QueueDelayEstimator.busy(pending.isShared()));
       } else {
         if (pending.entry().isNew()) {
           pending.onQueuedForCheck(congestion.mark(node.nextDueNanos()));
@@ -115,7 +116,7 @@ final class RequestChecker<R> {
           });
     }
 
-    private Supplier<Runnable> begin(Job job, List<Envelope> toVerify) {
+    private Supplier<Runnable> begin(Job job, List<RequestEnvelope> toVerify) {
       try {
         return job.begin(toVerify);
       } catch (RuntimeException e) {
@@ -127,7 +128,7 @@ final class RequestChecker<R> {
     }
 
     private List<Runnable> run(List<Job> some) {
-      List<Envelope> toVerify = new ArrayList<>();
+      List<RequestEnvelope> toVerify = new ArrayList<>();
       List<Supplier<Runnable>> begun = some.stream().map(job -> job.begin(toVerify)).toList();
       try {
         node.application().signatures().verifyAll(toVerify);
@@ -138,7 +139,7 @@ final class RequestChecker<R> {
     }
 
     void start() {
-      if (admissions.isChecking() && isReplaying()) {
+      if (requestAdmission.isChecking() && isReplaying()) {
         return;
       }
       while (tasks < 2 * node.scheduler().checkingThreads() && !jobs.isEmpty()) {
@@ -163,9 +164,11 @@ final class RequestChecker<R> {
   }
 
   RequestChecker(
-      FrontendContext<R> node, Listener<R> listener, Function<PublicKey, WaitQueue<R>> queueOf) {
+      FrontendContext<R> node,
+      Listener<R> listener,
+      Function<PublicKey, BlockSpaceWaitQueue<R>> queueOf) {
     this.node = node;
-    this.admissions = node.application().admissions();
+    this.requestAdmission = node.application().admissions();
     this.listener = listener;
     this.queueOf = queueOf;
     this.calls = new Backlog(1);
@@ -206,14 +209,14 @@ final class RequestChecker<R> {
   }
 
   private List<Admission> check(PendingRequest<R> pending, PublicKey client) {
-    KeyChanges.ReadSet reads = admissions.changes().newReadSet();
-    List<Admission> answers = admissions.check(client, pending.transactions(), reads);
+    KeyChangeTracker.ReadSet reads = requestAdmission.changes().newReadSet();
+    List<Admission> answers = requestAdmission.check(client, pending.transactions(), reads);
     pending.onChecked(reads, node.scheduler().nanoTime());
     return answers;
   }
 
   /** Queues a request that its caller has signed, until {@link #startRequests}. */
-  void addRequest(PendingRequest<R> pending, Envelope request, Runnable onEnd) {
+  void addRequest(PendingRequest<R> pending, RequestEnvelope request, Runnable onEnd) {
     requests.offer(pending, onEnd, toVerify -> examine(pending, request, toVerify));
   }
 
@@ -222,7 +225,7 @@ final class RequestChecker<R> {
   }
 
   private Supplier<Runnable> examine(
-      PendingRequest<R> pending, Envelope request, List<Envelope> toVerify) {
+      PendingRequest<R> pending, RequestEnvelope request, List<RequestEnvelope> toVerify) {
     Optional<String> objection = node.application().regime().objectionTo(request);
     if (objection.isPresent()) {
       // The outcome is reported as in doubt, because this node may lag, or the rules may change
@@ -230,8 +233,9 @@ final class RequestChecker<R> {
       return () -> invalid(pending, request + " " + objection.get());
     }
     long start = node.scheduler().nanoTime();
-    WaitQueue<R> queue = queueOf.apply(request.client());
-    Supplier<Runnable> busy = () -> () -> listener.onRejected(pending, QueueDelay.busy(true));
+    BlockSpaceWaitQueue<R> queue = queueOf.apply(request.client());
+    Supplier<Runnable> busy =
+        () -> () -> listener.onRejected(pending, QueueDelayEstimator.busy(true));
     if (!request.calls().isEmpty()
         && queue.refusesUnchecked(pending.dueNanos())
         && mayRun(request)) {
@@ -241,15 +245,16 @@ final class RequestChecker<R> {
     if (isRefused(request, answers)) {
       return () -> () -> listener.onRefused(pending, answers);
     }
-    if (queue.refuses(Admissions.priority(answers), pending.dueNanos()) && mayRun(request)) {
-      queue.onRefused(Admissions.priority(answers), start);
+    if (queue.refuses(RequestAdmission.priority(answers), pending.dueNanos()) && mayRun(request)) {
+      queue.onRefused(RequestAdmission.priority(answers), start);
       return busy;
     }
     toVerify.add(request);
     return () -> verify(pending, request, answers);
   }
 
-  private Runnable verify(PendingRequest<R> pending, Envelope request, List<Admission> answers) {
+  private Runnable verify(
+      PendingRequest<R> pending, RequestEnvelope request, List<Admission> answers) {
     try {
       node.application().signatures().verify(request);
     } catch (DecodeException e) {
@@ -258,18 +263,18 @@ final class RequestChecker<R> {
     }
     // Fills the cache for the look-up on the scheduler's thread, which cannot wait for a backend.
     node.application().decided().trace(request);
-    return () -> listener.onVerified(pending, request, Admissions.priority(answers));
+    return () -> listener.onVerified(pending, request, RequestAdmission.priority(answers));
   }
 
   /**
    * Returns whether the check has refused a request that has neither run nor expired. The state is
    * looked up after the check, which may have refused the request only because it had already run.
    */
-  private boolean isRefused(Envelope request, List<Admission> answers) {
-    return Admissions.isRefused(answers) && mayRun(request);
+  private boolean isRefused(RequestEnvelope request, List<Admission> answers) {
+    return RequestAdmission.isRefused(answers) && mayRun(request);
   }
 
-  private boolean mayRun(Envelope request) {
+  private boolean mayRun(RequestEnvelope request) {
     DecidedState.Trace<R> trace = node.application().decided().trace(request);
     return trace.executed().isEmpty() && !trace.isExpired();
   }
@@ -281,13 +286,13 @@ final class RequestChecker<R> {
   void recheck(Iterable<PendingRequest<R>> open, BlockHeight height) {
     calls.start(); // Queued checks may have waited for the end of a replay.
     requests.start();
-    if (!admissions.isChecking() || rechecks.tasks > 0 || height.equals(rechecked)) {
+    if (!requestAdmission.isChecking() || rechecks.tasks > 0 || height.equals(rechecked)) {
       return;
     }
     rechecked = height;
     long now = node.scheduler().nanoTime();
     for (PendingRequest<R> pending : open) {
-      Envelope request = pending.request();
+      RequestEnvelope request = pending.request();
       if (request != null && pending.needsRecheck(now)) {
         rechecks.add(pending, () -> {}, none -> () -> recheck(pending, request));
       }
@@ -300,12 +305,12 @@ final class RequestChecker<R> {
    * pending while any of its calls is accepted. A leader skips the other calls, which then return
    * to this node as postponed.
    */
-  private Runnable recheck(PendingRequest<R> pending, Envelope request) {
+  private Runnable recheck(PendingRequest<R> pending, RequestEnvelope request) {
     List<Admission> answers = check(pending, request.client());
     if (!isRefused(request, answers)) {
-      admissions.prioritize(request, Admissions.priority(answers));
+      requestAdmission.prioritize(request, RequestAdmission.priority(answers));
       List<Admission> accepted = answers.stream().filter(Admission::isAccepted).toList();
-      return () -> listener.onRechecked(pending, Admissions.priority(accepted));
+      return () -> listener.onRechecked(pending, RequestAdmission.priority(accepted));
     }
     return () -> listener.onRefused(pending, answers);
   }

@@ -6,12 +6,12 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.state.internal.app.Admissions;
 import io.hotshot4j.state.internal.app.DecidedState;
+import io.hotshot4j.state.internal.app.RequestAdmission;
 import io.hotshot4j.state.internal.exec.CallResult;
-import io.hotshot4j.state.internal.exec.Executed;
+import io.hotshot4j.state.internal.exec.ExecutedRequest;
 import io.hotshot4j.state.internal.front.PendingRequest.Kind;
-import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.request.RequestException.Reason;
@@ -58,7 +58,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
 
   private final FrontendContext<R> node;
   private final SigningDomain domain;
-  private final Admissions admissions;
+  private final RequestAdmission requestAdmission;
   private final RequestChecker<R> checker;
   private final AdmissionQueue<R> admitted;
   private final Set<PendingRequest<R>> open = new LinkedHashSet<>();
@@ -82,7 +82,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   RequestTracker(FrontendContext<R> node) {
     this.node = node;
     this.domain = node.genesis().domain();
-    this.admissions = node.application().admissions();
+    this.requestAdmission = node.application().admissions();
     this.admitted = new AdmissionQueue<>(node);
     this.checker = new RequestChecker<>(node, this, admitted::queueOf);
     this.seen = node.genesis().block();
@@ -95,22 +95,22 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
    *
    * @param onChecked run on any thread once they have left the queue of unchecked calls
    */
-  void send(List<Call<R>> calls, Runnable onChecked) {
+  void send(List<PendingCall<R>> calls, Runnable onChecked) {
     check(newRequest(Kind.OWN, calls, node.nextExpiry()), onChecked);
   }
 
   /** Sends a request without transactions, which needs neither a check nor admission. */
-  PendingRequest<R> sendBarrier(List<Call<R>> reads) {
+  PendingRequest<R> sendBarrier(List<PendingCall<R>> reads) {
     PendingRequest<R> pending = newRequest(Kind.BARRIER, reads, node.nextExpiry());
     // A barrier without reads only prompts the leaders for a block, so it gets the lowest rank and
     // evicts nothing.
-    admitted.rerank(pending, reads.isEmpty() ? Rank.LAST : Rank.FIRST);
+    admitted.rerank(pending, reads.isEmpty() ? EvictionRank.LAST : EvictionRank.FIRST);
     sign(pending, List.of());
     return pending;
   }
 
   private void check(PendingRequest<R> pending, Runnable onChecked) {
-    if (admissions.isChecking()) {
+    if (requestAdmission.isChecking()) {
       open.add(pending);
       checker.addCalls(pending, onChecked);
     } else {
@@ -128,9 +128,9 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
     if (!close(pending)) {
       return;
     }
-    Map<Long, List<Call<R>>> byPriority = new TreeMap<>();
+    Map<Long, List<PendingCall<R>>> byPriority = new TreeMap<>();
     for (int i = 0; i < answers.size(); i++) {
-      Call<R> call = pending.calls().get(i);
+      PendingCall<R> call = pending.calls().get(i);
       if (answers.get(i).isAccepted()) {
         byPriority.computeIfAbsent(answers.get(i).priority(), any -> new ArrayList<>()).add(call);
       } else {
@@ -141,27 +141,27 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   }
 
   /** Sends those calls of a request that the check has accepted with one priority. */
-  private void sendPart(PendingRequest<R> checked, List<Call<R>> calls, long priority) {
+  private void sendPart(PendingRequest<R> checked, List<PendingCall<R>> calls, long priority) {
     PendingRequest<R> pending = checked.checkedPart(calls);
-    admitted.rerank(pending, Rank.of(pending, checked.rank().isPostponed(), priority));
+    admitted.rerank(pending, EvictionRank.of(pending, checked.rank().isPostponed(), priority));
     if (pending.entry().isNew()
         && admitted.queueOf(node.signer().publicKey()).refuses(priority, pending.dueNanos())) {
-      fail(calls, QueueDelay.busy(false));
+      fail(calls, QueueDelayEstimator.busy(false));
     } else if (admitted.add(pending, this::evict)) {
       sign(pending, pending.transactions());
     } else {
-      fail(calls, Capacity.busy(false));
+      fail(calls, PendingCallLimiter.busy(false));
     }
   }
 
   /** Submits a barrier that nobody waits for. Any thread. */
-  CompletionStage<SubmitResult> submitBarrier(Envelope barrier) {
+  CompletionStage<SubmitResult> submitBarrier(RequestEnvelope barrier) {
     return CompletableFuture.completedStage(barrier)
-        .thenComposeAsync(request -> offer(request, Rank.FIRST), node.scheduler()::execute);
+        .thenComposeAsync(request -> offer(request, EvictionRank.FIRST), node.scheduler()::execute);
   }
 
   /** Submits a request, and evicts lower-ranked ones while the pool is full. */
-  private CompletableFuture<SubmitResult> offer(Envelope request, Rank rank) {
+  private CompletableFuture<SubmitResult> offer(RequestEnvelope request, EvictionRank rank) {
     while (true) {
       var answer = node.engine().submit(request.encoded()).toCompletableFuture();
       // The pool answers at once, so no other request takes the space that is freed here.
@@ -184,7 +184,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
         "this node is full, and has evicted the request for a more urgent one");
   }
 
-  private PendingRequest<R> newRequest(Kind kind, List<Call<R>> calls, long expiry) {
+  private PendingRequest<R> newRequest(Kind kind, List<PendingCall<R>> calls, long expiry) {
     long left = TimeUnit.MILLISECONDS.toNanos(Math.max(0, expiry - node.now()));
     long dueNanos = node.scheduler().nanoTime() + Math.min(left, node.lifetime().toNanos());
     return new PendingRequest<>(kind, calls, expiry, dueNanos, new AdmissionQueue.Entry<>());
@@ -194,7 +194,8 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
     open.add(pending);
     CompletableFuture.completedStage(node.scheduler().nonce())
         .thenCompose(
-            nonce -> Envelope.sign(domain, node.signer(), nonce, pending.expiry(), transactions))
+            nonce ->
+                RequestEnvelope.sign(domain, node.signer(), nonce, pending.expiry(), transactions))
         .whenCompleteAsync(
             (request, failure) -> {
               if (failure != null) {
@@ -219,7 +220,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
    *
    * @param onChecked given each call, on any thread, once it has left the queue of unchecked ones
    */
-  void follow(List<Signed<R>> requests, Consumer<Call<R>> onChecked) {
+  void follow(List<Signed<R>> requests, Consumer<PendingCall<R>> onChecked) {
     for (Signed<R> each : requests) {
       PendingRequest<R> pending =
           newRequest(Kind.SHARED, List.of(each.call()), each.request().expiry());
@@ -230,10 +231,10 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   }
 
   /** A request that its caller has signed. */
-  record Signed<R>(Call<R> call, Envelope request) {}
+  record Signed<R>(PendingCall<R> call, RequestEnvelope request) {}
 
   @Override
-  public void onVerified(PendingRequest<R> pending, Envelope request, long priority) {
+  public void onVerified(PendingRequest<R> pending, RequestEnvelope request, long priority) {
     if (!open.contains(pending)) {
       return;
     }
@@ -241,20 +242,23 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
     // A duplicate of a pending request adds nothing, so it gets the lowest rank and evicts nothing.
     boolean isCopy = byRequest.getOrDefault(request.id(), Set.of()).size() > 1;
     admitted.rerank(
-        pending, isCopy ? Rank.LAST : Rank.of(pending, admissions.isPostponed(request), priority));
+        pending,
+        isCopy
+            ? EvictionRank.LAST
+            : EvictionRank.of(pending, requestAdmission.isPostponed(request), priority));
     lookUp(pending, request, Long.MAX_VALUE);
     if (pending.isUnobserved()) {
       expire(pending);
     } else if (open.contains(pending) && admitted.add(pending, this::evict)) {
       submit(pending, request);
     } else {
-      fail(pending, Capacity.busy(true));
+      fail(pending, PendingCallLimiter.busy(true));
     }
   }
 
   @Override
   public void onRechecked(PendingRequest<R> pending, long priority) {
-    admitted.rerank(pending, Rank.of(pending, pending.rank().isPostponed(), priority));
+    admitted.rerank(pending, EvictionRank.of(pending, pending.rank().isPostponed(), priority));
   }
 
   @Override
@@ -290,12 +294,12 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
     }
   }
 
-  private void track(PendingRequest<R> pending, Envelope request) {
+  private void track(PendingRequest<R> pending, RequestEnvelope request) {
     pending.onSigned(request);
     byRequest.computeIfAbsent(request.id(), first -> new LinkedHashSet<>()).add(pending);
   }
 
-  private void submit(PendingRequest<R> pending, Envelope request) {
+  private void submit(PendingRequest<R> pending, RequestEnvelope request) {
     pending.onSubmitted(node.scheduler().nanoTime(), seen.height().value());
     if (!isFollowedByOthers(pending, request)) {
       CompletableFuture<SubmitResult> answer = offer(request, pending.rank());
@@ -311,7 +315,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
    */
   private void onSubmitted(
       PendingRequest<R> pending,
-      Envelope request,
+      RequestEnvelope request,
       @Nullable SubmitResult result,
       @Nullable Throwable failure) {
     Throwable cause = failure == null ? null : Futures.cause(failure);
@@ -321,13 +325,13 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
       fail(
           pending, Reason.INVALID, pending.isShared(), "the request exceeds the pool's size limit");
     } else if (result != SubmitResult.POOL_FULL) {
-      admissions.prioritize(request, pending.rank().priority());
+      requestAdmission.prioritize(request, pending.rank().priority());
     } else if (open.contains(pending)) {
       onPoolFull(pending, request);
     }
   }
 
-  private void onPoolFull(PendingRequest<R> pending, Envelope request) {
+  private void onPoolFull(PendingRequest<R> pending, RequestEnvelope request) {
     if (pending.isBarrier()) {
       node.scheduler()
           .schedule(
@@ -338,7 +342,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
                 }
               });
     } else {
-      fail(pending, Capacity.busy(pending.isShared()));
+      fail(pending, PendingCallLimiter.busy(pending.isShared()));
     }
   }
 
@@ -346,7 +350,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
    * Returns whether another pending request has exactly the same encoding. Copies of a request can
    * differ in their signatures, and are then submitted separately.
    */
-  private boolean isFollowedByOthers(PendingRequest<R> pending, Envelope request) {
+  private boolean isFollowedByOthers(PendingRequest<R> pending, RequestEnvelope request) {
     return byRequest.getOrDefault(request.id(), Set.of()).stream()
         .anyMatch(
             other ->
@@ -355,7 +359,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   }
 
   /** Settles a request if the state remembers it from a block up to this height. */
-  private void lookUp(PendingRequest<R> pending, Envelope request, long upTo) {
+  private void lookUp(PendingRequest<R> pending, RequestEnvelope request, long upTo) {
     try {
       DecidedState.Trace<R> trace = node.application().decided().trace(request);
       pending.onLookedUp(trace);
@@ -369,7 +373,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
     }
   }
 
-  void onApplied(Block block, List<Executed<R>> executed) {
+  void onApplied(Block block, List<ExecutedRequest<R>> executed) {
     seen = block;
     idleSince = node.scheduler().nanoTime();
     admitted.onBlock();
@@ -378,13 +382,13 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
       lastCallNanos = idleSince;
       lastCallHeight = block.height().value();
     }
-    for (Executed<R> each : executed) {
+    for (ExecutedRequest<R> each : executed) {
       for (PendingRequest<R> pending :
           List.copyOf(byRequest.getOrDefault(each.request(), Set.of()))) {
         settle(pending, each);
       }
     }
-    if (hasCalls && admissions.areBlocksFull(block.height())) {
+    if (hasCalls && requestAdmission.areBlocksFull(block.height())) {
       admitted.onFullBlock();
     }
   }
@@ -402,13 +406,13 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
    * Answers the callers of an executed request and closes it. Postponed calls go into a new
    * request, since this one will not run again.
    */
-  private void settle(PendingRequest<R> pending, Executed<R> executed) {
-    List<Call<R>> calls = pending.calls();
+  private void settle(PendingRequest<R> pending, ExecutedRequest<R> executed) {
+    List<PendingCall<R>> calls = pending.calls();
     List<CallResult<R>> results =
         executed.results().isEmpty()
             ? Collections.nCopies(calls.size(), CallResult.<R>of(CallResult.Status.DONE))
             : executed.results();
-    List<Call<R>> postponed = new ArrayList<>();
+    List<PendingCall<R>> postponed = new ArrayList<>();
     for (int i = 0; i < calls.size(); i++) {
       if (results.get(i).status() == CallResult.Status.LATER) {
         postponed.add(calls.get(i));
@@ -435,7 +439,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
       if (isLookedUp && seen.header().timestampMillis() >= pending.expiry()) {
         expire(pending);
       } else if (checker.isCrowdedOut(pending) || shouldTryElsewhere(pending, now)) {
-        fail(pending, QueueDelay.busy(pending.isShared()));
+        fail(pending, QueueDelayEstimator.busy(pending.isShared()));
       } else if (now - pending.dueNanos() >= GRACE_NANOS) {
         String why = obstacle(pending).orElseGet(() -> node.engine().readiness().detail());
         String message = "the request was not decided in time: " + why;
@@ -465,17 +469,17 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
    * updates its place in the wait queues. An observer never executes pending requests, so it can
    * only tell from the waiting time that one is postponed.
    */
-  private void demote(PendingRequest<R> pending, Envelope request, long now) {
-    boolean isPostponed = admissions.isPostponed(request);
+  private void demote(PendingRequest<R> pending, RequestEnvelope request, long now) {
+    boolean isPostponed = requestAdmission.isPostponed(request);
     boolean isOverdue = isLongAgo(now - pending.submittedNanos(), pending.submittedHeight());
     // If recent blocks had no calls, an overdue request is not waiting for block space, so it
     // leaves the wait queue.
     admitted.review(
         pending, isPostponed || isOverdue && isLongAgo(now - lastCallNanos, lastCallHeight));
     if (pending.calls().stream().allMatch(call -> call.answer().isDone())) {
-      admitted.rerank(pending, Rank.LAST);
+      admitted.rerank(pending, EvictionRank.LAST);
     } else if (!pending.rank().isPostponed() && (isPostponed || isOverdue)) {
-      admitted.rerank(pending, Rank.of(pending, true, pending.rank().priority()));
+      admitted.rerank(pending, EvictionRank.of(pending, true, pending.rank().priority()));
     }
   }
 
@@ -547,14 +551,14 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   /** Closes a request, and takes it out of the pool unless another caller waits for it. */
   private boolean abandon(PendingRequest<R> pending) {
     boolean wasOpen = close(pending);
-    Envelope request = pending.request();
+    RequestEnvelope request = pending.request();
     if (wasOpen && request != null && !isFollowedByOthers(pending, request)) {
       node.engine().withdraw(request.encoded());
     }
     return wasOpen;
   }
 
-  void fail(List<Call<R>> calls, RequestException failure) {
+  void fail(List<PendingCall<R>> calls, RequestException failure) {
     answerEach(calls, i -> calls.get(i).settle(failure));
   }
 
@@ -562,9 +566,9 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
    * Settles all calls, and then completes each caller's future in a separate callback task, because
    * one caller's code may wait for another's result.
    */
-  private void answerEach(List<Call<R>> calls, IntConsumer settle) {
+  private void answerEach(List<PendingCall<R>> calls, IntConsumer settle) {
     IntStream.range(0, calls.size()).forEach(settle);
-    Scheduler scheduler = node.scheduler();
+    FrontendScheduler scheduler = node.scheduler();
     scheduler.callBack(() -> calls.forEach(call -> scheduler.callBack(call.answer()::deliver)));
   }
 

@@ -86,9 +86,9 @@ public final class CallSearch {
   }
 
   private static long size(PastCall call) {
-    return Entry.cost(call.transaction().bytes())
+    return ReceiptLogEntry.cost(call.transaction().bytes())
         + call.reason().orElse("").length()
-        + call.events().stream().mapToLong(it -> Entry.cost(it.data())).sum();
+        + call.events().stream().mapToLong(it -> ReceiptLogEntry.cost(it.data())).sum();
   }
 
   private final class Search {

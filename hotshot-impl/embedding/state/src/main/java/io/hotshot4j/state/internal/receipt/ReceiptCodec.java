@@ -11,9 +11,9 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.state.internal.exec.CallResult;
-import io.hotshot4j.state.internal.exec.Layer;
-import io.hotshot4j.state.internal.wire.EntryForm;
-import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.exec.SpeculativeState;
+import io.hotshot4j.state.internal.wire.L1EntryCodec;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.receipt.BlockReceipt;
 import io.hotshot4j.state.receipt.CallReceipt;
@@ -64,7 +64,7 @@ final class ReceiptCodec {
   private ReceiptCodec() {}
 
   /** Returns the receipt, or no bytes if it would exceed {@link #MAX_BYTES}. */
-  static <R> Bytes encode(Payload payload, Layer<R> layer) {
+  static <R> Bytes encode(Payload payload, SpeculativeState<R> layer) {
     List<Transaction> requests = payload.transactions();
     long length =
         Long.BYTES + length(layer.beginEvents()) + length(layer.endEvents()) + Integer.BYTES;
@@ -143,12 +143,12 @@ final class ReceiptCodec {
     }
     List<MessageReceipt> messages = new ArrayList<>();
     for (L1Message message :
-        EntryForm.entry(payload).map(entry -> entry.batch().messages()).orElse(List.of())) {
+        L1EntryCodec.entry(payload).map(entry -> entry.batch().messages()).orElse(List.of())) {
       messages.add(receipt(message, endings.getOrDefault(messages.size(), PLAIN)));
     }
     List<CallReceipt> calls = new ArrayList<>();
-    for (Transaction each : EntryForm.requests(payload)) {
-      Envelope request = Envelope.decode(each);
+    for (Transaction each : L1EntryCodec.requests(payload)) {
+      RequestEnvelope request = RequestEnvelope.decode(each);
       for (Transaction call : request.calls()) {
         Ending how = endings.getOrDefault(messages.size() + calls.size(), PLAIN);
         calls.add(

@@ -5,10 +5,10 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.state.internal.backend.PermanentFailure;
-import io.hotshot4j.state.internal.exec.Layer;
+import io.hotshot4j.state.internal.exec.SpeculativeState;
+import io.hotshot4j.state.internal.store.AuxiliaryRecordChanges;
 import io.hotshot4j.state.internal.store.BackendException;
-import io.hotshot4j.state.internal.store.RecordChanges;
-import io.hotshot4j.state.internal.store.Records;
+import io.hotshot4j.state.internal.store.RecordSource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,14 +26,14 @@ public final class ReceiptLog {
   /** The most ids that a backend reads at once. */
   static final int BATCH = 32;
 
-  final Records backend;
+  final RecordSource backend;
 
   /** The oldest entries, read ahead for pruning. */
-  private final Map<Long, Optional<Entry>> ahead = new HashMap<>();
+  private final Map<Long, Optional<ReceiptLogEntry>> ahead = new HashMap<>();
 
   private volatile long limit;
   private volatile Runnable onChange = () -> {};
-  private volatile Entry latest;
+  private volatile ReceiptLogEntry latest;
 
   /**
    * The height of the oldest retained receipt. It is raised before a write deletes receipts, so
@@ -47,9 +47,9 @@ public final class ReceiptLog {
   private boolean mayHaveLeftovers = true;
 
   /** Returns a log for the state at this height, which keeps nothing until it is opened. */
-  public ReceiptLog(Records backend, BlockHeight height) {
+  public ReceiptLog(RecordSource backend, BlockHeight height) {
     this.backend = backend;
-    this.latest = Entry.empty(height.value());
+    this.latest = ReceiptLogEntry.empty(height.value());
     this.oldest = latest.oldest();
   }
 
@@ -64,7 +64,7 @@ public final class ReceiptLog {
     onChange = listener;
     if (bytes > 0) {
       // A release without receipts, or a snapshot, leaves a state whose block has no entry.
-      Optional<Entry> stored = entry(latest.height());
+      Optional<ReceiptLogEntry> stored = entry(latest.height());
       latest = stored.orElse(latest);
       oldest = latest.oldest();
       mayHaveLeftovers = stored.isEmpty();
@@ -76,9 +76,11 @@ public final class ReceiptLog {
    *
    * @param write stores the block's state together with these changes
    */
-  public void append(Payload payload, Layer<?> layer, Consumer<RecordChanges> write) {
-    List<Range> removed = new ArrayList<>(mayHaveLeftovers ? List.of(Entry.ALL) : List.of());
-    Entry next = Entry.empty(layer.slot().height().value());
+  public void append(
+      Payload payload, SpeculativeState<?> layer, Consumer<AuxiliaryRecordChanges> write) {
+    List<Range> removed =
+        new ArrayList<>(mayHaveLeftovers ? List.of(ReceiptLogEntry.ALL) : List.of());
+    ReceiptLogEntry next = ReceiptLogEntry.empty(layer.slot().height().value());
     Map<Long, Bytes> added = Map.of();
     if (limit > 0) {
       Bytes receipt = ReceiptCodec.encode(payload, layer);
@@ -86,7 +88,7 @@ public final class ReceiptLog {
       added = next.records(receipt);
     }
     oldest = Math.max(oldest, next.oldest());
-    write.accept(new RecordChanges(removed, added));
+    write.accept(new AuxiliaryRecordChanges(removed, added));
     mayHaveLeftovers = false;
     latest = next;
     onChange.run();
@@ -96,31 +98,35 @@ public final class ReceiptLog {
    * Adds to {@code removed} the oldest receipts that are not needed to fill the size limit, and
    * returns the entry for the new receipt.
    */
-  private Entry pruneFor(Bytes receipt, List<Range> removed) {
-    long total = latest.totalBytes() + Entry.cost(receipt);
+  private ReceiptLogEntry pruneFor(Bytes receipt, List<Range> removed) {
+    long total = latest.totalBytes() + ReceiptLogEntry.cost(receipt);
     long height = latest.oldest();
     long part = latest.firstPart();
     // Limit the receipts pruned per block. The limit frees more than is added, but spreads the work
     // after the size limit has been lowered.
-    long last = Math.min(latest.height(), height + BATCH + Entry.cost(receipt) / Entry.OVERHEAD);
+    long last =
+        Math.min(
+            latest.height(),
+            height + BATCH + ReceiptLogEntry.cost(receipt) / ReceiptLogEntry.OVERHEAD);
     for (; total > limit && height <= last; height++) {
       // A damaged entry is pruned at once, and its parts with those of the next one.
-      Optional<Entry> entry = entry(height);
+      Optional<ReceiptLogEntry> entry = entry(height);
       if (entry.isPresent() && total - entry.get().totalBytes() < limit) {
         break;
       }
-      part = entry.map(Entry::nextPart).orElse(part);
+      part = entry.map(ReceiptLogEntry::nextPart).orElse(part);
     }
     if (height > latest.oldest()) {
-      removed.add(new Range(Entry.id(latest.oldest()), Entry.id(height - 1)));
+      removed.add(new Range(ReceiptLogEntry.id(latest.oldest()), ReceiptLogEntry.id(height - 1)));
     }
     if (part > latest.firstPart()) {
-      removed.add(new Range(Entry.partId(latest.firstPart()), Entry.partId(part - 1)));
+      removed.add(
+          new Range(ReceiptLogEntry.partId(latest.firstPart()), ReceiptLogEntry.partId(part - 1)));
     }
     return latest.next(receipt, height, part);
   }
 
-  private Optional<Entry> entry(long height) {
+  private Optional<ReceiptLogEntry> entry(long height) {
     if (!ahead.containsKey(height)) {
       ahead.clear();
       long last = Math.min(latest.height(), height + BATCH - 1);
@@ -131,14 +137,14 @@ public final class ReceiptLog {
         throw new BackendException("cannot read from " + backend + ": " + e.getMessage(), e);
       }
       for (long each = height; each <= last; each++) {
-        ahead.put(each, Entry.decode(each, records.get(Entry.id(each))));
+        ahead.put(each, ReceiptLogEntry.decode(each, records.get(ReceiptLogEntry.id(each))));
       }
     }
     return ahead.getOrDefault(height, Optional.empty());
   }
 
   Map<Long, Bytes> readEntries(long first, long last) throws IOException {
-    return read(LongStream.rangeClosed(first, last).map(Entry::id).boxed().toList());
+    return read(LongStream.rangeClosed(first, last).map(ReceiptLogEntry::id).boxed().toList());
   }
 
   /**
@@ -162,7 +168,7 @@ public final class ReceiptLog {
   /** Drops all receipts, because the state has skipped to this height with a snapshot. */
   public void skipTo(BlockHeight height) {
     oldest = height.value() + 1;
-    latest = Entry.empty(height.value());
+    latest = ReceiptLogEntry.empty(height.value());
     mayHaveLeftovers = true;
     onChange.run();
   }

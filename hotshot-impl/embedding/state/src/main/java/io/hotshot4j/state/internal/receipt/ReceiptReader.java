@@ -75,7 +75,7 @@ final class ReceiptReader {
       return Optional.empty();
     }
     try {
-      if (!log.equals(batchSource) || !batch.containsKey(Entry.id(next))) {
+      if (!log.equals(batchSource) || !batch.containsKey(ReceiptLogEntry.id(next))) {
         requireRetained(log);
         long last = Math.min(newest, next + ReceiptLog.BATCH - 1);
         batch = inTurn(() -> log.readEntries(next, last));
@@ -86,7 +86,7 @@ final class ReceiptReader {
         throw lost(log, "was not stored, because it exceeds " + ReceiptCodec.MAX_BYTES + " bytes");
       }
       BlockReceipt receipt = ReceiptCodec.decode(new BlockHeight(next), encoded);
-      lastBytes = Entry.cost(encoded);
+      lastBytes = ReceiptLogEntry.cost(encoded);
       next++;
       return Optional.of(receipt);
     } catch (DecodeException e) {
@@ -107,17 +107,18 @@ final class ReceiptReader {
   }
 
   private Bytes assemble(ReceiptLog log) throws IOException, DecodeException {
-    Bytes record = batch.getOrDefault(Entry.id(next), Bytes.EMPTY);
-    Entry entry =
-        Entry.decode(next, record)
+    Bytes record = batch.getOrDefault(ReceiptLogEntry.id(next), Bytes.EMPTY);
+    ReceiptLogEntry entry =
+        ReceiptLogEntry.decode(next, record)
             .orElseThrow(() -> new DecodeException("its entry is missing or unreadable"));
-    CanonicalWriter whole = new CanonicalWriter(entry.length()).raw(Entry.inline(record));
+    CanonicalWriter whole = new CanonicalWriter(entry.length()).raw(ReceiptLogEntry.inline(record));
     for (long part = entry.ownPart(); part < entry.nextPart(); part++) {
-      long id = Entry.partId(part);
+      long id = ReceiptLogEntry.partId(part);
       whole.raw(inTurn(() -> log.read(List.of(id))).getOrDefault(id, Bytes.EMPTY));
     }
     Bytes receipt = whole.toBytes();
-    if (receipt.length() != entry.length() || Entry.checksum(receipt) != entry.checksum()) {
+    if (receipt.length() != entry.length()
+        || ReceiptLogEntry.checksum(receipt) != entry.checksum()) {
       throw new DecodeException("its length or checksum is wrong");
     }
     return receipt;

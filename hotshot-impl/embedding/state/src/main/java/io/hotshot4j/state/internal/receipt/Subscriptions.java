@@ -7,7 +7,7 @@ import io.hotshot4j.state.receipt.Subscription;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.thread.Futures;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * its own pace, so nothing is queued for a slow one. Any thread.
  */
 public final class Subscriptions {
-  private static final NodeLog LOG = new NodeLog(Subscriptions.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(Subscriptions.class);
   private static final long CLOSE_NANOS = 5_000_000_000L;
 
   /**

@@ -4,8 +4,8 @@ import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.storage.StateBackend.Range;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.state.internal.trie.Ref;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.state.internal.trie.SubtreeRef;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,17 +21,17 @@ import org.jspecify.annotations.Nullable;
  * several threads.
  */
 final class BackendWriter {
-  private static final NodeLog LOG = new NodeLog(BackendWriter.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(BackendWriter.class);
 
   /** The flush that waits to be written, or is being written. */
   private volatile @Nullable Flush begun;
 
   private final StateBackend backend;
-  private final StoredNodes nodes;
+  private final CachingTrieNodeLoader nodes;
   private final Lock writing = new ReentrantLock();
   private volatile @Nullable RuntimeException failure;
   private Optional<Bytes> stored;
-  private volatile Head head;
+  private volatile HeadRecord head;
   private volatile boolean closed;
   private volatile boolean isRestoring;
 
@@ -48,7 +48,8 @@ final class BackendWriter {
   /** Whether an unfinished restore may have left records above those of the state. */
   private boolean mayHaveLeftovers = true;
 
-  BackendWriter(StateBackend backend, StoredNodes nodes, Optional<Bytes> stored, Head head) {
+  BackendWriter(
+      StateBackend backend, CachingTrieNodeLoader nodes, Optional<Bytes> stored, HeadRecord head) {
     this.backend = backend;
     this.nodes = nodes;
     this.stored = stored;
@@ -56,7 +57,7 @@ final class BackendWriter {
   }
 
   /** Returns the head of the last write. Any thread. */
-  Head head() {
+  HeadRecord head() {
     return head;
   }
 
@@ -125,16 +126,16 @@ final class BackendWriter {
 
   void write(Flush flush) {
     Map<Long, Bytes> added = flush.changes().copyOfAdded();
-    for (Ref ref : flush.nodes()) {
+    for (SubtreeRef ref : flush.nodes()) {
       added.put(ref.id(), nodes.load(ref).record());
     }
-    List<Range> removed = Stale.read(nodes, flush.before(), flush.after());
+    List<Range> removed = StaleRecordLists.read(nodes, flush.before(), flush.after());
     removed.addAll(flush.changes().removed());
     write(flush.head(), removed, added);
     flush.nodes().forEach(nodes::onSaved);
   }
 
-  void write(Head next, List<Range> ranges, Map<Long, Bytes> added) {
+  void write(HeadRecord next, List<Range> ranges, Map<Long, Bytes> added) {
     requireUsable();
     List<Range> removed = new ArrayList<>(ranges);
     if (mayHaveLeftovers) {
@@ -142,7 +143,7 @@ final class BackendWriter {
     }
 
     Bytes encoded = next.encoded();
-    Version version = next.version();
+    StateVersion version = next.version();
     try {
       store(
           new StateBackend.Update(
@@ -150,7 +151,7 @@ final class BackendWriter {
               encoded,
               version.height(),
               version.trie().commitment(),
-              Stale.merge(removed),
+              StaleRecordLists.merge(removed),
               added));
     } catch (IOException e) {
       // The node outlives a failed restore only if it knows what the backend holds.

@@ -2,7 +2,7 @@ package io.hotshot4j.state.internal.store;
 
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.support.internal.time.Scheduler;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -11,14 +11,14 @@ import java.util.function.Consumer;
 
 /** The thread that writes flushes. It also begins one when the changes are old or have ceased. */
 public final class Flusher implements AutoCloseable {
-  private static final NodeLog LOG = new NodeLog(Flusher.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(Flusher.class);
 
   private static final Duration QUIET = Duration.ofSeconds(1);
 
   private static final Duration IDLE = Duration.ofHours(1);
   private static final Duration CLOSE = Duration.ofSeconds(5);
 
-  private final Versions versions;
+  private final VersionedStore versions;
   private final Scheduler time;
   private final Consumer<Throwable> onFailure;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -26,7 +26,7 @@ public final class Flusher implements AutoCloseable {
   private volatile boolean isClosing;
   private volatile Scheduler.Task task = () -> {};
 
-  private Flusher(Versions versions, Scheduler time, Consumer<Throwable> onFailure) {
+  private Flusher(VersionedStore versions, Scheduler time, Consumer<Throwable> onFailure) {
     this.versions = versions;
     this.time = time;
     this.onFailure = onFailure;
@@ -34,7 +34,10 @@ public final class Flusher implements AutoCloseable {
 
   /** Takes over the writing, before the first block. The thread ends with its first failure. */
   public static Flusher start(
-      Versions versions, Batching batching, Scheduler time, Consumer<Throwable> onFailure) {
+      VersionedStore versions,
+      BatchingSettings batching,
+      Scheduler time,
+      Consumer<Throwable> onFailure) {
     Flusher flusher = new Flusher(versions, time, onFailure);
     versions.writeBehind(batching, () -> flusher.signal.complete(null));
     flusher.task = time.daemons().start("hotshot-flushes", () -> flusher.run(batching.maxAge()));

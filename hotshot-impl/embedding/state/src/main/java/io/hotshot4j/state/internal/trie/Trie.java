@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One immutable version of a sorted map. Its shape depends only on its content. */
-public record Trie(Nodes nodes, @Nullable Ref root) {
+public record Trie(TrieNodeLoader nodes, @Nullable SubtreeRef root) {
   /** Returns the commitment to the content and its total size. */
   public Hash commitment() {
     return Sha256.hash(header(root));
@@ -23,8 +23,8 @@ public record Trie(Nodes nodes, @Nullable Ref root) {
    * Returns the trie's header, which encodes the root's hash and size. The commitment is the hash
    * of the header, and a snapshot starts with it.
    */
-  static Bytes header(@Nullable Ref root) {
-    Ref top = root == null ? new Ref(Hash.ZERO, 0, 0) : root;
+  static Bytes header(@Nullable SubtreeRef root) {
+    SubtreeRef top = root == null ? new SubtreeRef(Hash.ZERO, 0, 0) : root;
     return top.write(CanonicalWriter.tagged("hotshot4j/state", 40)).toBytes();
   }
 
@@ -45,21 +45,21 @@ public record Trie(Nodes nodes, @Nullable Ref root) {
     return path;
   }
 
-  private Optional<Bytes> lookUp(Bytes key, Consumer<Node> visited) {
-    for (Ref next = root; next != null; ) {
-      Node node = nodes.load(next);
+  private Optional<Bytes> lookUp(Bytes key, Consumer<TrieNode> visited) {
+    for (SubtreeRef next = root; next != null; ) {
+      TrieNode node = nodes.load(next);
       visited.accept(node);
       if (node.isLeaf()) {
         return node.path.equals(key) ? Optional.of(node.value) : Optional.empty();
       }
-      next = node.child(Node.slot(key, node.depth));
+      next = node.child(TrieNode.slot(key, node.depth));
     }
     return Optional.empty();
   }
 
   /** Returns a cursor before the first key that is not less than this one. */
-  public Cursor from(Bytes key) {
-    return new Cursor(this, key);
+  public TrieCursor from(Bytes key) {
+    return new TrieCursor(this, key);
   }
 
   /**
@@ -67,40 +67,44 @@ public record Trie(Nodes nodes, @Nullable Ref root) {
    *
    * @param replaced receives the nodes of this version that are not in the new one
    */
-  public Trie with(SortedMap<Bytes, Optional<Bytes>> writes, Consumer<Ref> replaced) {
+  public Trie with(SortedMap<Bytes, Optional<Bytes>> writes, Consumer<SubtreeRef> replaced) {
     return new Trie(nodes, merge(root, 0, new ArrayList<>(writes.entrySet()), replaced));
   }
 
   /** Applies sorted writes to a subtree. All their keys share {@code known} nibbles. */
-  private @Nullable Ref merge(
-      @Nullable Ref old,
+  private @Nullable SubtreeRef merge(
+      @Nullable SubtreeRef old,
       int known,
       List<Map.Entry<Bytes, Optional<Bytes>>> writes,
-      Consumer<Ref> replaced) {
+      Consumer<SubtreeRef> replaced) {
     if (writes.isEmpty()) {
       return old;
     }
-    Node node = old == null ? null : nodes.load(old);
+    TrieNode node = old == null ? null : nodes.load(old);
     Bytes first = writes.get(0).getKey();
     int end = 2 * first.length() + 1;
-    int depth = Node.shared(first, writes.get(writes.size() - 1).getKey(), known, end);
+    int depth = TrieNode.shared(first, writes.get(writes.size() - 1).getKey(), known, end);
     if (node != null) {
-      depth = Node.shared(first, node.path, known, Math.min(depth, node.depth));
+      depth = TrieNode.shared(first, node.path, known, Math.min(depth, node.depth));
       if (old != null && depth == node.depth) {
         replaced.accept(old);
       }
     }
     if (depth == end) {
-      return writes.get(0).getValue().map(value -> Ref.to(Node.leaf(first, value))).orElse(null);
+      return writes
+          .get(0)
+          .getValue()
+          .map(value -> SubtreeRef.to(TrieNode.leaf(first, value)))
+          .orElse(null);
     }
     int slots = 0;
-    List<Ref> children = new ArrayList<>();
-    for (int slot = 0, from = 0; slot < Node.SLOTS; slot++) {
+    List<SubtreeRef> children = new ArrayList<>();
+    for (int slot = 0, from = 0; slot < TrieNode.SLOTS; slot++) {
       int until = from;
-      while (until < writes.size() && Node.slot(writes.get(until).getKey(), depth) == slot) {
+      while (until < writes.size() && TrieNode.slot(writes.get(until).getKey(), depth) == slot) {
         until++;
       }
-      Ref child = part(old, node, depth, slot);
+      SubtreeRef child = part(old, node, depth, slot);
       if (until > from) {
         child = merge(child, depth + 1, writes.subList(from, until), replaced);
       }
@@ -113,17 +117,18 @@ public record Trie(Nodes nodes, @Nullable Ref root) {
     if (children.size() < 2) {
       return children.isEmpty() ? null : children.get(0);
     }
-    return Ref.to(Node.branch(first, depth, slots, children));
+    return SubtreeRef.to(TrieNode.branch(first, depth, slots, children));
   }
 
   /** Returns the part of a subtree that belongs in one slot of a branch at or above it. */
-  private static @Nullable Ref part(@Nullable Ref ref, @Nullable Node node, int depth, int slot) {
+  private static @Nullable SubtreeRef part(
+      @Nullable SubtreeRef ref, @Nullable TrieNode node, int depth, int slot) {
     if (node == null) {
       return null;
     }
     if (node.depth == depth) {
       return node.child(slot);
     }
-    return Node.slot(node.path, depth) == slot ? ref : null;
+    return TrieNode.slot(node.path, depth) == slot ? ref : null;
   }
 }

@@ -18,9 +18,9 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.EthereumSignature;
 import io.hotshot4j.state.StateRules;
-import io.hotshot4j.state.internal.exec.Declaration;
-import io.hotshot4j.state.internal.wire.Envelope;
-import io.hotshot4j.state.internal.wire.EthereumForm;
+import io.hotshot4j.state.internal.exec.MemberDeclaration;
+import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -36,12 +36,12 @@ class EthereumRequestsTest {
       new BigInteger("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141", 16);
 
   private final Driver node = new Driver(0, new TestBackend(), GENESIS);
-  private final Envelope real = sign(GENESIS, -1, "add a 1; info");
+  private final RequestEnvelope real = sign(GENESIS, -1, "add a 1; info");
   private final Bytes call = real.calls().get(0).bytes();
   private final Bytes signature = real.signature().encoded();
 
-  private static Envelope sign(Genesis genesis, long sequence, String text) {
-    return EthereumForm.sign(genesis.hash(), KEY, sequence, EXPIRY, text);
+  private static RequestEnvelope sign(Genesis genesis, long sequence, String text) {
+    return Eip712RequestCodec.sign(genesis.hash(), KEY, sequence, EXPIRY, text);
   }
 
   private static Transaction encode(int format, Bytes client, Bytes signed, Bytes... calls) {
@@ -85,9 +85,10 @@ class EthereumRequestsTest {
     Bytes s = signature.slice(32, 32);
     Bytes high = Bytes.ofHex("%064x".formatted(ORDER.subtract(new BigInteger(1, s.toByteArray()))));
     int v = signature.get(64);
-    Bytes flipped = Envelope.decode(resigned(s, 55 - v)).signature().encoded();
+    Bytes flipped = RequestEnvelope.decode(resigned(s, 55 - v)).signature().encoded();
     Hash hash =
-        EthereumForm.signingHash(GENESIS.hash(), KEY.address(), -1, EXPIRY, Transaction.of(call));
+        Eip712RequestCodec.signingHash(
+            GENESIS.hash(), KEY.address(), -1, EXPIRY, Transaction.of(call));
     Bytes recovered = EthereumSignature.decode(flipped).signer(hash).orElseThrow().bytes();
     for (int round = 0; round < 2; round++) {
       requireRefused(node, resigned(high, 55 - v), "half the curve order");
@@ -134,13 +135,13 @@ class EthereumRequestsTest {
 
   @Test
   void aMixedBatchGivesEachRequestItsOwnVerdict() {
-    List<Envelope> batch =
+    List<RequestEnvelope> batch =
         List.of(
             sign(Driver.GENESIS, 0, ""),
             new Driver(0).request(9, EXPIRY),
             node.request(9, EXPIRY),
             real);
-    Signatures signatures = node.application.signatures();
+    RequestSignatureCache signatures = node.application.signatures();
     assertFalse(signatures.verifyAll(batch));
     assertEquals(
         batch.subList(2, 4),
@@ -154,7 +155,7 @@ class EthereumRequestsTest {
       Transaction request = sign(genesis, 0, "add a 1").encoded();
       assertEquals(List.of(), old.next(request).transactions());
       old.application.switches().approve(3);
-      old.next(old.declarations(Declaration.ofRules(3), 0, 1, 2));
+      old.next(old.declarations(MemberDeclaration.ofRules(3), 0, 1, 2));
       mentions(forced(old, request), "needs state rules version 3");
       assertEquals(List.of(), old.application.admissions().admitted(List.of(request)));
       old.next();
@@ -166,8 +167,8 @@ class EthereumRequestsTest {
 
   @Test
   void aLeaderTakesNoMoreThanVotersVerifyBeforeTheirBudget() {
-    int max = BlockAssembler.MAX_WEIGHT / EthereumForm.weight(real.encoded());
-    assertTrue(max < Quarantine.MAX_REQUESTS);
+    int max = BlockAssembler.MAX_WEIGHT / Eip712RequestCodec.weight(real.encoded());
+    assertTrue(max < RequestQuarantine.MAX_REQUESTS);
     List<Transaction> all =
         IntStream.rangeClosed(0, max).mapToObj(i -> sign(GENESIS, i, "keep").encoded()).toList();
     node.application.admissions().prepare(Payload.of(all)).forEach(Runnable::run);

@@ -20,8 +20,8 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.state.internal.exec.RequestTable;
-import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.exec.ExecutedRequestTable;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import io.hotshot4j.state.request.Request;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -113,13 +113,16 @@ class ExecutionTest {
 
   @Test
   void aRequestIsRememberedUntilItExpiresAndIsRefusedFromThen() {
-    Envelope request = node.request(9, EXPIRY, "add a 1");
+    RequestEnvelope request = node.request(9, EXPIRY, "add a 1");
     node.millis = EXPIRY - 1;
     node.next(request.encoded());
-    assertTrue(RequestTable.find(node.application.decided().version().trie(), request).isPresent());
+    assertTrue(
+        ExecutedRequestTable.find(node.application.decided().version().trie(), request)
+            .isPresent());
     node.millis = EXPIRY;
     node.next(node.request(9, 2 * EXPIRY).encoded());
-    assertTrue(RequestTable.find(node.application.decided().version().trie(), request).isEmpty());
+    assertTrue(
+        ExecutedRequestTable.find(node.application.decided().version().trie(), request).isEmpty());
     requireExcluded("has expired", request.encoded());
     mentions(node.application.objectionTo(request.encoded()), "has expired");
     assertEquals(1, node.get("a"));
@@ -127,7 +130,7 @@ class ExecutionTest {
 
   @Test
   void prematurePostponedAndExcessRequestsAreExcluded() {
-    long latest = node.millis + Envelope.MAX_LIFETIME_MILLIS;
+    long latest = node.millis + RequestEnvelope.MAX_LIFETIME_MILLIS;
     requireExcluded(
         "too far", node.request(9, latest).encoded(), node.request(9, latest + 1).encoded());
     requireExcluded("postponed", node.request("await b", "await c"));

@@ -8,8 +8,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.Withdrawal;
-import io.hotshot4j.state.internal.exec.Declaration;
 import io.hotshot4j.state.internal.exec.L1Table;
+import io.hotshot4j.state.internal.exec.MemberDeclaration;
 import io.hotshot4j.state.machine.StateView;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class FailedMessagesTest {
   private final L1Chain chain = new L1Chain(L1Chain.GENESIS);
   private final Driver node = chain.follower(0);
-  private final L1Entries l1 = node.application.l1();
+  private final L1EntrySelector l1 = node.application.l1();
 
   private void deposit(String... scripts) {
     for (String script : scripts) {
@@ -29,13 +29,13 @@ class FailedMessagesTest {
   }
 
   private void consent(long index, int... members) {
-    node.next(node.declarations(Declaration.ofSkip(index), members));
+    node.next(node.declarations(MemberDeclaration.ofSkip(index), members));
     node.next();
   }
 
   private void switchRules() {
     node.application.switches().approve(3);
-    node.next(node.declarations(Declaration.ofRules(3), 0, 1, 2));
+    node.next(node.declarations(MemberDeclaration.ofRules(3), 0, 1, 2));
     node.next();
     node.millis += 30_000;
   }

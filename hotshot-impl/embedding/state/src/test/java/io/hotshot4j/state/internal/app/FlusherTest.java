@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.state.internal.store.Batching;
+import io.hotshot4j.state.internal.store.BatchingSettings;
 import io.hotshot4j.state.internal.store.Flusher;
-import io.hotshot4j.state.internal.store.Versions;
+import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class FlusherTest implements Scheduler {
   private final Driver node = new Driver(0);
-  private final Versions versions = node.application.decided().versions();
+  private final VersionedStore versions = node.application.decided().versions();
   private final List<Throwable> failures = new ArrayList<>();
 
   /** The first tick at which each height was stored. */
@@ -36,7 +36,7 @@ class FlusherTest implements Scheduler {
 
   private Runnable thread = () -> {};
   private IntConsumer onTick = any -> {};
-  private Batching batching = Batching.of(50_000);
+  private BatchingSettings batching = BatchingSettings.of(50_000);
   private int tick;
   private boolean isInterrupted;
 
@@ -63,7 +63,7 @@ class FlusherTest implements Scheduler {
   @ParameterizedTest
   @CsvSource({"32,51", "64,101", "96,151", "1024,151"})
   void largerFlushesAreRarer(long mebibytes, long firstHeight) {
-    batching = Batching.of(mebibytes << 20);
+    batching = BatchingSettings.of(mebibytes << 20);
     run(160, now -> node.next());
     assertEquals(firstHeight, List.copyOf(stored.keySet()).get(1));
   }
@@ -94,7 +94,7 @@ class FlusherTest implements Scheduler {
 
   @Test
   void aThreadThatOutlastsTheCloseIsInterruptedByAnother() {
-    Flusher.start(versions, Batching.SMALL, this, failures::add).close();
+    Flusher.start(versions, BatchingSettings.SMALL, this, failures::add).close();
     assertFalse(isInterrupted);
     thread.run();
     assertTrue(isInterrupted);
@@ -109,7 +109,7 @@ class FlusherTest implements Scheduler {
 
   @Test
   void aRestoreIsRepeatedAfterTheFlushBeforeItHasFailed() {
-    versions.writeBehind(Batching.SMALL, () -> {});
+    versions.writeBehind(BatchingSettings.SMALL, () -> {});
     Driver source = new Driver(1);
     node.decide(source.next(source.request("add a 1")));
     source.next(source.request("add a 1"));

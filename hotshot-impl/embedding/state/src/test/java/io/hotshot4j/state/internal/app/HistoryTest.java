@@ -11,7 +11,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.state.internal.store.Retention;
+import io.hotshot4j.state.internal.store.VersionRetention;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.request.RequestException;
 import java.util.Optional;
@@ -26,7 +26,7 @@ class HistoryTest {
 
   private void restart(long heights, long bytes) {
     Driver after = new Driver(0, node.backend, GENESIS);
-    after.application.decided().retain(new Retention(heights, bytes));
+    after.application.decided().retain(new VersionRetention(heights, bytes));
     after.tip = node.tip;
     node = after;
   }
@@ -141,7 +141,7 @@ class HistoryTest {
   void aRestoreBeginsANewHistory() throws Exception {
     restart(10, AMPLE);
     Driver source = new Driver(1);
-    source.application.decided().retain(new Retention(10, AMPLE));
+    source.application.decided().retain(new VersionRetention(10, AMPLE));
     node.decide(extend(source, ""));
     node.decide(extend(source, ""));
     DecidedBlock third = extend(source, "");

@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.state.internal.store.BackendException;
-import io.hotshot4j.state.internal.store.Versions;
+import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -35,7 +35,7 @@ class InitialStateTest {
 
   private static Hash create(TestBackend backend, long partBytes, Consumer<Store> writes) {
     var crypto = Ed25519.suite(Ed25519.insecureKeyPair(0));
-    var versions = new Versions(backend, Driver.GENESIS, crypto.signer().publicKey(), 0);
+    var versions = new VersionedStore(backend, Driver.GENESIS, crypto.signer().publicKey(), 0);
     new InitialState(new Founding(writes), crypto.verifier(), Driver.GENESIS, versions, partBytes)
         .create();
     return versions.current().trie().commitment();

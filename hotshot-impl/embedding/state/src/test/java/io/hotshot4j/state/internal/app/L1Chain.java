@@ -8,7 +8,7 @@ import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.state.StateRules;
-import io.hotshot4j.state.internal.wire.EntryForm;
+import io.hotshot4j.state.internal.wire.L1EntryCodec;
 import io.hotshot4j.state.machine.StateView;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -19,11 +19,12 @@ final class L1Chain {
   static final Bytes SENDER = Bytes.wrap(new byte[20]);
 
   final Genesis genesis;
-  final LocalInbox inbox;
+  final SimulatedL1Inbox inbox;
 
   L1Chain(Genesis genesis) {
     this.genesis = genesis;
-    this.inbox = new LocalInbox(genesis, IntStream.range(0, 4).mapToObj(Driver::signer).toList());
+    this.inbox =
+        new SimulatedL1Inbox(genesis, IntStream.range(0, 4).mapToObj(Driver::signer).toList());
   }
 
   Driver follower(int member) {
@@ -53,6 +54,6 @@ final class L1Chain {
 
   static boolean hasEntry(DecidedBlock block) {
     List<Transaction> all = block.transactions();
-    return EntryForm.requests(all).size() < all.size();
+    return L1EntryCodec.requests(all).size() < all.size();
   }
 }

@@ -28,8 +28,8 @@ import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
-import io.hotshot4j.state.internal.wire.EntryForm;
-import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.wire.L1EntryCodec;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -84,7 +84,7 @@ class L1MessagesTest {
     Transaction call = leader.request("add b 1");
     L1Entry entry = chain.entry(leader);
     DecidedBlock greedy =
-        voter.block(voter.tip, Payload.of(List.of(EntryForm.encode(entry), call)), Hash.ZERO);
+        voter.block(voter.tip, Payload.of(List.of(L1EntryCodec.encode(entry), call)), Hash.ZERO);
     Driver.failure(voter.vote(greedy, 0, false), "beyond its work limit");
 
     assertEquals(1, next(call).transactions().size());
@@ -112,7 +112,8 @@ class L1MessagesTest {
     leader.maxTransactions = 0;
     assertFalse(hasEntry(leader.build(leader.tip)));
 
-    Payload both = Payload.of(List.of(EntryForm.encode(chain.entry(leader)), calls[0], calls[1]));
+    Payload both =
+        Payload.of(List.of(L1EntryCodec.encode(chain.entry(leader)), calls[0], calls[1]));
     for (int lacking = 0; lacking < 2; lacking++) {
       Driver node = chain.follower(3);
       node.maxPayloadBytes = both.encoded().length() - lacking;
@@ -129,7 +130,7 @@ class L1MessagesTest {
   @Test
   void theLargestEntryHasTheStatedLength() {
     chain.send(Collections.nCopies(16, "x".repeat(4096)).toArray(String[]::new));
-    assertEquals(EntryForm.maxPayloadBytes(4), next().payload().encoded().length());
+    assertEquals(L1EntryCodec.maxPayloadBytes(4), next().payload().encoded().length());
   }
 
   @Test
@@ -149,7 +150,7 @@ class L1MessagesTest {
     leader.end = Optional.of(NextEpoch.of(1, Driver.committee(5)));
     voter.end = leader.end;
     assertFalse(hasEntry(leader.build(leader.tip)));
-    assertRejected("(I4)", EntryForm.encode(chain.entry(voter)));
+    assertRejected("(I4)", L1EntryCodec.encode(chain.entry(voter)));
   }
 
   private void assertRejected(String why, Transaction... payload) {
@@ -160,7 +161,7 @@ class L1MessagesTest {
   }
 
   private Transaction signed(L1Batch batch) {
-    return EntryForm.encode(chain.inbox.signed(batch, chain.genesis.committee()));
+    return L1EntryCodec.encode(chain.inbox.signed(batch, chain.genesis.committee()));
   }
 
   @Test
@@ -170,12 +171,12 @@ class L1MessagesTest {
     chain.send("add a 2", "add a 3");
     L1Entry entry = chain.entry(voter);
     L1Batch batch = entry.batch();
-    Transaction valid = EntryForm.encode(entry);
+    Transaction valid = L1EntryCodec.encode(entry);
     L1Batch shorter = new L1Batch(batch.inbox(), batch.block(), 1, batch.messages().subList(0, 1));
     L1Block earlier = new L1Block(0, Hash.ZERO, 0);
 
-    assertRejected("(I1)", EntryForm.encode(new L1Entry(batch, entry.signatures().headMap(2))));
-    assertRejected("(I1)", EntryForm.encode(new L1Entry(shorter, entry.signatures())));
+    assertRejected("(I1)", L1EntryCodec.encode(new L1Entry(batch, entry.signatures().headMap(2))));
+    assertRejected("(I1)", L1EntryCodec.encode(new L1Entry(shorter, entry.signatures())));
     assertRejected("(I2)", replayed);
     assertRejected(
         "(I2)",
@@ -198,7 +199,7 @@ class L1MessagesTest {
   @Test
   void clientsCannotSubmitAnEntry() {
     chain.send("add a 1");
-    Transaction entry = EntryForm.encode(chain.entry(leader));
+    Transaction entry = L1EntryCodec.encode(chain.entry(leader));
     mentions(leader.application.objectionTo(entry), "not a valid request");
     assertEquals(List.of(), leader.application.admissions().admitted(List.of(entry)));
     assertThrows(DecodeException.class, () -> Request.decode(entry.bytes()));
@@ -219,8 +220,8 @@ class L1MessagesTest {
     Driver node = old.follower(0);
     node.application.onStart(BlockHeight.GENESIS);
     old.send("add a 1");
-    Transaction entry = EntryForm.encode(old.entry(node));
-    mentions(assertThrows(DecodeException.class, () -> Envelope.decode(entry)), "version 2");
+    Transaction entry = L1EntryCodec.encode(old.entry(node));
+    mentions(assertThrows(DecodeException.class, () -> RequestEnvelope.decode(entry)), "version 2");
     DecidedBlock block = node.block(node.tip, Payload.of(List.of(entry)), Hash.ZERO);
     mentions(assertInstanceOf(Verdict.Rejected.class, join(node.validate(block))), "state rules 1");
     mentions(node.application.l1().problem(), "StateRules.third");

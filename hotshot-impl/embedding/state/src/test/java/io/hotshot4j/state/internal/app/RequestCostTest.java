@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
-import io.hotshot4j.state.internal.wire.Envelope;
-import io.hotshot4j.state.internal.wire.EthereumForm;
+import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
@@ -45,18 +45,19 @@ class RequestCostTest {
             System.out.printf("%s: %.0f us%n", kind, sum / 1e3 / BATCH / (ROUNDS - ROUNDS / 2)));
   }
 
-  private Envelope ethereum() {
+  private RequestEnvelope ethereum() {
     EthereumKey key = EthereumKey.of(Bytes.ofHex("%064x".formatted(keys++)));
-    return EthereumForm.sign(Driver.GENESIS.hash(), key, 0, EXPIRY, CALL);
+    return Eip712RequestCodec.sign(Driver.GENESIS.hash(), key, 0, EXPIRY, CALL);
   }
 
-  private void measure(String kind, int batch, Supplier<Envelope> signer) throws DecodeException {
-    List<Envelope> signed = Stream.generate(signer).limit(BATCH).toList();
+  private void measure(String kind, int batch, Supplier<RequestEnvelope> signer)
+      throws DecodeException {
+    List<RequestEnvelope> signed = Stream.generate(signer).limit(BATCH).toList();
     long start = threads.getCurrentThreadCpuTime();
     for (int from = 0; from < BATCH; from += batch) {
-      List<Envelope> decoded = new ArrayList<>();
-      for (Envelope each : signed.subList(from, from + batch)) {
-        decoded.add(Envelope.decode(each.encoded()));
+      List<RequestEnvelope> decoded = new ArrayList<>();
+      for (RequestEnvelope each : signed.subList(from, from + batch)) {
+        decoded.add(RequestEnvelope.decode(each.encoded()));
       }
       assertTrue(node.application.signatures().verifyAll(decoded));
     }

@@ -13,11 +13,11 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.state.internal.exec.Declaration;
-import io.hotshot4j.state.internal.exec.Regime;
-import io.hotshot4j.state.internal.wire.SwitchForm;
+import io.hotshot4j.state.internal.exec.MemberDeclaration;
+import io.hotshot4j.state.internal.exec.VersionRegime;
+import io.hotshot4j.state.internal.wire.RulesUpgradeCodec;
 import io.hotshot4j.storage.GenesisFile;
-import io.hotshot4j.support.internal.genesis.GenesisRules;
+import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
@@ -26,12 +26,13 @@ import org.junit.jupiter.api.Test;
 
 /** The switch to state rules version 3, and the start of a chain under them. */
 class RulesSwitchTest {
-  private static final long THIRD = Declaration.ofRules(3);
+  private static final long THIRD = MemberDeclaration.ofRules(3);
   private final L1Chain chain = new L1Chain(L1Chain.GENESIS);
   private final Driver node = chain.validator(0);
 
   private Verdict forced(int rules) {
-    return Driver.join(node.validate(node.block(node.tip, SwitchForm.encode(rules), Hash.ZERO)));
+    return Driver.join(
+        node.validate(node.block(node.tip, RulesUpgradeCodec.encode(rules), Hash.ZERO)));
   }
 
   @Test
@@ -43,7 +44,7 @@ class RulesSwitchTest {
       other.decide(leader.next(leader.declarations(THIRD, 0, 1, 2)));
       assertTrue(leader.application.switches().isDue());
       other.decide(leader.next());
-      assertEquals(new Regime(3, 1, false), other.application.regime());
+      assertEquals(new VersionRegime(3, 1, false), other.application.regime());
       assertFalse(leader.application.switches().isDue());
     }
   }
@@ -53,18 +54,18 @@ class RulesSwitchTest {
     node.next(node.declarations(THIRD, 0, 1, 2, 3));
     node.machine.version = 2;
     node.next(node.approvals());
-    assertEquals(new Regime(2, 2, true), node.application.regime());
+    assertEquals(new VersionRegime(2, 2, true), node.application.regime());
     mentions(forced(3), "no quorum", "migrating");
   }
 
   @Test
   void aSwitchNeedsTheCurrentConsentOfAQuorumToThatVersion() {
     node.next(node.declarations(THIRD, 0, 1, 9));
-    node.next(node.declarations(Declaration.ofRules(4), 2));
-    node.next(node.declarations(Declaration.ofRules(2), 0, 1, 2));
+    node.next(node.declarations(MemberDeclaration.ofRules(4), 2));
+    node.next(node.declarations(MemberDeclaration.ofRules(2), 0, 1, 2));
     List.of(2, 3, 4, -1).forEach(rules -> mentions(forced(rules), "no quorum"));
     node.next(node.declarations(THIRD, 2));
-    node.millis = Declaration.expiry(node.millis) - 1;
+    node.millis = MemberDeclaration.expiry(node.millis) - 1;
     assertInstanceOf(Verdict.Accepted.class, forced(3));
     node.millis++;
     mentions(forced(3), "no quorum");
@@ -74,7 +75,7 @@ class RulesSwitchTest {
   void aSwitchThatGetsNoVotesLeavesBlocksForCalls() {
     node.application.switches().approve(3);
     node.next(node.declarations(THIRD, 0, 1, 2));
-    assertEquals(SwitchForm.encode(3), node.build(node.tip).payload());
+    assertEquals(RulesUpgradeCodec.encode(3), node.build(node.tip).payload());
     for (int i = 0; i < 16; i++) {
       node.next(node.request("add a 1"));
     }
@@ -98,7 +99,7 @@ class RulesSwitchTest {
   @Test
   void unknownRulesAreNamedAfterASwitchAndInASnapshot() {
     node.application.switches().approve(4);
-    node.next(node.declarations(Declaration.ofRules(4), 0, 1, 2));
+    node.next(node.declarations(MemberDeclaration.ofRules(4), 0, 1, 2));
     DecidedBlock last = node.accept(node.build(node.tip));
     Driver.failure(node.application.onDecide(last), "state rules version 4", "later release");
     node.tip = last.block();
@@ -142,7 +143,8 @@ class RulesSwitchTest {
 
   @Test
   void aLaterMachineJoinsAChainWithoutANamedVersionButDoesNotBeginIt() {
-    Genesis genesis = new GenesisRules(3, GenesisRules.UNNAMED).applyTo(Driver.GENESIS);
+    Genesis genesis =
+        new GenesisStateVersions(3, GenesisStateVersions.UNNAMED).applyTo(Driver.GENESIS);
     assertEquals(genesis, GenesisFile.parse(GenesisFile.format(genesis)));
     Driver later =
         new Driver(

@@ -16,8 +16,8 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.state.internal.exec.Executed;
-import io.hotshot4j.state.internal.trie.ChunkReader;
+import io.hotshot4j.state.internal.exec.ExecutedRequest;
+import io.hotshot4j.state.internal.trie.SnapshotChunkReader;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
@@ -47,7 +47,7 @@ class StoredStateTest {
     for (int i = 0; i < 20; i++) {
       driver.next();
     }
-    ChunkReader reader = new ChunkReader(driver.tip.header().stateCommitment());
+    SnapshotChunkReader reader = new SnapshotChunkReader(driver.tip.header().stateCommitment());
     AtomicInteger nodes = new AtomicInteger();
     try (SnapshotChunks chunks = driver.application.decided().openSnapshot()) {
       for (var chunk = chunks.next(); chunk.isPresent(); chunk = chunks.next()) {
@@ -200,7 +200,7 @@ class StoredStateTest {
           }
 
           @Override
-          public void onApplied(Block block, List<Executed<String>> executed) {}
+          public void onApplied(Block block, List<ExecutedRequest<String>> executed) {}
 
           @Override
           public void onRestored(Block block) {}

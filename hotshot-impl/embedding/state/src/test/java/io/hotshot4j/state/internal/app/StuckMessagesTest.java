@@ -14,7 +14,7 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.state.internal.wire.EntryForm;
+import io.hotshot4j.state.internal.wire.L1EntryCodec;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class StuckMessagesTest {
     node.next();
     assertEquals(executions, node.machine.executions.get(), "the leader pauses");
 
-    Payload forced = Payload.of(List.of(EntryForm.encode(chain.entry(node))));
+    Payload forced = Payload.of(List.of(L1EntryCodec.encode(chain.entry(node))));
     Driver.failure(node.vote(node.block(node.tip, forced, Hash.ZERO), 0, false), "L1 message 1");
   }
 
@@ -51,7 +51,7 @@ class StuckMessagesTest {
     node.machine.version = 2;
     node.next(node.approvals());
     node.idleNanos += MINUTE;
-    Payload early = Payload.of(List.of(EntryForm.encode(chain.entry(node))));
+    Payload early = Payload.of(List.of(L1EntryCodec.encode(chain.entry(node))));
     Verdict verdict = join(node.validate(node.block(node.tip, early, Hash.ZERO)));
     mentions(assertInstanceOf(Verdict.Rejected.class, verdict), "migrating");
     while (node.application.regime().isMigrating()) {

@@ -50,9 +50,9 @@ class H2BackendTest extends JdbcContractTest {
     try (Connection delayed = DriverManager.getConnection("jdbc:h2:" + directory.resolve("other"));
         Connection immediate = connect();
         Connection memory = DriverManager.getConnection("jdbc:h2:mem:")) {
-      assertTrue(Dialect.H2.savesPartialTransactions(delayed));
-      assertFalse(Dialect.H2.savesPartialTransactions(immediate));
-      assertFalse(Dialect.H2.savesPartialTransactions(memory));
+      assertTrue(SqlDialect.H2.savesPartialTransactions(delayed));
+      assertFalse(SqlDialect.H2.savesPartialTransactions(immediate));
+      assertFalse(SqlDialect.H2.savesPartialTransactions(memory));
     }
   }
 

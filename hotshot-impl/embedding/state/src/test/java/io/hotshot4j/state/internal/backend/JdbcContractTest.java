@@ -88,15 +88,15 @@ abstract class JdbcContractTest extends StateBackendTck {
   }
 
   /** Returns a backend that retries in virtual time. */
-  StateBackend on(Connections.Source source) {
-    Retries retries =
-        new Retries(
+  StateBackend on(JdbcConnections.Source source) {
+    TransientFailureRetries retries =
+        new TransientFailureRetries(
             () -> pausedMillis * 1_000_000,
             millis -> {
               pausedMillis += millis;
               assertDoesNotThrow(inPause);
             });
-    return new JdbcBackend(new Connections(source, "test", 60_000), "hotshot_state_", retries);
+    return new JdbcBackend(new JdbcConnections(source, "test", 60_000), "hotshot_state_", retries);
   }
 
   static Connection replacing(String name, Connection real, Executable instead) {
@@ -174,7 +174,7 @@ abstract class JdbcContractTest extends StateBackendTck {
   @ValueSource(booleans = {true, false})
   void resolvesAnAmbiguousCommit(boolean arrives) throws Exception {
     AtomicBoolean breaks = new AtomicBoolean();
-    Connections.Source source =
+    JdbcConnections.Source source =
         () -> {
           Connection real = connect();
           Executable lost =
@@ -218,19 +218,19 @@ abstract class JdbcContractTest extends StateBackendTck {
   @Test
   void aStartWaitsForACommitThatIsRunning() throws Exception {
     afterFirstStep(open()).close();
-    Connections.Source impatient =
+    JdbcConnections.Source impatient =
         () -> {
           Connection connection = connect();
           if (!url().startsWith("jdbc:sqlite")) {
             String limit = url().startsWith("jdbc:h2") ? "LOCK_TIMEOUT 1" : "lock_timeout = 1";
-            Tables.execute(connection, List.of("SET " + limit));
+            SqlTables.execute(connection, List.of("SET " + limit));
           }
           return connection;
         };
     try (Connection slow = connect();
         StateBackend next = on(impatient)) {
       slow.setAutoCommit(false);
-      assertTrue(new Tables("hotshot_state_").swapHead(slow, step(2)));
+      assertTrue(new SqlTables("hotshot_state_").swapHead(slow, step(2)));
       inPause = slow::commit;
       assertEquals(Updates.head(2), next.head());
     }
@@ -245,7 +245,7 @@ abstract class JdbcContractTest extends StateBackendTck {
   void leavesATableOfTheHostAlone(String table, String column, String error) throws Exception {
     try (Connection host = connect();
         StateBackend backend = on(this::connect)) {
-      Tables.execute(
+      SqlTables.execute(
           host,
           List.of(
               "CREATE TABLE " + table + " (id INT, " + column + " INT)",

@@ -93,10 +93,10 @@ class PostgresBackendTest extends JdbcContractTest {
     try (Connection host = connect()) {
       Connection lent = replacing("close", host, () -> {});
       JdbcBackend backend = (JdbcBackend) Updates.afterFirstStep(on(() -> lent));
-      Tables.execute(host, List.of("SET default_transaction_read_only = on"));
+      SqlTables.execute(host, List.of("SET default_transaction_read_only = on"));
       assertThrows(IOException.class, () -> backend.withoutRetries().write(Updates.step(2)));
 
-      Tables.execute(host, List.of("SET default_transaction_read_only = off"));
+      SqlTables.execute(host, List.of("SET default_transaction_read_only = off"));
       backend.write(Updates.step(2));
 
       Updates.assertAt(2, backend);
@@ -136,7 +136,7 @@ class PostgresBackendTest extends JdbcContractTest {
     url += "&socketTimeout=600";
     try (Connection host = connect()) {
       host.setAutoCommit(false);
-      Dialect.POSTGRESQL.beforeWrite(host);
+      SqlDialect.POSTGRESQL.beforeWrite(host);
       assertEquals("595s", value(host, "SHOW statement_timeout"));
     }
   }
@@ -146,7 +146,7 @@ class PostgresBackendTest extends JdbcContractTest {
     Updates.afterFirstStep(open()).close();
     try (Connection host = connect()) {
       host.setAutoCommit(false);
-      new Tables("hotshot_state_").awaitHead(host, Dialect.POSTGRESQL);
+      new SqlTables("hotshot_state_").awaitHead(host, SqlDialect.POSTGRESQL);
       assertEquals("30s", value(host, "SHOW idle_in_transaction_session_timeout"));
     }
   }

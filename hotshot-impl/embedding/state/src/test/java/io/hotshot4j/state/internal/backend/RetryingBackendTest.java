@@ -18,20 +18,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Outages and failovers, in virtual time. */
-class RetryingBackendTest implements Outage.Waiter {
+class RetryingBackendTest implements BackendOutageRetrier.Waiter {
   private static final long HOUR = 3_600_000;
 
   private StateBackend server = new MemoryBackend();
   private long millis;
   private long downUntil;
   private long overAt = Long.MAX_VALUE;
-  private long timeout = Outage.UNLIMITED;
+  private long timeout = BackendOutageRetrier.UNLIMITED;
   private boolean losesAnswer;
   private boolean isCorrupt;
   private int restarts;
   private Runnable inPause = () -> {};
-  private final Outage outage =
-      new Outage(
+  private final BackendOutageRetrier outage =
+      new BackendOutageRetrier(
           () -> millis * 1_000_000,
           pause -> {
             millis += pause;
@@ -150,7 +150,7 @@ class RetryingBackendTest implements Outage.Waiter {
     assertFails("refused", () -> backend.read(List.of(1L)));
     assertEquals(3, millis / 1_000);
     inPause = () -> {};
-    timeout = Outage.UNLIMITED;
+    timeout = BackendOutageRetrier.UNLIMITED;
     overAt = 10_000;
     assertFails("refused", () -> backend.read(List.of(1L)));
     assertEquals(10, millis / 1_000);

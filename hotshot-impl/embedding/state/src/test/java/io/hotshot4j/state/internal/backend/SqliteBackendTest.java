@@ -42,11 +42,11 @@ class SqliteBackendTest extends JdbcContractTest {
         Connection own = DriverManager.getConnection(url() + "&transaction_mode=" + ownMode);
         StateBackend backend =
             Updates.afterFirstStep(on(() -> replacing("close", own, () -> {})))) {
-      Tables.execute(host, List.of("BEGIN " + hostMode, "SELECT * FROM hotshot_state_head"));
+      SqlTables.execute(host, List.of("BEGIN " + hostMode, "SELECT * FROM hotshot_state_head"));
       Updates.assertFails(
           "still failing after 60 s: [SQLITE_BUSY]", () -> backend.write(Updates.step(2)));
       assertEquals(60, pausedMillis / 1000);
-      inPause = () -> Tables.execute(host, List.of("COMMIT"));
+      inPause = () -> SqlTables.execute(host, List.of("COMMIT"));
       backend.write(Updates.step(2));
       Updates.assertAt(2, backend);
       assertTrue(own.getAutoCommit());
@@ -96,7 +96,7 @@ class SqliteBackendTest extends JdbcContractTest {
       throws Exception {
     String modes = "&journal_mode=" + journal + "&locking_mode=" + locking;
     try (Connection connection = DriverManager.getConnection(url() + modes)) {
-      assertEquals(connections, Dialect.SQLITE.connections(connection));
+      assertEquals(connections, SqlDialect.SQLITE.connections(connection));
     }
   }
 
@@ -122,7 +122,7 @@ class SqliteBackendTest extends JdbcContractTest {
           };
       Connection lent = replacing("close", replacing("commit", host, commit), () -> {});
       StateBackend backend = Updates.afterFirstStep(on(() -> lent));
-      Tables.execute(host, List.of("PRAGMA synchronous = " + level));
+      SqlTables.execute(host, List.of("PRAGMA synchronous = " + level));
       host.setAutoCommit(autoCommit);
       assertEquals(isDurable, backend.writeDurably(Updates.step(2)));
       assertEquals(isDurable ? List.of("3", "1") : List.of(level, "0"), levels.subList(0, 2));

@@ -45,8 +45,9 @@ class StateFaultsTest extends DatabaseFaultsTest {
   }
 
   private static StateBackend on(DataSource source, int seconds) {
-    Connections connections = new Connections(source::getConnection, "test", 1000 * seconds);
-    return new JdbcBackend(connections, "hotshot_state_", new Retries());
+    JdbcConnections connections =
+        new JdbcConnections(source::getConnection, "test", 1000 * seconds);
+    return new JdbcBackend(connections, "hotshot_state_", new TransientFailureRetries());
   }
 
   /** A pool connects on its own thread, so only its own timeout can end a handshake. */
@@ -60,10 +61,10 @@ class StateFaultsTest extends DatabaseFaultsTest {
     return new Node(on(pool, seconds), pool::close);
   }
 
-  private static final class Node implements Client, Outage.Waiter {
+  private static final class Node implements Client, BackendOutageRetrier.Waiter {
     private static final int RECORDS = 3;
 
-    private final Outage outage = new Outage();
+    private final BackendOutageRetrier outage = new BackendOutageRetrier();
     private final StateBackend database;
     private final RetryingBackend backend;
     private final Runnable onClose;
@@ -125,7 +126,7 @@ class StateFaultsTest extends DatabaseFaultsTest {
 
     @Override
     public long timeoutNanos() {
-      return Outage.UNLIMITED;
+      return BackendOutageRetrier.UNLIMITED;
     }
 
     @Override

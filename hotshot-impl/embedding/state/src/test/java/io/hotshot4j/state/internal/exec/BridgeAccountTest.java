@@ -10,7 +10,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.WorkLimits;
 import java.util.HashMap;
@@ -125,8 +125,8 @@ class BridgeAccountTest {
     machine.version = 2;
     chain.block(
         IntStream.range(0, 3)
-            .mapToObj(member -> chain.declaration(member, Declaration.APPROVED))
-            .toArray(Envelope[]::new));
+            .mapToObj(member -> chain.declaration(member, MemberDeclaration.APPROVED))
+            .toArray(RequestEnvelope[]::new));
     chain.block();
     assertAccount(4, 4);
     assertEquals(List.of(paid(3, 9, 1)), to(9, 0));
@@ -167,7 +167,7 @@ class BridgeAccountTest {
   @Test
   void aDepositWithoutAnOutcomeIsNotConsumed() {
     chain.deposit(SENDER, 1, "assert");
-    assertThrows(JvmFailure.class, chain::block);
+    assertThrows(NodeLocalFailure.class, chain::block);
   }
 
   @Test
@@ -194,7 +194,7 @@ class BridgeAccountTest {
 
   @Test
   void theLimitOnWritesNeverSplitsAWithdrawal() {
-    machine.limits = Meter.UNLIMITED;
+    machine.limits = WorkMeter.UNLIMITED;
     deposit(100, "pay 2 1");
     int full = (1 << 20) - 129;
     String almost = ("fill " + full + "; ").repeat(15) + "fill " + (full - 1) + "; ";
@@ -209,7 +209,7 @@ class BridgeAccountTest {
 
   @Test
   void aFailureOfTheJvmBetweenTheWritesCannotBeSwallowed() {
-    Overlay overlay = new Overlay(chain.state);
+    WriteOverlay overlay = new WriteOverlay(chain.state);
     Map<Bytes, Bytes> failing =
         new HashMap<>() {
           private static final long serialVersionUID = 1L;

@@ -15,11 +15,11 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.internal.app.Driver;
-import io.hotshot4j.state.internal.app.LocalInbox;
-import io.hotshot4j.state.internal.trie.Node;
-import io.hotshot4j.state.internal.trie.Ref;
+import io.hotshot4j.state.internal.app.SimulatedL1Inbox;
+import io.hotshot4j.state.internal.trie.SubtreeRef;
 import io.hotshot4j.state.internal.trie.Trie;
-import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.trie.TrieNode;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import java.util.List;
@@ -38,12 +38,12 @@ final class Chain {
               IntStream.range(0, 4).mapToObj(i -> Driver.signer(i).publicKey()).toList()));
   static final Genesis SECOND = StateRules.second(FIRST);
   static final Genesis THIRD = StateRules.third(FIRST, 1);
-  static final long EXPIRY = Declaration.expiry(0);
+  static final long EXPIRY = MemberDeclaration.expiry(0);
   static final int WALLET = 9;
   private static final Verifier KEYS = Ed25519.suite(Ed25519.insecureKeyPair(0)).verifier();
 
   final Genesis genesis;
-  final LocalInbox inbox;
+  final SimulatedL1Inbox inbox;
   StateMachine<Object> machine;
   Trie state;
   boolean hasMembers;
@@ -55,49 +55,53 @@ final class Chain {
 
   Chain(Genesis genesis, StateMachine<Object> machine) {
     this.genesis = genesis;
-    this.inbox = new LocalInbox(genesis, IntStream.range(0, 4).mapToObj(Driver::signer).toList());
+    this.inbox =
+        new SimulatedL1Inbox(genesis, IntStream.range(0, 4).mapToObj(Driver::signer).toList());
     this.machine = machine;
     this.state =
-        BlockRun.genesis(machine, KEYS, genesis, this::load, Long.MAX_VALUE, (trie, old) -> {});
+        BlockExecutor.genesis(
+            machine, KEYS, genesis, this::load, Long.MAX_VALUE, (trie, old) -> {});
   }
 
-  private Node load(Ref ref) {
+  private TrieNode load(SubtreeRef ref) {
     loads++;
     return Objects.requireNonNull(ref.unsaved());
   }
 
-  Envelope signed(int client, long sequence, long expiry, String... calls) {
+  RequestEnvelope signed(int client, long sequence, long expiry, String... calls) {
     List<Transaction> all = Stream.of(calls).map(Transaction::ofUtf8).toList();
-    return Envelope.sign(genesis.domain(), Driver.signer(client), sequence, expiry, all)
+    return RequestEnvelope.sign(genesis.domain(), Driver.signer(client), sequence, expiry, all)
         .toCompletableFuture()
         .join();
   }
 
-  Envelope request(String... calls) {
+  RequestEnvelope request(String... calls) {
     return signed(WALLET, height.value(), EXPIRY, calls);
   }
 
-  Envelope declaration(int member, Declaration what) {
-    return signed(member, what.sequence(Regime.of(state)), EXPIRY);
+  RequestEnvelope declaration(int member, MemberDeclaration what) {
+    return signed(member, what.sequence(VersionRegime.of(state)), EXPIRY);
   }
 
-  BlockRun<Object> begin(BooleanSupplier isAbandoned) {
-    Slot slot = new Slot(Hash.ZERO, height.next(), 1, Membership.of(genesis), new View(1));
-    return new BlockRun<>(machine, KEYS, state, slot, List::of, hasMembers, isAbandoned);
+  BlockExecutor<Object> begin(BooleanSupplier isAbandoned) {
+    BlockContext blockContext =
+        new BlockContext(Hash.ZERO, height.next(), 1, Membership.of(genesis), new View(1));
+    return new BlockExecutor<>(
+        machine, KEYS, state, blockContext, List::of, hasMembers, isAbandoned);
   }
 
-  Layer<Object> block(Envelope... requests) {
-    BlockRun<Object> run = begin(() -> false);
+  SpeculativeState<Object> block(RequestEnvelope... requests) {
+    BlockExecutor<Object> run = begin(() -> false);
     inbox
         .entry(L1Table.position(state), genesis.committee())
         .ifPresent(entry -> assertEquals(Optional.empty(), run.deliver(entry)));
-    for (Envelope request : requests) {
+    for (RequestEnvelope request : requests) {
       assertEquals(Optional.empty(), run.add(request, call -> false));
     }
-    Layer<Object> layer = run.finish();
+    SpeculativeState<Object> layer = run.finish();
     state = layer.trie();
     height = height.next();
-    assertEquals(Regime.of(state), layer.regime());
+    assertEquals(VersionRegime.of(state), layer.regime());
     return layer;
   }
 
@@ -111,7 +115,7 @@ final class Chain {
   }
 
   <T> T read(Function<StateView, T> query) {
-    return Reading.run(state, height, query);
+    return ReadOnlyStateView.run(state, height, query);
   }
 
   long get(String key) {

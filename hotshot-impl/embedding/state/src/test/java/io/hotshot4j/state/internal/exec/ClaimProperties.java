@@ -43,7 +43,7 @@ class ClaimProperties {
       } else {
         chain.run(payment + ending, "-");
       }
-      Bytes stored = chain.state.get(Space.ACCOUNT.prefix()).orElseThrow();
+      Bytes stored = chain.state.get(KeySpace.ACCOUNT.prefix()).orElseThrow();
       Bytes root = stored.slice(16, Hash.LENGTH);
       assertEquals(root, roots.computeIfAbsent(stored.slice(8, 8).toLong(), count -> root));
     }

@@ -55,17 +55,17 @@ class RefusalsTest {
   private final Chain second = new Chain(Chain.SECOND, new Machine());
   private final Chain third = new Chain(Chain.THIRD, new Machine());
 
-  private static Layer<Object> calls(Chain chain, String... calls) {
+  private static SpeculativeState<Object> calls(Chain chain, String... calls) {
     var deposit = new L1Message(0, Script.address(1), 0, 10, Bytes.ofUtf8("0"));
     var batch = new L1Batch(BRIDGE, new L1Block(1, Hash.ZERO, 0), 0, List.of(deposit));
-    BlockRun<Object> run = chain.begin(() -> false);
+    BlockExecutor<Object> run = chain.begin(() -> false);
     assertEquals(
         Optional.empty(), run.deliver(chain.inbox.signed(batch, chain.genesis.committee())));
     run.add(chain.signed(0, 0, Chain.EXPIRY, calls), call -> false);
     return run.finish();
   }
 
-  private static String statuses(Layer<Object> block) {
+  private static String statuses(SpeculativeState<Object> block) {
     return block.executed().get(0).results().stream().map(CallResult::status).toList().toString();
   }
 
@@ -76,7 +76,7 @@ class RefusalsTest {
     assertEquals("[THREW, DONE, DONE]", statuses(calls(third, to)));
     assertEquals(8, BridgeAccount.of(calls(third, to).trie()).held());
     assertEquals(7, BridgeAccount.of(calls(second, to).trie()).held());
-    assertEquals(Map.of(Refusal.RECIPIENT, 1), calls(second, to).tolerated());
+    assertEquals(Map.of(ForbiddenOperation.RECIPIENT, 1), calls(second, to).tolerated());
   }
 
   @Test
@@ -87,7 +87,7 @@ class RefusalsTest {
     third.hasMembers = true;
     assertEquals("[THREW, THREW, DONE]", statuses(calls(third, all)));
     assertEquals("[DONE, DONE, DONE]", statuses(calls(second, all)));
-    assertEquals(Map.of(Refusal.COMMITTEE, 2), calls(second, all).tolerated());
+    assertEquals(Map.of(ForbiddenOperation.COMMITTEE, 2), calls(second, all).tolerated());
   }
 
   @Test
@@ -96,7 +96,7 @@ class RefusalsTest {
       chain.deposit(Script.address(1), 1, "90");
       chain.deposit(Script.address(1), 2, "91");
     }
-    assertEquals(Map.of(Refusal.MESSAGE_WORK, 1), second.block().tolerated());
+    assertEquals(Map.of(ForbiddenOperation.MESSAGE_WORK, 1), second.block().tolerated());
     assertEquals(Map.of(), third.block().tolerated());
     assertEquals(3, second.read(StateView::bridgedGwei));
     assertEquals(1, third.read(StateView::bridgedGwei));

@@ -12,7 +12,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.internal.app.Driver;
-import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -51,52 +51,56 @@ class SwitchTest {
     }
   }
 
-  private static Regime declare(Chain chain, Declaration what, int... members) {
+  private static VersionRegime declare(Chain chain, MemberDeclaration what, int... members) {
     return chain
         .block(
             IntStream.of(members)
                 .mapToObj(i -> chain.declaration(i, what))
-                .toArray(Envelope[]::new))
+                .toArray(RequestEnvelope[]::new))
         .regime();
   }
 
   @Test
   void rulesSwitchOnlyWhenAQuorumApproves() {
     Chain chain = new Chain(Chain.FIRST, new Versioned(2));
-    assertEquals(Regime.FIRST, declare(chain, Declaration.READY, 0, 1, 2, 3));
-    assertEquals(Regime.FIRST, declare(chain, Declaration.APPROVED, 0, 1, Chain.WALLET));
-    assertEquals(new Regime(2, 1, false), declare(chain, Declaration.APPROVED, 3));
+    assertEquals(VersionRegime.FIRST, declare(chain, MemberDeclaration.READY, 0, 1, 2, 3));
+    assertEquals(
+        VersionRegime.FIRST, declare(chain, MemberDeclaration.APPROVED, 0, 1, Chain.WALLET));
+    assertEquals(new VersionRegime(2, 1, false), declare(chain, MemberDeclaration.APPROVED, 3));
     assertEquals(1, chain.run("x").get(0).result());
   }
 
   @Test
   void onlyEqualDeclarationsWithoutCallsCountTogether() {
     Chain chain = new Chain(Chain.SECOND, new Versioned(2));
-    Regime before = declare(chain, Declaration.APPROVED, 0, 1);
-    long sequence = Declaration.APPROVED.sequence(before);
-    Layer<Object> layer =
+    VersionRegime before = declare(chain, MemberDeclaration.APPROVED, 0, 1);
+    long sequence = MemberDeclaration.APPROVED.sequence(before);
+    SpeculativeState<Object> layer =
         chain.block(
-            chain.signed(2, sequence, Declaration.expiry(Chain.EXPIRY)),
+            chain.signed(2, sequence, MemberDeclaration.expiry(Chain.EXPIRY)),
             chain.signed(2, sequence, Chain.EXPIRY, "a call that an outsider has chosen"),
-            chain.signed(2, Declaration.APPROVED.sequence(Regime.FIRST), Chain.EXPIRY),
-            chain.declaration(2, Declaration.READY),
+            chain.signed(2, MemberDeclaration.APPROVED.sequence(VersionRegime.FIRST), Chain.EXPIRY),
+            chain.declaration(2, MemberDeclaration.READY),
             chain.signed(0, sequence, Chain.EXPIRY + 1),
             chain.signed(1, sequence, Chain.EXPIRY + 1),
             chain.signed(2, sequence, Chain.EXPIRY + 1));
-    assertEquals(new Regime(2, 1, false), layer.regime());
-    assertEquals(new Regime(2, 2, true), declare(chain, Declaration.APPROVED, 2));
+    assertEquals(new VersionRegime(2, 1, false), layer.regime());
+    assertEquals(new VersionRegime(2, 2, true), declare(chain, MemberDeclaration.APPROVED, 2));
   }
 
   @Test
   void versionsFollowOneAtATimeOnceAllAreReady() {
     Chain chain = new Chain(Chain.SECOND, new Versioned(3));
     for (int version = 2; version <= 3; version++) {
-      assertEquals(new Regime(2, version - 1, false), declare(chain, Declaration.READY, 0, 1, 2));
-      Layer<Object> last = chain.block(chain.declaration(3, Declaration.READY), chain.request("x"));
+      assertEquals(
+          new VersionRegime(2, version - 1, false),
+          declare(chain, MemberDeclaration.READY, 0, 1, 2));
+      SpeculativeState<Object> last =
+          chain.block(chain.declaration(3, MemberDeclaration.READY), chain.request("x"));
       assertEquals(version - 1, last.executed().get(1).results().get(0).result());
       long hooks = chain.get("hooks");
       for (int step = 0; step < 3; step++) {
-        assertEquals(new Regime(2, version, true), Regime.of(chain.state));
+        assertEquals(new VersionRegime(2, version, true), VersionRegime.of(chain.state));
         assertTrue(chain.begin(() -> false).add(chain.request("y"), call -> false).isPresent());
         chain.block(chain.request());
       }
@@ -108,14 +112,15 @@ class SwitchTest {
   @Test
   void nothingSwitchesDuringAMigration() {
     Chain chain = new Chain(Chain.SECOND, new Versioned(3));
-    declare(chain, Declaration.APPROVED, 0, 1, 2);
-    assertEquals(new Regime(2, 2, true), declare(chain, Declaration.APPROVED, 0, 1, 2));
+    declare(chain, MemberDeclaration.APPROVED, 0, 1, 2);
+    assertEquals(
+        new VersionRegime(2, 2, true), declare(chain, MemberDeclaration.APPROVED, 0, 1, 2));
   }
 
   @Test
   void oldVersionExecutesTheSwitchAndThenNamesWhatItNeeds() {
     Chain chain = new Chain(Chain.SECOND, new Versioned(1));
-    declare(chain, Declaration.APPROVED, 0, 1, 2);
+    declare(chain, MemberDeclaration.APPROVED, 0, 1, 2);
     Driver.mentions(
         assertThrows(OutdatedMachine.class, chain::block),
         "after height 1",
@@ -126,7 +131,7 @@ class SwitchTest {
   void failedMigrationYieldsNoBlock() {
     Chain chain = new Chain(Chain.SECOND, new Versioned(2));
     chain.run("poison");
-    declare(chain, Declaration.APPROVED, 0, 1, 2);
+    declare(chain, MemberDeclaration.APPROVED, 0, 1, 2);
     Driver.mentions(
         assertThrows(HotShotException.class, chain::block), "migration to version 2", "a fault");
   }

@@ -114,7 +114,7 @@ class WorkTest {
 
   @Test
   void blockCountsFailedCallsButNotRequestsThatItLeavesOut() {
-    BlockRun<Object> run = chain.begin(() -> false);
+    BlockExecutor<Object> run = chain.begin(() -> false);
     assertTrue(run.add(chain.request("later"), call -> false).isPresent());
     run.add(chain.request("loop"), call -> false);
     assertFalse(run.isOverLimit());
@@ -125,7 +125,7 @@ class WorkTest {
   @Test
   void firstRulesHaveNoLimitOnWorkButOneOnEvents() {
     Chain old = new Chain(Chain.FIRST, new Paid());
-    BlockRun<Object> run = old.begin(() -> false);
+    BlockExecutor<Object> run = old.begin(() -> false);
     run.add(old.request("loop", "9223372036854775807", "events"), call -> false);
     assertFalse(run.isOverLimit());
     List<CallResult<Object>> results = run.finish().executed().get(0).results();
@@ -137,8 +137,8 @@ class WorkTest {
   @Test
   void abandoningIsNeverAnOutcome() {
     for (String call : List.of("loop", "swallow")) {
-      BlockRun<Object> run = chain.begin(() -> true);
-      assertThrows(Abandoned.class, () -> run.add(chain.request(call), index -> false));
+      BlockExecutor<Object> run = chain.begin(() -> true);
+      assertThrows(ExecutionAbandoned.class, () -> run.add(chain.request(call), index -> false));
     }
   }
 
@@ -153,13 +153,13 @@ class WorkTest {
           }
         };
     Admission answer =
-        Reading.check(
+        ReadOnlyStateView.check(
             machine,
             chain.state,
             BlockHeight.GENESIS,
             Transaction.ofUtf8(""),
             Driver.signer(0).publicKey(),
-            new KeyChanges().newReadSet(),
+            new KeyChangeTracker().newReadSet(),
             Recipients.WITHOUT_L1);
     assertEquals("the limit of 10000 units of work is exceeded", answer.reason());
   }
@@ -215,7 +215,7 @@ class WorkTest {
             }
           }
         };
-    Layer<Object> first = chain.block(chain.request("0"), chain.request("1"));
+    SpeculativeState<Object> first = chain.block(chain.request("0"), chain.request("1"));
     assertEquals(List.of(new Event("begin", Bytes.ofLong(0))), first.beginEvents());
     assertEquals(List.of(new Event("end", Bytes.ofLong(2))), first.endEvents());
     assertEquals(List.of(new Event("begin", Bytes.ofLong(2))), chain.block().beginEvents());

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 class AdmissionTest {
   private final Driver node = new Driver(0, Checked::new);
   private final ManualNode engine = new ManualNode();
-  private final Frontend<String> front = start(node, engine);
+  private final RequestFrontend<String> front = start(node, engine);
   private long sequence;
 
   /** Refuses "add KEY ..." once "no-KEY" exists. The number of "add fee N" is the priority. */
@@ -75,11 +75,11 @@ class AdmissionTest {
     }
   }
 
-  private static Frontend<String> start(Driver node, ManualNode engine) {
+  private static RequestFrontend<String> start(Driver node, ManualNode engine) {
     engine.limit = 1_000;
     engine.application = node.application::objectionTo;
     Duration lifetime = Duration.ofMillis(EXPIRY);
-    return Frontend.start(
+    return RequestFrontend.start(
         new FrontendContext<>(
             GENESIS,
             Driver.signer(0),
@@ -271,7 +271,7 @@ class AdmissionTest {
   void aFullNodeWithoutACheckEvictsForSmallerCallsAndServesReads() {
     Driver plain = new Driver(0);
     ManualNode other = new ManualNode();
-    Frontend<String> full = start(plain, other);
+    RequestFrontend<String> full = start(plain, other);
     assertFalse(plain.application.admissions().isChecking());
     Transaction large = Transaction.ofUtf8("await " + "b".repeat(986_565));
     var all = Stream.generate(() -> full.execute(large)).limit(34).toList();

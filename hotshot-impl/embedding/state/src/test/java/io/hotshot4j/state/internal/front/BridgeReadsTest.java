@@ -12,7 +12,7 @@ import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.internal.app.Driver;
-import io.hotshot4j.state.internal.app.LocalInbox;
+import io.hotshot4j.state.internal.app.SimulatedL1Inbox;
 import io.hotshot4j.state.internal.app.TestBackend;
 import io.hotshot4j.state.internal.bridge.BridgeReads;
 import java.time.Duration;
@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Test;
 class BridgeReadsTest {
   private static final Genesis GENESIS = StateRules.second(Driver.GENESIS);
 
-  private final LocalInbox inbox =
-      new LocalInbox(GENESIS, IntStream.range(0, 4).mapToObj(Driver::signer).toList());
+  private final SimulatedL1Inbox inbox =
+      new SimulatedL1Inbox(GENESIS, IntStream.range(0, 4).mapToObj(Driver::signer).toList());
   private final Driver node = new Driver(0, new TestBackend(), GENESIS);
   private final ManualNode engine = new ManualNode();
   private final BridgeAccess access =
       new BridgeReads(
-          Frontend.start(
+          RequestFrontend.start(
                   new FrontendContext<>(
                       GENESIS,
                       Driver.signer(0),

@@ -14,8 +14,8 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.StateProof;
 import io.hotshot4j.state.internal.app.Driver;
-import io.hotshot4j.state.internal.exec.Declaration;
-import io.hotshot4j.state.internal.wire.Envelope;
+import io.hotshot4j.state.internal.exec.MemberDeclaration;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 class MigrationReadsTest {
   private final Driver node = new Driver(0);
   private final ManualNode engine = new ManualNode();
-  private final Reads reads =
-      Frontend.start(
+  private final ConsistentReads reads =
+      RequestFrontend.start(
               new FrontendContext<>(
                   GENESIS,
                   Driver.signer(0),
@@ -39,13 +39,17 @@ class MigrationReadsTest {
           .reads();
 
   private static Transaction[] approvals(Driver of) {
-    long sequence = Declaration.APPROVED.sequence(of.application.regime());
+    long sequence = MemberDeclaration.APPROVED.sequence(of.application.regime());
     return IntStream.range(0, 3).mapToObj(i -> barrier(i, sequence)).toArray(Transaction[]::new);
   }
 
   private static Transaction barrier(int member, long sequence) {
-    return Envelope.sign(
-            GENESIS.domain(), Driver.signer(member), sequence, Declaration.expiry(0), List.of())
+    return RequestEnvelope.sign(
+            GENESIS.domain(),
+            Driver.signer(member),
+            sequence,
+            MemberDeclaration.expiry(0),
+            List.of())
         .toCompletableFuture()
         .join()
         .encoded();

@@ -11,8 +11,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.app.TestBackend;
-import io.hotshot4j.state.internal.store.Batching;
-import io.hotshot4j.state.internal.store.Versions;
+import io.hotshot4j.state.internal.store.BatchingSettings;
+import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.receipt.BlockReceipt;
 import io.hotshot4j.state.receipt.CallReceipt;
 import io.hotshot4j.state.receipt.CallReceipt.Status;
@@ -83,14 +83,14 @@ class ReceiptLogTest {
   }
 
   private SortedMap<Long, Bytes> stored() {
-    return backend.records.subMap(Entry.ALL.first(), Entry.ALL.last());
+    return backend.records.subMap(ReceiptLogEntry.ALL.first(), ReceiptLogEntry.ALL.last());
   }
 
   @Test
   void receiptsAreReadAndPrunedBeforeTheyReachTheBackend() throws IOException {
     start(20_000);
-    Versions versions = node.application.decided().versions();
-    versions.writeBehind(Batching.of(60_000), () -> {});
+    VersionedStore versions = node.application.decided().versions();
+    versions.writeBehind(BatchingSettings.of(60_000), () -> {});
     for (int i = 0; i < 30; i++) {
       grow(6_000);
       requireRest(from(log().oldest()));
@@ -153,7 +153,9 @@ class ReceiptLogTest {
     ReceiptReader live = from(1);
     List<Long> costs = new ArrayList<>();
     for (int height = 1; height <= 120; height++) {
-      int[] lengths = {0, 0, 0, 0, 0, Entry.INLINE_BYTES - 200, 20_000, Entry.PART_BYTES - 200};
+      int[] lengths = {
+        0, 0, 0, 0, 0, ReceiptLogEntry.INLINE_BYTES - 200, 20_000, ReceiptLogEntry.PART_BYTES - 200
+      };
       Transaction request =
           node.request(call(height, lengths[random.nextInt(8)] + random.nextInt(60)));
       DecidedBlock block = node.build(node.tip, request);
@@ -258,7 +260,7 @@ class ReceiptLogTest {
       grow(length);
       long height = node.tip.height().value();
       grow(0);
-      long id = at == 60 && length > 100 ? stored().lastKey() : Entry.id(height);
+      long id = at == 60 && length > 100 ? stored().lastKey() : ReceiptLogEntry.id(height);
       byte[] record = Objects.requireNonNull(stored().remove(id)).toByteArray();
       if (at >= 0) {
         record[at] ^= 1;
@@ -280,13 +282,13 @@ class ReceiptLogTest {
     grow(0);
     grow(5000);
     grow(0);
-    backend.corrupt = isPart ? Entry.partId(0) : Entry.id(2);
+    backend.corrupt = isPart ? ReceiptLogEntry.partId(0) : ReceiptLogEntry.id(2);
     ReceiptReader reader = from(1);
     assertTrue(reader.poll(log()).isPresent());
     requireUnavailable(reader, 3, "is damaged");
     grow(12_000);
     assertEquals(2, stored().size());
-    backend.corrupt = Entry.id(4);
+    backend.corrupt = ReceiptLogEntry.id(4);
     start(12_000);
     grow(0);
     requireRest(from(5));

@@ -130,7 +130,7 @@ class ProofProperties {
   @Example
   void theLargestProofFitsTheLimits() throws DecodeException {
     SortedMap<Bytes, Optional<Bytes>> content = new TreeMap<>();
-    for (int nibble = 0; nibble < 2 * Node.MAX_KEY_BYTES; nibble++) {
+    for (int nibble = 0; nibble < 2 * TrieNode.MAX_KEY_BYTES; nibble++) {
       for (int next = 0; next < 16; next++) {
         byte[] key = new byte[nibble / 2 + 1];
         key[nibble / 2] = (byte) (nibble % 2 == 0 ? next << 4 : next);

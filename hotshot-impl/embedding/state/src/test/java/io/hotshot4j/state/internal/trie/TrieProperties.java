@@ -51,8 +51,8 @@ class TrieProperties {
     return EMPTY.with(writes, none -> {});
   }
 
-  private static Set<Ref> refs(@Nullable Ref root) {
-    Set<Ref> all = new HashSet<>();
+  private static Set<SubtreeRef> refs(@Nullable SubtreeRef root) {
+    Set<SubtreeRef> all = new HashSet<>();
     if (root != null) {
       all.add(root);
       EMPTY.nodes().load(root).children().forEach(child -> all.addAll(refs(child)));
@@ -61,7 +61,7 @@ class TrieProperties {
   }
 
   private static List<Bytes> chunks(Trie trie) {
-    return Stream.generate(new ChunkWriter(trie)::next)
+    return Stream.generate(new SnapshotChunkWriter(trie)::next)
         .takeWhile(Optional::isPresent)
         .map(Optional::get)
         .toList();
@@ -82,10 +82,10 @@ class TrieProperties {
             key(random), Optional.of(key(random)).filter(any -> random.nextDouble() > deletions));
       }
       writes.forEach((key, value) -> model.compute(key, (same, old) -> value.orElse(null)));
-      List<Ref> replaced = new ArrayList<>();
+      List<SubtreeRef> replaced = new ArrayList<>();
       Trie next = trie.with(writes, replaced::add);
 
-      Set<Ref> gone = refs(trie.root());
+      Set<SubtreeRef> gone = refs(trie.root());
       gone.removeAll(refs(next.root()));
       assertEquals(gone, Set.copyOf(replaced));
       assertEquals(gone.size(), replaced.size());
@@ -99,7 +99,7 @@ class TrieProperties {
         Bytes key = key(random);
         assertEquals(Optional.ofNullable(model.get(key)), next.get(key));
         assertEquals(Optional.ofNullable(before.get(key)), trie.get(key));
-        Cursor cursor = next.from(key);
+        TrieCursor cursor = next.from(key);
         model.tailMap(key).entrySet().forEach(entry -> assertEquals(entry, cursor.next()));
         assertNull(cursor.next());
       }
@@ -117,7 +117,7 @@ class TrieProperties {
     Trie trie = of(content);
     List<Bytes> chunks = chunks(trie);
     assertTrue(chunks.size() > 2);
-    ChunkReader reader = new ChunkReader(trie.commitment());
+    SnapshotChunkReader reader = new SnapshotChunkReader(trie.commitment());
     for (int i = 0; i < chunks.size(); i++) {
       Bytes chunk = chunks.get(i);
       Bytes other = chunks.get((i + 1) % chunks.size());
@@ -140,20 +140,20 @@ class TrieProperties {
   @Example
   void anEmptyTrieHasOneChunk() throws Exception {
     assertEquals(1, chunks(EMPTY).size());
-    assertTrue(new ChunkReader(EMPTY.commitment()).accept(chunks(EMPTY).get(0)));
+    assertTrue(new SnapshotChunkReader(EMPTY.commitment()).accept(chunks(EMPTY).get(0)));
   }
 
   @Example
   void theDeepestTrieAndTheLargestValueFitTheLimits() throws Exception {
     Map<Bytes, Bytes> content = new HashMap<>();
-    for (int nibble = 0; nibble < 2 * Node.MAX_KEY_BYTES; nibble++) {
-      byte[] key = new byte[Node.MAX_KEY_BYTES];
+    for (int nibble = 0; nibble < 2 * TrieNode.MAX_KEY_BYTES; nibble++) {
+      byte[] key = new byte[TrieNode.MAX_KEY_BYTES];
       key[nibble / 2] = (byte) (nibble % 2 == 0 ? 0x10 : 0x01);
       content.put(Bytes.wrap(key), Bytes.wrap(new byte[nibble == 0 ? Store.MAX_VALUE_BYTES : 0]));
     }
-    assertEquals(Store.MAX_KEY_BYTES + 1, Node.MAX_KEY_BYTES);
+    assertEquals(Store.MAX_KEY_BYTES + 1, TrieNode.MAX_KEY_BYTES);
     Trie trie = of(content);
-    ChunkReader reader = new ChunkReader(trie.commitment());
+    SnapshotChunkReader reader = new SnapshotChunkReader(trie.commitment());
     boolean isComplete = false;
     for (Bytes chunk : chunks(trie)) {
       assertTrue(chunk.length() <= StreamingSnapshotApplication.MAX_CHUNK_BYTES);
@@ -171,7 +171,7 @@ class TrieProperties {
     List<Bytes> all = new Random(1).longs(keys).mapToObj(Bytes::ofLong).toList();
     SortedMap<Bytes, Optional<Bytes>> writes = new TreeMap<>();
     all.subList(0, 100).forEach(key -> writes.put(key, Optional.of(Bytes.EMPTY)));
-    List<Ref> replaced = new ArrayList<>();
+    List<SubtreeRef> replaced = new ArrayList<>();
     of(all.stream().collect(Collectors.toMap(key -> key, key -> key))).with(writes, replaced::add);
     return replaced.size();
   }

@@ -3,7 +3,7 @@ package io.hotshot4j.runtime.internal.apply;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.pool.Receipts;
+import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -26,7 +26,7 @@ public record ApplicationContext(
     Application application,
     Lane lane,
     TransactionPool pool,
-    Receipts receipts,
+    PendingReceipts receipts,
     Consumer<String> trouble,
     Runnable poolChanged,
     Consumer<Hash> onSkipped,

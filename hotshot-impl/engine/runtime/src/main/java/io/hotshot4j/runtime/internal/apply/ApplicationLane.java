@@ -14,11 +14,11 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
-import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
-import io.hotshot4j.runtime.internal.verify.Arrival;
+import io.hotshot4j.runtime.internal.verify.ReplicaWorkItem;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,19 +35,19 @@ public final class ApplicationLane {
   private final TransactionPool pool;
   private final Consumer<Input> replica;
   private final Consumer<String> trouble;
-  private final Execution execution;
+  private final BlockExecution execution;
   private final UnaryOperator<Payload> effective;
   private final BlockBuilder builder;
   private final BlockValidator validator;
-  private final EpochRules epochs;
+  private final EpochEndRules epochs;
   private volatile NetworkTime time;
   private final PoolRecheck recheck;
-  private final PayloadMemory memory;
+  private final PayloadAndShareCache memory;
   private final boolean dispersed;
 
   // Accessed only on the application lane.
-  private final States states;
-  private final StateReads reads;
+  private final ApplicationStatesByBlock states;
+  private final PendingStateReads reads;
   private final UnappliedPayloads unapplied;
   private final FailureReporter failures;
 
@@ -65,12 +65,12 @@ public final class ApplicationLane {
    */
   public ApplicationLane(
       ApplicationContext context,
-      Execution execution,
+      BlockExecution execution,
       Membership membership,
-      EpochRules epochs,
+      EpochEndRules epochs,
       Scheduling scheduling,
-      PayloadMemory memory,
-      States states,
+      PayloadAndShareCache memory,
+      ApplicationStatesByBlock states,
       Consumer<Input> replica) {
     Genesis genesis = membership.genesis();
     this.epochs = epochs;
@@ -81,7 +81,7 @@ public final class ApplicationLane {
     this.scheduling = scheduling;
     this.pool = context.pool();
     this.states = states;
-    this.reads = new StateReads(lane);
+    this.reads = new PendingStateReads(lane);
     this.unapplied = new UnappliedPayloads(genesis);
     this.replica = replica;
     this.trouble = context.trouble();
@@ -90,7 +90,7 @@ public final class ApplicationLane {
     this.effective = effective(context.application());
     this.recheck = new PoolRecheck(context);
     this.validator = new BlockValidator(genesis, memory.emptyCommitment());
-    this.time = new NetworkTime(membership, memory.custody().self(), states.decidedView());
+    this.time = new NetworkTime(membership, memory.assignment().self(), states.decidedView());
     this.builder =
         new BlockBuilder(
             context, execution::validate, genesis, scheduling, memory, () -> time, epochs, reads);
@@ -112,8 +112,8 @@ public final class ApplicationLane {
   public PendingBuild build(
       Effect.Build effect,
       QuorumCertificate highQc,
-      PayloadAttempts attempts,
-      Consumer<Arrival> answer) {
+      EmptyBlockFallback attempts,
+      Consumer<ReplicaWorkItem> answer) {
     BlockBuilder.Job job = builder.job(effect, answer);
     lane.execute(
         () ->
@@ -139,7 +139,7 @@ public final class ApplicationLane {
    * Returns the tracker of whether the application fails on drafts without transactions.
    * Thread-safe.
    */
-  public Outage outage() {
+  public BuildOutage outage() {
     return builder.drafts.outage;
   }
 
@@ -198,7 +198,7 @@ public final class ApplicationLane {
   private void validate(
       Effect.Validate effect,
       Payload payload,
-      States.State parent,
+      ApplicationStatesByBlock.State parent,
       BooleanSupplier abandoned,
       Runnable failed) {
     Block block = effect.block();
@@ -226,7 +226,8 @@ public final class ApplicationLane {
                 : execution.validate(block, payload, parent.reference()),
         (verdict, failure) -> {
           Hash before = parent.reference().commitment();
-          var refusal = Draft.Failed.of(block.header().stateCommitment(), before, verdict, failure);
+          var refusal =
+              DraftOutcome.Failed.of(block.header().stateCommitment(), before, verdict, failure);
           if (refusal.isEmpty()) {
             builder.drafts.onProposalAccepted(block, parent.block());
           } else if (verdict != null || !vote.isOver()) {

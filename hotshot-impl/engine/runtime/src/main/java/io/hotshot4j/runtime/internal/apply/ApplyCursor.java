@@ -3,11 +3,11 @@ package io.hotshot4j.runtime.internal.apply;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.lane.Stages;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
-import io.hotshot4j.runtime.internal.record.ParentLeaves;
+import io.hotshot4j.runtime.internal.record.ParentLeafLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -46,19 +46,19 @@ public final class ApplyCursor {
   /** The maximum total size of the cached blocks. */
   private static final long MAX_CACHED_BYTES = 32L << 20;
 
-  private final Execution execution;
-  private final BlockLog log;
+  private final BlockExecution execution;
+  private final BlockLogReader log;
   private final BlockRepair repair;
-  private final ParentLeaves parents;
+  private final ParentLeafLookup parents;
   private final Lane lane;
   private final Listener listener;
   private final boolean repairsPruned;
   private final ArrayDeque<FinalBlock> cached = new ArrayDeque<>();
 
   /** Payloads that arrived after their blocks. Few, because retrieval waits for their delivery. */
-  private final ArrayDeque<Late> late = new ArrayDeque<>();
+  private final ArrayDeque<LatePayload> late = new ArrayDeque<>();
 
-  private record Late(Block block, Payload payload) {}
+  private record LatePayload(Block block, Payload payload) {}
 
   private long cachedBytes;
   private BlockHeight applied;
@@ -79,10 +79,10 @@ public final class ApplyCursor {
    * @param repairsPruned whether a pruned block is repaired too, by peers or with a snapshot
    */
   public ApplyCursor(
-      Execution execution,
-      BlockLog log,
+      BlockExecution execution,
+      BlockLogReader log,
       BlockRepair repair,
-      ParentLeaves parents,
+      ParentLeafLookup parents,
       Lane lane,
       BlockHeight applied,
       boolean repairsPruned,
@@ -218,7 +218,7 @@ public final class ApplyCursor {
     repairing = next;
     pending = false;
     advance(); // A pause does not wait for the repair: a snapshot may take its place.
-    Stages.then(next, lane::execute, (found, failure) -> advance());
+    CompletionStages.then(next, lane::execute, (found, failure) -> advance());
   }
 
   /**
@@ -261,7 +261,7 @@ public final class ApplyCursor {
   }
 
   private <T> void afterwards(CompletionStage<T> given, Consumer<@Nullable T> next) {
-    Stages.then(
+    CompletionStages.then(
         given,
         lane::execute,
         (done, failure) -> {
@@ -275,12 +275,12 @@ public final class ApplyCursor {
 
   /** Queues the payload of a block that was applied without it. On the lane. */
   public void onLate(Block block, Payload payload) {
-    late.add(new Late(block, payload));
+    late.add(new LatePayload(block, payload));
     advance();
   }
 
   private void applyLate() {
-    Late next = late.remove();
+    LatePayload next = late.remove();
     afterwards(
         execution.complete(next.block(), next.payload()),
         done -> {
@@ -312,12 +312,12 @@ public final class ApplyCursor {
     return log.decided(height).map(ApplyCursor::read);
   }
 
-  private static FinalBlock read(BlockLog.Decided stored) {
+  private static FinalBlock read(BlockLogReader.Decided stored) {
     BlockRecord record = stored.record();
     return new FinalBlock(
         record.block(),
         stored.proof(),
-        record.hasPayload() ? Optional.of(BlockLog.payload(record)) : Optional.empty());
+        record.hasPayload() ? Optional.of(BlockLogReader.payload(record)) : Optional.empty());
   }
 
   private void fail(Throwable cause) {

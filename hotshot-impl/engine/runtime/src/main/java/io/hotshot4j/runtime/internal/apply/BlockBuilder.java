@@ -16,13 +16,13 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
-import io.hotshot4j.runtime.internal.apply.Draft.Built;
-import io.hotshot4j.runtime.internal.apply.Draft.Cause;
-import io.hotshot4j.runtime.internal.apply.Draft.Failed;
-import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.apply.DraftOutcome.Built;
+import io.hotshot4j.runtime.internal.apply.DraftOutcome.Cause;
+import io.hotshot4j.runtime.internal.apply.DraftOutcome.Failed;
+import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.runtime.internal.verify.Arrival;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.runtime.internal.verify.ReplicaWorkItem;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,14 +34,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds this node's blocks: fixes the timestamp, makes the drafts that {@link Drafts} asks for,
- * and proposes an empty block if none succeeds in time.
+ * Builds this node's blocks: fixes the timestamp, makes the drafts that {@link DraftRequester} asks
+ * for, and proposes an empty block if none succeeds in time.
  *
  * <p>That empty block and the draft of the default {@code build} repeat the parent's state
  * commitment, although the block may change the state. The builder corrects such a header with the
  * commitment that {@code validate} returns.
  *
- * <p>While {@link PayloadAttempts} or rule W1 allows no payload, a draft with transactions is
+ * <p>While {@link EmptyBlockFallback} or rule W1 allows no payload, a draft with transactions is
  * replaced by that empty block, with the end of the epoch if one is due. Nothing of the draft is
  * kept, because its state commitment and header may depend on its payload in ways that validation
  * cannot check.
@@ -53,17 +53,17 @@ final class BlockBuilder {
    */
   static final int GUARDED_BUILDS = 64;
 
-  final Drafts drafts;
+  final DraftRequester drafts;
   private final ApplicationContext context;
   private final Optional<Screening> screening;
   private final Validation validation;
   private final Genesis genesis;
   private final Scheduling scheduling;
   private final Supplier<NetworkTime> time;
-  private final StateReads reads;
-  private final BlockMaker maker;
-  private final EpochRules epochs;
-  private final StateChanges changes = new StateChanges();
+  private final PendingStateReads reads;
+  private final DraftToBlockConverter maker;
+  private final EpochEndRules epochs;
+  private final CommitmentChangeTracker changes = new CommitmentChangeTracker();
 
   /**
    * The number of further builds that prepare their empty fallback block first. It starts at 1,
@@ -71,7 +71,7 @@ final class BlockBuilder {
    */
   private int guardedBuilds = 1;
 
-  /** Validates a block as {@link Execution#validate} does. */
+  /** Validates a block as {@link BlockExecution#validate} does. */
   @FunctionalInterface
   interface Validation {
     CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parentState);
@@ -82,29 +82,29 @@ final class BlockBuilder {
       Validation validation,
       Genesis genesis,
       Scheduling scheduling,
-      PayloadMemory memory,
+      PayloadAndShareCache memory,
       Supplier<NetworkTime> time,
-      EpochRules epochs,
-      StateReads reads) {
+      EpochEndRules epochs,
+      PendingStateReads reads) {
     this.reads = reads;
     this.context = context;
-    this.drafts = new Drafts(context, scheduling::nanoTime);
+    this.drafts = new DraftRequester(context, scheduling::nanoTime);
     this.screening = context.application().screening();
     this.validation = validation;
     this.genesis = genesis;
     this.scheduling = scheduling;
     this.time = time;
-    this.maker = new BlockMaker(context.application(), genesis, memory);
+    this.maker = new DraftToBlockConverter(context.application(), genesis, memory);
     this.epochs = epochs;
   }
 
   /**
-   * Runs the validation of any member's block, like {@link StateReads#call}, and records its
+   * Runs the validation of any member's block, like {@link PendingStateReads#call}, and records its
    * duration and verdict for later drafts.
    */
   void validate(
       BlockHeader header,
-      States.State parent,
+      ApplicationStatesByBlock.State parent,
       Supplier<CompletionStage<Verdict>> validate,
       BiConsumer<@Nullable Verdict, @Nullable Throwable> next,
       Runnable discarded) {
@@ -126,21 +126,22 @@ final class BlockBuilder {
    * Records how an accepted block of any member changed the state commitment, to predict which
    * headers need correction. Runs on the application lane.
    */
-  void onVerdict(BlockHeader header, States.State parent, @Nullable Verdict verdict) {
+  void onVerdict(
+      BlockHeader header, ApplicationStatesByBlock.State parent, @Nullable Verdict verdict) {
     if (verdict instanceof Verdict.Accepted accepted) {
       changes.onAccepted(header, parent.reference().commitment(), accepted.state().commitment());
     }
   }
 
   /** Returns a job that passes blocks to {@code answer}; only the first of them counts. */
-  Job job(Effect.Build effect, Consumer<Arrival> answer) {
+  Job job(Effect.Build effect, Consumer<ReplicaWorkItem> answer) {
     return new Job(effect, answer);
   }
 
   /** The work on one block. */
   final class Job implements PendingBuild {
     private final Effect.Build effect;
-    private final Consumer<Arrival> answer;
+    private final Consumer<ReplicaWorkItem> answer;
     private final Membership membership;
     private final Hash parentState;
 
@@ -161,12 +162,12 @@ final class BlockBuilder {
      * passes. Null if the block must be validated first, or its state commitment is expected to be
      * wrong.
      */
-    private volatile @Nullable Arrival uncorrected;
+    private volatile @Nullable ReplicaWorkItem uncorrected;
 
     private volatile boolean failed;
     private volatile boolean isLate;
 
-    private Job(Effect.Build effect, Consumer<Arrival> answer) {
+    private Job(Effect.Build effect, Consumer<ReplicaWorkItem> answer) {
       this.effect = effect;
       this.answer = answer;
       this.membership = epochs.after(effect.parent());
@@ -180,11 +181,11 @@ final class BlockBuilder {
      * @param onDraft run on the lane once the last draft has completed or failed
      */
     void start(
-        States.State parent,
+        ApplicationStatesByBlock.State parent,
         BooleanSupplier hasParent,
         Optional<List<Payload>> undecided,
         QuorumCertificate highQc,
-        PayloadAttempts attempts,
+        EmptyBlockFallback attempts,
         Runnable onDraft) {
       var block = new Drafting(parent, hasParent, undecided, highQc, attempts, onDraft);
       prepareEmpty(block.empty, parent);
@@ -193,9 +194,9 @@ final class BlockBuilder {
     }
 
     /** Makes the block's drafts, which share its timestamp and limits. On the lane. */
-    private final class Drafting implements Drafts.Target {
+    private final class Drafting implements DraftRequester.Target {
       private final long dueNanos = scheduling.nanoTime() + effect.budgetNanos();
-      private final States.State parent;
+      private final ApplicationStatesByBlock.State parent;
       private final BooleanSupplier hasParent;
       private final Optional<List<Payload>> undecided;
       private final QuorumCertificate highQc;
@@ -207,11 +208,11 @@ final class BlockBuilder {
       private boolean isFinished;
 
       Drafting(
-          States.State parent,
+          ApplicationStatesByBlock.State parent,
           BooleanSupplier hasParent,
           Optional<List<Payload>> undecided,
           QuorumCertificate highQc,
-          PayloadAttempts attempts,
+          EmptyBlockFallback attempts,
           Runnable onDraft) {
         this.parent = parent;
         this.hasParent = hasParent;
@@ -247,7 +248,8 @@ final class BlockBuilder {
       }
 
       @Override
-      public void draft(Offer offer, boolean validates, Consumer<Draft> next) {
+      public void draft(
+          BuildTransactionOffer offer, boolean validates, Consumer<DraftOutcome> next) {
         long called = scheduling.nanoTime();
         BuildContext building =
             new BuildContext(
@@ -259,14 +261,15 @@ final class BlockBuilder {
                 maxPayloadBytes,
                 Duration.ofNanos(Math.max(0, dueNanos - called)));
         BlockStamp stamp =
-            new Stamp(effect, membership, empty.timestampMillis(), end, undecided, highQc, offer);
+            new DefaultBlockStamp(
+                effect, membership, empty.timestampMillis(), end, undecided, highQc, offer);
         reads.timed(
             () -> context.application().build(building, stamp),
             scheduling::nanoTime,
             (draft, failure, nanos) -> {
               if (draft == null) {
                 next.accept(
-                    new Failed(Cause.THROWN, "build", "failed: " + Problems.describe(failure)));
+                    new Failed(Cause.THROWN, "build", "failed: " + FailureText.describe(failure)));
               } else {
                 // Ignore the time of a trial, which may have waited for the proposal's validation.
                 if (!isFinished || offer.all().isEmpty()) {
@@ -282,7 +285,7 @@ final class BlockBuilder {
       }
 
       /** Gives a draft its header, and validates the block if that is wanted or may correct it. */
-      private void complete(BlockDraft draft, boolean validates, Consumer<Draft> next) {
+      private void complete(BlockDraft draft, boolean validates, Consumer<DraftOutcome> next) {
         Payload payload = draft.payload();
         Optional<String> excess = maker.excess(payload, end);
         if (excess.isPresent()) {
@@ -290,14 +293,14 @@ final class BlockBuilder {
           return;
         }
         BlockHeader header;
-        Arrival asBuilt;
+        ReplicaWorkItem asBuilt;
         try {
           header = maker.header(draft, empty.timestampMillis(), end);
           asBuilt = maker.built(effect, header, payload);
         } catch (RuntimeException e) {
           // Failure policy: the draft counts as failed if its header is too long or the
           // application's commit throws.
-          String reason = "returned an unusable draft: " + Problems.describe(e);
+          String reason = "returned an unusable draft: " + FailureText.describe(e);
           next.accept(new Failed(Cause.THROWN, "build", reason));
           return;
         }
@@ -390,7 +393,7 @@ final class BlockBuilder {
      * application's hooks, it is postponed until the block is needed, unless {@code guardedBuilds}
      * is positive.
      */
-    private void prepareEmpty(BlockHeader empty, States.State parent) {
+    private void prepareEmpty(BlockHeader empty, ApplicationStatesByBlock.State parent) {
       long generation = reads.generation();
       Runnable prepare =
           () -> {
@@ -420,7 +423,10 @@ final class BlockBuilder {
      * validation of the proposal then reports the problem.
      */
     private void correct(
-        BlockHeader header, Payload payload, States.State parent, Consumer<BlockHeader> next) {
+        BlockHeader header,
+        Payload payload,
+        ApplicationStatesByBlock.State parent,
+        Consumer<BlockHeader> next) {
       if (!mayNeedCorrection(header)) {
         next.accept(header);
         return;
@@ -433,7 +439,7 @@ final class BlockBuilder {
     private void validate(
         BlockHeader header,
         Payload payload,
-        States.State parent,
+        ApplicationStatesByBlock.State parent,
         Consumer<BlockHeader> next,
         Consumer<Failed> rejected,
         Runnable discarded) {
@@ -464,7 +470,7 @@ final class BlockBuilder {
     public void onLate() {
       isLate = true;
       context.lane().execute(drafts::expire);
-      Arrival asBuilt = uncorrected;
+      ReplicaWorkItem asBuilt = uncorrected;
       BlockHeader unchanged = maker.emptyHeader(timestamp(), parentState);
       if (asBuilt != null) {
         answer.accept(asBuilt);

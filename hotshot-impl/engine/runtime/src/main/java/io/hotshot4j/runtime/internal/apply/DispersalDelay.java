@@ -1,7 +1,7 @@
 package io.hotshot4j.runtime.internal.apply;
 
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.Transit;
+import io.hotshot4j.core.internal.TransitTime;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +37,7 @@ public final class DispersalDelay {
     if (failures < 2 || payloadBytes < sentBytes / 2) {
       return 0;
     }
-    long transit = Transit.nanos(sentBytes, failures - 1) - (nanoTime.getAsLong() - sentNanos);
+    long transit = TransitTime.nanos(sentBytes, failures - 1) - (nanoTime.getAsLong() - sentNanos);
     return Math.max(0, Math.min(transit, longestNanos + longestNanos / 4));
   }
 

@@ -8,9 +8,9 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.lane.Stages;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,20 +23,20 @@ import org.jspecify.annotations.Nullable;
  * such a block, so by A1 every correct application does. A decided block that was not accepted here
  * is validated before it is applied; one that was costs a lookup. On the application lane.
  */
-public final class DivergenceCheck implements Execution {
+public final class DivergenceCheck implements BlockExecution {
   /** The advice to the operator of a node whose state has diverged. */
   public static final String REMEDY =
       "Check that this node runs the same application version as the other members and that"
           + " validation is deterministic. Then reset the application's state or restore it from a"
           + " backup, keep the consensus storage, and restart the node";
 
-  private final Execution execution;
-  private final States states;
+  private final BlockExecution execution;
+  private final ApplicationStatesByBlock states;
   private final Lane lane;
   private final Setting setting;
 
   /** The last block that was applied, with the state after it. */
-  private States.@Nullable State last;
+  private ApplicationStatesByBlock.@Nullable State last;
 
   /** Whether the application has accepted any decided block since the start. */
   private boolean hasAccepted;
@@ -55,7 +55,7 @@ public final class DivergenceCheck implements Execution {
    *
    * @param isMember whether it is a member, whose application must be able to validate
    * @param initialState the commitment in the genesis
-   * @param resumption what is known about the application's state at startup
+   * @param appliedRange what is known about the application's state at startup
    * @param chain returns the decided block at a height, if it can be read
    * @param validations makes the calls for decided blocks
    * @param trouble takes errors that do not stop the node
@@ -64,14 +64,15 @@ public final class DivergenceCheck implements Execution {
   public record Setting(
       boolean isMember,
       Hash initialState,
-      Resumption resumption,
+      StartupAppliedRange appliedRange,
       Function<BlockHeight, Optional<Block>> chain,
-      LateValidations validations,
+      DecidedBlockValidations validations,
       Consumer<String> trouble,
       Consumer<Throwable> onFailure) {}
 
   /** Checks the blocks that go to an execution. */
-  public DivergenceCheck(Execution execution, States states, Lane lane, Setting setting) {
+  public DivergenceCheck(
+      BlockExecution execution, ApplicationStatesByBlock states, Lane lane, Setting setting) {
     this.execution = execution;
     this.states = states;
     this.lane = lane;
@@ -105,7 +106,7 @@ public final class DivergenceCheck implements Execution {
   @Override
   public CompletionStage<Void> apply(FinalBlock decided, BlockHeight lastDecided) {
     Block block = decided.block();
-    Optional<States.State> parent = parentOf(block);
+    Optional<ApplicationStatesByBlock.State> parent = parentOf(block);
     last = unvalidated(block);
     Optional<StateRef> validated = states.validated(block.height());
     if (validated.isPresent()) {
@@ -116,7 +117,7 @@ public final class DivergenceCheck implements Execution {
     }
     Payload payload = decided.payload().orElse(Payload.EMPTY);
     CompletableFuture<Void> checked = new CompletableFuture<>();
-    Stages.then(
+    CompletionStages.then(
         setting
             .validations()
             .call(() -> execution.validate(block, payload, parent.get().reference())),
@@ -147,7 +148,7 @@ public final class DivergenceCheck implements Execution {
    * Returns a block's parent with its state: the last applied block or, after a start or a
    * snapshot, the one in the log. Empty if that is pruned or unreadable.
    */
-  private Optional<States.State> parentOf(Block block) {
+  private Optional<ApplicationStatesByBlock.State> parentOf(Block block) {
     return last != null && last.block().commitment().equals(block.leaf().parent())
         ? Optional.of(last)
         : setting
@@ -156,12 +157,15 @@ public final class DivergenceCheck implements Execution {
             .map(DivergenceCheck::unvalidated);
   }
 
-  private static States.State unvalidated(Block block) {
-    return new States.State(block, StateRef.of(block.header().stateCommitment()));
+  private static ApplicationStatesByBlock.State unvalidated(Block block) {
+    return new ApplicationStatesByBlock.State(block, StateRef.of(block.header().stateCommitment()));
   }
 
   private Optional<DivergenceException> onVerdict(
-      Block block, States.State parent, @Nullable Verdict verdict, @Nullable Throwable failure) {
+      Block block,
+      ApplicationStatesByBlock.State parent,
+      @Nullable Verdict verdict,
+      @Nullable Throwable failure) {
     if (verdict == null) {
       // A failure is no verdict. If the state is wrong, the next verdict shows it.
       if (!failing) {
@@ -171,7 +175,7 @@ public final class DivergenceCheck implements Execution {
                 "validation of "
                     + block
                     + " failed: "
-                    + Problems.describe(failure)
+                    + FailureText.describe(failure)
                     + ". If this repeats, check the application");
       }
       failing = true;
@@ -182,7 +186,7 @@ public final class DivergenceCheck implements Execution {
         && accepted.state().commitment().equals(block.header().stateCommitment())) {
       // Does not keep the state of a block that may be a replay: applications written for earlier
       // releases may recognise a replay by the missing state.
-      Resumption start = setting.resumption();
+      StartupAppliedRange start = setting.appliedRange();
       if (start.verified() || block.height().isAfter(start.repeatsUpTo())) {
         states.acceptedLate(block.height(), accepted.state());
       }
@@ -192,8 +196,8 @@ public final class DivergenceCheck implements Execution {
     return disagree(block, parent.block(), verdict);
   }
 
-  private void agree(Block block, Optional<States.State> parent, StateRef state) {
-    last = new States.State(block, state);
+  private void agree(Block block, Optional<ApplicationStatesByBlock.State> parent, StateRef state) {
+    last = new ApplicationStatesByBlock.State(block, state);
     hasAccepted = true;
     if (!inStep && block.header().transactionCount() > 0 && parent.isPresent()) {
       inStep = !parent.get().block().header().stateCommitment().equals(state.commitment());
@@ -210,7 +214,7 @@ public final class DivergenceCheck implements Execution {
             ? Optional.of(accepted.state().commitment())
             : Optional.empty();
     // An observer needs no verdict to follow the chain, so its validate may be a placeholder.
-    boolean mayBeStub = !setting.isMember() && !setting.resumption().verified() && !inStep;
+    boolean mayBeStub = !setting.isMember() && !setting.appliedRange().verified() && !inStep;
     if (mayBeStub && actual.filter(each -> isPlaceholder(each, parent)).isPresent()) {
       return Optional.empty();
     }
@@ -221,7 +225,7 @@ public final class DivergenceCheck implements Execution {
             + (verdict instanceof Verdict.Rejected rejected
                 ? " rejects it: " + rejected.reason()
                 : " computes " + actual.orElseThrow());
-    boolean mayBeRepeat = !inStep && setting.resumption().mayInclude(block);
+    boolean mayBeRepeat = !inStep && setting.appliedRange().mayInclude(block);
     if (mayBeRepeat || mayBeStub && actual.isEmpty() && !hasAccepted) {
       if (doubt.isEmpty()) {
         setting

@@ -1,6 +1,6 @@
 package io.hotshot4j.runtime.internal.apply;
 
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ public final class FailureReporter {
   }
 
   void onFailure(String call, @Nullable Throwable failure) {
-    String cause = Problems.describe(failure);
+    String cause = FailureText.describe(failure);
     report(
         cause,
         call

@@ -2,8 +2,8 @@ package io.hotshot4j.runtime.internal.apply;
 
 import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.Optional;
  * run in between. On the application lane.
  */
 final class PoolRecheck {
-  private static final NodeLog LOG = new NodeLog(PoolRecheck.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(PoolRecheck.class);
   static final int AT_A_TIME = 250;
 
   private final ApplicationContext context;
@@ -98,7 +98,7 @@ final class PoolRecheck {
                 "objectionToPending for "
                     + transaction.hash()
                     + " failed: "
-                    + Problems.describe(e)
+                    + FailureText.describe(e)
                     + ". The transaction stays in the pool; fix the application");
       }
       failed = true;

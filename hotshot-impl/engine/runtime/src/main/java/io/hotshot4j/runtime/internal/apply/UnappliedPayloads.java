@@ -28,7 +28,7 @@ final class UnappliedPayloads {
 
   void add(Block block, Payload payload) {
     blocks.put(block.commitment(), new Accepted(block.leaf(), payload));
-    while (blocks.size() > States.MAX_UNAPPLIED || bytes() > maxBytes) {
+    while (blocks.size() > ApplicationStatesByBlock.MAX_UNAPPLIED || bytes() > maxBytes) {
       blocks.remove(blocks.keySet().iterator().next());
     }
   }

@@ -22,8 +22,8 @@ import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.core.safety.Unsigned.UnsignedProposal;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
 import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
-import io.hotshot4j.runtime.internal.context.LostViews;
-import io.hotshot4j.runtime.internal.lane.Stages;
+import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
+import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -141,7 +141,7 @@ public final class AttestLane {
   /** Signs the vote of a reset, if the durable record has one (B3). */
   public void signResetVote(int self, Consumer<Vote> signed, Consumer<Throwable> unsigned) {
     Epoch epoch = guard.record().epoch();
-    LostViews.resetVote(guard.record())
+    AbandonedViewRange.resetVote(guard.record())
         .filter(any -> !failed && !rejoining)
         .ifPresent(
             vote ->
@@ -162,8 +162,8 @@ public final class AttestLane {
       Executor executor,
       Consumer<Signature> signed,
       Consumer<Throwable> unsigned) {
-    Stages.then(
-        Stages.called(signing),
+    CompletionStages.then(
+        CompletionStages.called(signing),
         executor,
         (signature, failure) -> {
           if (signature != null) {
@@ -191,7 +191,7 @@ public final class AttestLane {
     if (effect.statement() instanceof UnsignedReport) {
       onDurable(next, null); // A report's content is durable by the time that it is signed.
     } else {
-      Stages.then(
+      CompletionStages.then(
           append(effect.after()), replicaThread, (done, failure) -> onDurable(next, failure));
     }
   }
@@ -231,7 +231,7 @@ public final class AttestLane {
       return;
     }
     rejoining = true;
-    Stages.then(
+    CompletionStages.then(
         append(record),
         replicaThread,
         (done, failure) -> {
@@ -314,8 +314,8 @@ public final class AttestLane {
       return;
     }
     head.signing = true;
-    Stages.then(
-        Stages.called(() -> signer.sign(head.effect.statement().statement(domain))),
+    CompletionStages.then(
+        CompletionStages.called(() -> signer.sign(head.effect.statement().statement(domain))),
         replicaThread,
         (signature, failure) -> onSigned(head, signature, failure));
   }

@@ -18,18 +18,18 @@ import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
-import io.hotshot4j.core.internal.Responders;
+import io.hotshot4j.core.internal.ResponderSelector;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.safety.SafetyGuard;
-import io.hotshot4j.runtime.internal.apply.PayloadNeed;
+import io.hotshot4j.runtime.internal.apply.PayloadValidationPolicy;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
-import io.hotshot4j.runtime.internal.start.Founder;
-import io.hotshot4j.runtime.internal.verify.EpochParts;
-import io.hotshot4j.runtime.internal.verify.EpochSink;
+import io.hotshot4j.runtime.internal.start.SecondBootstrapDetector;
+import io.hotshot4j.runtime.internal.verify.EpochContext;
+import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
 import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
 import io.hotshot4j.support.internal.time.Backoff;
@@ -49,7 +49,7 @@ import java.util.stream.Stream;
  * Replaces the replica when the durable chain has reached another epoch, and dispatches the peers'
  * messages about epochs. On the replica thread unless stated otherwise.
  */
-public final class EpochSwitch implements EpochSink {
+public final class EpochSwitch implements EpochMessageSink {
   private static final long FIRST_REPEAT_NANOS = 250_000_000L;
   private static final long MAX_REPEAT_NANOS = 8_000_000_000L;
   private static final String EARLIER_EPOCH = "it has not caught up with the latest epoch";
@@ -59,9 +59,9 @@ public final class EpochSwitch implements EpochSink {
   private final EpochTable epochs;
   private final ReplicaLoop loop;
   private final SafetyGuard guard;
-  private final DueChange change;
-  private final Founder founder;
-  private final FreshnessCheck freshness;
+  private final PendingEpochChange change;
+  private final SecondBootstrapDetector bootstrapDetector;
+  private final NonMemberFreshnessCheck freshness;
   private final PayloadHandover handover;
   private final PayloadTakeover takeover;
 
@@ -82,7 +82,7 @@ public final class EpochSwitch implements EpochSink {
       NodeContext node,
       ReplicaLoop loop,
       SafetyGuard guard,
-      DueChange change,
+      PendingEpochChange change,
       PayloadHandover handover,
       PayloadTakeover takeover) {
     this.node = node;
@@ -90,8 +90,8 @@ public final class EpochSwitch implements EpochSink {
     this.loop = loop;
     this.guard = guard;
     this.change = change;
-    this.founder = new Founder(node, guard, loop.timers());
-    this.freshness = new FreshnessCheck(node, loop, change);
+    this.bootstrapDetector = new SecondBootstrapDetector(node, guard, loop.timers());
+    this.freshness = new NonMemberFreshnessCheck(node, loop, change);
     this.handover = handover;
     this.takeover = takeover;
     epochs.onEnd(end -> onEndAdded());
@@ -100,7 +100,7 @@ public final class EpochSwitch implements EpochSink {
   /** Creates the replica of the current epoch, which the guard has entered. */
   public static Replica newReplica(NodeContext node, SafetyGuard guard, Recovered stored) {
     NodeComponents components = node.components();
-    EpochParts current = node.epochs().current();
+    EpochContext current = node.epochs().current();
     Membership membership = current.membership();
     Recovered recovered = stored.in(membership, guard, node.scheduling()::nonce);
     current.certificates().trust(recovered.record().highQc());
@@ -120,21 +120,22 @@ public final class EpochSwitch implements EpochSink {
             components.pacing().spacing(),
             components.pacing().trailingBlock());
     components.application().validationSpread().ifPresent(replica::limitValidationSpread);
-    replica.requirePayloads(new PayloadNeed(components.application(), node.epochs().history()));
+    replica.requirePayloads(
+        new PayloadValidationPolicy(components.application(), node.epochs().history()));
     return replica;
   }
 
   /** Gives the current replica its first inputs. */
   public void start() {
-    EpochParts current = epochs.current();
+    EpochContext current = epochs.current();
     if (!current.isSupported()) {
       loop.retire();
-      node.reports().versionUnknown(current.membership());
+      node.reporter().versionUnknown(current.membership());
     } else {
       reportVoting(current.membership());
       passOnEnd();
     }
-    founder.onEpoch(current.membership());
+    bootstrapDetector.onEpoch(current.membership());
     // Send the previous epoch's end before starting the replica, so that no peer gets a message
     // of an epoch that it cannot know yet.
     repeatEnd(current.membership(), new Backoff(FIRST_REPEAT_NANOS, MAX_REPEAT_NANOS), 0);
@@ -150,7 +151,7 @@ public final class EpochSwitch implements EpochSink {
       Committee committee = membership.committee();
       committee
           .indexOf(own.self())
-          .ifPresent(self -> node.reports().info(own.voting().describe(committee, self)));
+          .ifPresent(self -> node.reporter().info(own.voting().describe(committee, self)));
     }
   }
 
@@ -183,7 +184,7 @@ public final class EpochSwitch implements EpochSink {
     EpochEnd.of(last, proof).ifPresent(epochs::addDecided);
     Committee before = epochs.current().membership().committee();
     epochs.enter(EpochTable.after(last));
-    EpochParts current = epochs.current();
+    EpochContext current = epochs.current();
     before.members().stream()
         .map(Member::key)
         .filter(key -> current.membership().committee().indexOf(key).isEmpty())
@@ -193,7 +194,7 @@ public final class EpochSwitch implements EpochSink {
         new Recovered(guard.record(), last, Optional.of(proof), List.of(), Optional.empty());
     Replica previous = loop.replace(newReplica(node, guard, stored));
     node.net().members().update();
-    node.reports().epochBegun(current.membership(), node.isMember());
+    node.reporter().epochBegun(current.membership(), node.isMember());
     loop.dispatch(new LoopEvent.EpochEntered(current));
     start();
     for (PeerId member : current.peers()) {
@@ -236,7 +237,8 @@ public final class EpochSwitch implements EpochSink {
         membership.committee().indexOf(self).isPresent()
             ? membership.committee()
             : epochs.parts(membership.root().leaf().epoch()).membership().committee();
-    return Responders.include(members.size(), members.indexOf(self).orElse(-1), task, attempt);
+    return ResponderSelector.include(
+        members.size(), members.indexOf(self).orElse(-1), task, attempt);
   }
 
   /** Returns whether the committee of the replica's epoch has certified a block. Any thread. */
@@ -268,7 +270,7 @@ public final class EpochSwitch implements EpochSink {
             end ->
                 loop.call(
                     (replica, now) -> {
-                      founder.requireEndInChain(end, replica::knows);
+                      bootstrapDetector.requireEndInChain(end, replica::knows);
                       return replica.onEnd(now, end, latest, node.net().peers().present());
                     }));
   }
@@ -289,7 +291,7 @@ public final class EpochSwitch implements EpochSink {
       supporters.add(from);
     }
     if (message instanceof EpochMessage.Ends ends) {
-      founder.compareFirstEnds(from, ends);
+      bootstrapDetector.compareFirstEnds(from, ends);
       freshness.onEnds(from, ends);
       if (ends.pieces().isEmpty()) {
         node.net().roundTrips().onPeer(from);
@@ -339,7 +341,7 @@ public final class EpochSwitch implements EpochSink {
   public void onPeer(PeerId peer, boolean present) {
     change.onPeer(peer, present);
     node.net().roundTrips().onPeer(peer);
-    founder.onPeer(peer, present);
+    bootstrapDetector.onPeer(peer, present);
     freshness.onPeer(peer, present);
     if (present) {
       handover.onPresent(peer);
@@ -408,7 +410,7 @@ public final class EpochSwitch implements EpochSink {
     // Read the confirmation first, so that the other values are at least as recent.
     Optional<Epoch> confirmed = freshness.confirmedEpoch();
     QuorumCertificate highQc = loop.status().record().highQc();
-    EpochParts current = epochs.parts(highQc.epoch());
+    EpochContext current = epochs.parts(highQc.epoch());
     Optional<EpochStatus.Change> due = change.status();
     return new Status(
         current.membership(),
@@ -418,7 +420,7 @@ public final class EpochSwitch implements EpochSink {
             .or(node.components().epochSettings().reasonToStay()),
         unreachable(current.membership().committee(), due),
         current.isSupported(),
-        node.reports().decidedByCommitVotes());
+        node.reporter().decidedByCommitVotes());
   }
 
   private List<PublicKey> unreachable(Committee current, Optional<EpochStatus.Change> due) {
@@ -457,7 +459,7 @@ public final class EpochSwitch implements EpochSink {
       return Optional.of(NOT_CONNECTED);
     }
     if (!confirmed.equals(Optional.of(current.epoch()))) {
-      return Optional.of(FreshnessCheck.UNCONFIRMED);
+      return Optional.of(NonMemberFreshnessCheck.UNCONFIRMED);
     }
     return handover.obstacle(current.epoch());
   }

@@ -8,9 +8,9 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.disperse.Inventory;
+import io.hotshot4j.runtime.internal.disperse.StoredPayloadScanner;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
 import io.hotshot4j.runtime.internal.wire.PayloadReceipt.Kind;
 import io.hotshot4j.support.internal.time.Backoff;
@@ -57,8 +57,8 @@ public final class PayloadHandover {
 
   private final NodeContext node;
   private final ReplicaLoop loop;
-  private final BlockLog log;
-  private final Optional<Inventory> inventory;
+  private final BlockLogReader log;
+  private final Optional<StoredPayloadScanner> scanner;
 
   /** The lowest height that the retention and the application require. */
   private final LongSupplier retainedFrom;
@@ -127,18 +127,18 @@ public final class PayloadHandover {
     }
   }
 
-  /** Creates the handover. {@code inventory} is present if payloads are dispersed. */
+  /** Creates the handover. {@code scanner} is present if payloads are dispersed. */
   public PayloadHandover(
       NodeContext node,
       ReplicaLoop loop,
-      BlockLog log,
-      Optional<Inventory> inventory,
+      BlockLogReader log,
+      Optional<StoredPayloadScanner> scanner,
       LongSupplier retainedFrom) {
     this.log = log;
     this.retainedFrom = retainedFrom;
     this.node = node;
     this.loop = loop;
-    this.inventory = inventory;
+    this.scanner = scanner;
   }
 
   /** Returns why the payloads on this node are still needed in an epoch. Any thread. */
@@ -196,7 +196,7 @@ public final class PayloadHandover {
     state = new State(current.epoch(), obstacle);
     if (obstacle.isEmpty()) {
       if (before != null && before.obstacle().isPresent()) {
-        node.reports().info("the current members no longer need the blocks on this node");
+        node.reporter().info("the current members no longer need the blocks on this node");
       }
       return;
     }
@@ -248,7 +248,7 @@ public final class PayloadHandover {
                 lastHeight,
                 committee.oneHonest(),
                 names(isDone.negate(), Successor::describe).orElseThrow(),
-                inventory.isPresent() ? "; they must have retrieval on" : ""));
+                scanner.isPresent() ? "; they must have retrieval on" : ""));
   }
 
   private boolean isAwaited(Successor successor) {
@@ -274,7 +274,7 @@ public final class PayloadHandover {
         () -> {
           Optional<String> obstacle = obstacle(epoch);
           if (node.epochs().current().epoch().equals(epoch) && obstacle.isPresent()) {
-            node.reports().info("this former member must keep running: " + obstacle.get());
+            node.reporter().info("this former member must keep running: " + obstacle.get());
             logLater(epoch, pauses);
           }
         });
@@ -330,7 +330,7 @@ public final class PayloadHandover {
       extendGrace(successor); // The member has the headers and is now retrieving their payloads.
     }
     advance(successor, receipt.until());
-    inventory.ifPresent(stored -> skipAbsent(stored, successor, lastHeight(ended)));
+    scanner.ifPresent(stored -> skipAbsent(stored, successor, lastHeight(ended)));
   }
 
   private void onFetching(Successor successor, long lowest) {
@@ -350,7 +350,7 @@ public final class PayloadHandover {
    * Advances a member's position past the blocks for which this node has neither the payload nor a
    * share. Such a payload may be permanently lost, and must not keep this node from leaving.
    */
-  private void skipAbsent(Inventory stored, Successor successor, long lastHeight) {
+  private void skipAbsent(StoredPayloadScanner stored, Successor successor, long lastHeight) {
     successor.skipping = true;
     stored.skipAbsent(
         successor.next,

@@ -6,15 +6,15 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.Recipients;
-import io.hotshot4j.runtime.internal.attest.Attestations;
+import io.hotshot4j.runtime.internal.attest.AttestationSender;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.disperse.Inventory;
-import io.hotshot4j.runtime.internal.history.HistoryFill;
-import io.hotshot4j.runtime.internal.lane.Stages;
+import io.hotshot4j.runtime.internal.disperse.StoredPayloadScanner;
+import io.hotshot4j.runtime.internal.history.HistoryBackfill;
+import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.util.HashMap;
@@ -50,10 +50,10 @@ public final class PayloadTakeover {
 
   private final NodeContext node;
   private final ReplicaLoop loop;
-  private final BlockLog log;
-  private final HistoryFill history;
-  private final Optional<Inventory> inventory;
-  private final Attestations attestations;
+  private final BlockLogReader log;
+  private final HistoryBackfill history;
+  private final Optional<StoredPayloadScanner> scanner;
+  private final AttestationSender attestationSender;
 
   /** The latest request of each former member, in the order in which they are served. */
   private final Map<PeerId, PayloadReceipt> requests = new LinkedHashMap<>();
@@ -88,20 +88,20 @@ public final class PayloadTakeover {
     }
   }
 
-  /** Creates the takeover. {@code inventory} is present if payloads are dispersed. */
+  /** Creates the takeover. {@code scanner} is present if payloads are dispersed. */
   public PayloadTakeover(
       NodeContext node,
       ReplicaLoop loop,
-      BlockLog log,
-      HistoryFill history,
-      Optional<Inventory> inventory,
-      Attestations attestations) {
+      BlockLogReader log,
+      HistoryBackfill history,
+      Optional<StoredPayloadScanner> scanner,
+      AttestationSender attestationSender) {
     this.node = node;
     this.log = log;
     this.history = history;
     this.loop = loop;
-    this.inventory = inventory;
-    this.attestations = attestations;
+    this.scanner = scanner;
+    this.attestationSender = attestationSender;
   }
 
   void onRequest(PeerId from, PayloadReceipt request) {
@@ -157,16 +157,16 @@ public final class PayloadTakeover {
 
   private void skipStored(PeerId peer, PayloadReceipt request) {
     long last = lastHeight(request);
-    if (inventory.isEmpty()) { // The log has every block with its payload.
+    if (scanner.isEmpty()) { // The log has every block with its payload.
       long keptFrom = log.firstKept(request.from(), last);
-      sync(peer, request, new Inventory.Found(keptFrom, last + 1, 0));
+      sync(peer, request, new StoredPayloadScanner.Found(keptFrom, last + 1, 0));
       return;
     }
     // Storing whole payloads is the job of the DA committee, with or without retrieval.
     boolean fetch =
         node.components().options().retrieval()
-            || node.epochs().current().custody().storesPayloads();
-    inventory
+            || node.epochs().current().assignment().storesPayloads();
+    scanner
         .get()
         .skipStored(
             request.from(), last, peer, fetch, it -> loop.execute(() -> sync(peer, request, it)));
@@ -177,10 +177,10 @@ public final class PayloadTakeover {
    * because retrieved payloads are written without one, and the receipt must hold after a power
    * loss.
    */
-  private void sync(PeerId peer, PayloadReceipt request, Inventory.Found found) {
+  private void sync(PeerId peer, PayloadReceipt request, StoredPayloadScanner.Found found) {
     long before = throttle(peer).next;
     throttle(peer).next = Math.max(before == Long.MAX_VALUE ? 0 : before, found.until());
-    Stages.then(
+    CompletionStages.then(
         node.components().storage().append(NOTHING, Durability.SYNCED),
         loop,
         (done, failure) -> {
@@ -197,7 +197,7 @@ public final class PayloadTakeover {
   }
 
   private void send(PeerId peer, PayloadReceipt receipt) {
-    attestations
+    attestationSender
         .lane()
         .signReady(
             receipt.statement(membership(receipt.ended()).domain()),
@@ -206,10 +206,10 @@ public final class PayloadTakeover {
                     .outbound()
                     .send(Recipients.only(peer), receipt.signed(signature).message()),
             failure ->
-                node.reports()
+                node.reporter()
                     .trouble(
                         "the signer failed to sign a receipt for payloads: "
-                            + Problems.describe(failure)
+                            + FailureText.describe(failure)
                             + ". The node tries again; check the device that holds the key"));
   }
 }

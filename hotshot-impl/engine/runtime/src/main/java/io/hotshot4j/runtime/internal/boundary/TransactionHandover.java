@@ -9,9 +9,9 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.context.Submitters.Removal;
+import io.hotshot4j.runtime.internal.context.SubmitterPolicy.Removal;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
-import io.hotshot4j.runtime.internal.pool.Receipts;
+import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class TransactionHandover {
   private final ReplicaLoop loop;
   private final TransactionPool pool;
   private final PeerId self;
-  private final Receipts receipts;
+  private final PendingReceipts receipts;
 
   private volatile boolean isWatching;
 
@@ -41,7 +41,7 @@ public final class TransactionHandover {
 
   /** Creates the handover. Must be called before the node accepts transactions. */
   public TransactionHandover(
-      NodeContext node, ReplicaLoop loop, TransactionPool pool, Receipts receipts) {
+      NodeContext node, ReplicaLoop loop, TransactionPool pool, PendingReceipts receipts) {
     this.node = node;
     this.loop = loop;
     this.pool = pool;
@@ -82,7 +82,7 @@ public final class TransactionHandover {
   }
 
   private Optional<Removal> removal() {
-    return node.net().submitters().removal(self);
+    return node.net().submitterPolicy().removal(self);
   }
 
   /**
@@ -94,7 +94,7 @@ public final class TransactionHandover {
   public void accept(Transaction transaction, boolean isBacklog) {
     Removal removal = removal().orElse(null);
     if (removal == null) {
-      Optional<String> problem = node.net().submitters().problemOf(self);
+      Optional<String> problem = node.net().submitterPolicy().problemOf(self);
       if (problem.isPresent() && !isBacklog && !pool.isOwnOrDecided(transaction.hash())) {
         throw new NotAdmittedException(
             "this observer accepts no transactions: %s; submit them to a member"
@@ -146,7 +146,7 @@ public final class TransactionHandover {
     describeRemoval()
         .ifPresent(
             what -> {
-              node.reports().info(what + "; it accepts no more transactions");
+              node.reporter().info(what + "; it accepts no more transactions");
               watch();
             });
   }
@@ -170,7 +170,7 @@ public final class TransactionHandover {
     }
     List<Hash> left = pool.ownHashes();
     if (!left.isEmpty()) {
-      node.reports()
+      node.reporter()
           .trouble(
               ("cannot hand over %d accepted transactions, because this node's key %s. Clients must"
                       + " resubmit them to a member. For a sequencer, see"
@@ -184,7 +184,7 @@ public final class TransactionHandover {
     left.forEach(hash -> receipts.fail(hash, lost));
     for (int from = 0; from < left.size(); from += HASHES_PER_LINE) {
       int until = Math.min(left.size(), from + HASHES_PER_LINE);
-      node.reports().info("transactions that were not handed over: " + left.subList(from, until));
+      node.reporter().info("transactions that were not handed over: " + left.subList(from, until));
     }
   }
 }

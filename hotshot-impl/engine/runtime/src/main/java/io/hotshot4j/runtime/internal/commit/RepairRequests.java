@@ -3,28 +3,28 @@ package io.hotshot4j.runtime.internal.commit;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.runtime.internal.apply.BlockRepair;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
-import io.hotshot4j.runtime.internal.context.Reports;
-import io.hotshot4j.runtime.internal.disperse.Inventory;
+import io.hotshot4j.runtime.internal.context.NodeEventReporter;
+import io.hotshot4j.runtime.internal.disperse.StoredPayloadScanner;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
-import io.hotshot4j.runtime.internal.record.BlockLog;
-import io.hotshot4j.runtime.internal.repair.DamagedBlocks;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
+import io.hotshot4j.runtime.internal.repair.DamagedBlockRepairer;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.Setting;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Passes requests for unreadable blocks to the replica thread, for {@link PeerRepair}. */
+/** Passes requests for unreadable blocks to the replica thread, for {@link PeerBlockRepair}. */
 public final class RepairRequests implements BlockRepair {
   private final ReplicaLoop loop;
-  private final Reports reports;
+  private final NodeEventReporter reporter;
   private final CompletableFuture<Void> needed = new CompletableFuture<>();
 
-  public RepairRequests(ReplicaLoop loop, Reports reports) {
+  public RepairRequests(ReplicaLoop loop, NodeEventReporter reporter) {
     this.loop = loop;
-    this.reports = reports;
+    this.reporter = reporter;
   }
 
   /**
@@ -57,11 +57,11 @@ public final class RepairRequests implements BlockRepair {
   }
 
   private void report(BlockHeight height, Throwable why) {
-    reports.trouble(
+    reporter.trouble(
         "cannot read the block at height "
             + height
             + "; requesting it from peers: "
-            + Problems.describe(why)
+            + FailureText.describe(why)
             + ". Check the disk, and verify the stored chain with "
             + Setting.CHECK);
   }
@@ -69,18 +69,19 @@ public final class RepairRequests implements BlockRepair {
   /**
    * From now on, repairs each decided block that any reader of the log finds damaged.
    *
-   * @param inventory retrieves the payloads, if they are dispersed
+   * @param scanner retrieves the payloads, if they are dispersed
    */
-  public void watch(BlockLog log, LongSupplier nanoTime, Optional<Inventory> inventory) {
+  public void watch(
+      BlockLogReader log, LongSupplier nanoTime, Optional<StoredPayloadScanner> scanner) {
     var damaged =
-        new DamagedBlocks(
+        new DamagedBlockRepairer(
             (height, why) -> {
               if (!log.isDamaged(height)) {
                 return CompletableFuture.completedStage(null);
               }
               report(height, why);
               return getIfAvailable(height, why)
-                  .thenAccept(found -> inventory.ifPresent(it -> it.repair(found.block())));
+                  .thenAccept(found -> scanner.ifPresent(it -> it.repair(found.block())));
             },
             nanoTime,
             loop::execute);

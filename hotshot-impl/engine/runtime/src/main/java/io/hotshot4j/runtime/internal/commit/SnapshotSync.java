@@ -9,14 +9,14 @@ import io.hotshot4j.runtime.internal.apply.ApplyCursor;
 import io.hotshot4j.runtime.internal.boundary.EpochSwitch;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
-import io.hotshot4j.runtime.internal.history.HistoryFill;
+import io.hotshot4j.runtime.internal.history.HistoryBackfill;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
-import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import io.hotshot4j.runtime.internal.start.Startup;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
 import java.util.Optional;
@@ -41,13 +41,13 @@ public final class SnapshotSync {
   private final Optional<String> objection;
   private final NodeContext node;
   private final Startup startup;
-  private final Snapshots snapshots;
+  private final SnapshotManager snapshots;
   private final ApplicationLane application;
   private final ApplyCursor cursor;
-  private final Decisions decisions;
+  private final BlockLogWriter logWriter;
   private final ReplicaLoop loop;
   private final EpochSwitch epochSwitch;
-  private final HistoryFill history;
+  private final HistoryBackfill history;
   private final ReadinessTracker readiness;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private volatile @Nullable SnapshotFetch fetch;
@@ -64,10 +64,10 @@ public final class SnapshotSync {
       Startup startup,
       ApplicationLane application,
       ApplyCursor cursor,
-      Decisions decisions,
+      BlockLogWriter logWriter,
       ReplicaLoop loop,
       EpochSwitch epochSwitch,
-      HistoryFill history,
+      HistoryBackfill history,
       ReadinessTracker readiness) {
     this.node = node;
     this.objection = node.components().objectionToSnapshots();
@@ -75,7 +75,7 @@ public final class SnapshotSync {
     this.snapshots = startup.snapshots();
     this.application = application;
     this.cursor = cursor;
-    this.decisions = decisions;
+    this.logWriter = logWriter;
     this.loop = loop;
     this.epochSwitch = epochSwitch;
     this.history = history;
@@ -127,7 +127,7 @@ public final class SnapshotSync {
   private void tell(BlockHeight decided, String why) {
     if (!told.equals(Optional.of(decided))) {
       told = Optional.of(decided);
-      node.reports()
+      node.reporter()
           .trouble(
               "no reachable member retains the blocks above height %s, and this node %s"
                       .formatted(decided, why)
@@ -181,10 +181,10 @@ public final class SnapshotSync {
     } catch (IOException | RuntimeException e) {
       // Failure policy: a storage that cannot hold a snapshot may still hold blocks.
       if (!closed.isDone()) {
-        node.reports()
+        node.reporter()
             .trouble(
                 "cannot use another member's snapshot: "
-                    + Problems.describe(e)
+                    + FailureText.describe(e)
                     + ". The node looks for another one");
       }
     } finally {
@@ -246,7 +246,7 @@ public final class SnapshotSync {
     cursor.onStateAfter(record.block());
     cursor.goOn(height);
     application.resume();
-    node.reports()
+    node.reporter()
         .info(
             "continuing from the snapshot at height %s: no member retains the blocks above %s"
                 .formatted(height, decided));
@@ -279,11 +279,11 @@ public final class SnapshotSync {
               if (!record.block().leaf().epoch().equals(node.epochs().current().epoch())) {
                 epochSwitch.jumpTo(record.block());
               }
-              decisions.beginAnew(record, () -> begun.complete(null));
+              logWriter.beginAnew(record, () -> begun.complete(null));
             }
             restored(record);
-          } else if (decisions.waitsAtOrBelow(height)) {
-            decisions.beginAnew(record, () -> begun.complete(null));
+          } else if (logWriter.waitsAtOrBelow(height)) {
+            logWriter.beginAnew(record, () -> begun.complete(null));
           } else {
             begun.complete(null); // The log has the block already.
           }

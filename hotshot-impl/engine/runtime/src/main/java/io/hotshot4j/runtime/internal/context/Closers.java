@@ -1,6 +1,6 @@
 package io.hotshot4j.runtime.internal.context;
 
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /** Closes components in the reverse order of their addition. Any thread. */
 public final class Closers {
-  private static final NodeLog LOG = new NodeLog(Closers.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(Closers.class);
 
   private final Consumer<CompletableFuture<Void>> await;
   private final Executor steps;

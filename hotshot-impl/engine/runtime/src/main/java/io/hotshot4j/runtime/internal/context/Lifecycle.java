@@ -4,7 +4,7 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -92,7 +92,7 @@ public final class Lifecycle {
 
   /** Returns what a start throws if the node has ended before it could run. */
   public synchronized HotShotException startFailure() {
-    return Problems.explained("The node stopped during startup", cause);
+    return FailureText.explained("The node stopped during startup", cause);
   }
 
   private synchronized Optional<Throwable> cause() {

@@ -4,17 +4,17 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
-import io.hotshot4j.runtime.internal.epoch.EndExchange;
+import io.hotshot4j.runtime.internal.epoch.EpochEndExchange;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.epoch.RoundTripProbe;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
+import io.hotshot4j.runtime.internal.net.BlockRangeSendWindow;
 import io.hotshot4j.runtime.internal.net.NonMemberLimits;
-import io.hotshot4j.runtime.internal.net.Outbound;
-import io.hotshot4j.runtime.internal.net.RangeWindow;
-import io.hotshot4j.runtime.internal.range.RangeCheck;
+import io.hotshot4j.runtime.internal.net.OutboundSender;
 import io.hotshot4j.runtime.internal.range.RangeFetcher;
+import io.hotshot4j.runtime.internal.range.RangeResponseVerifier;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
-import io.hotshot4j.runtime.internal.verify.Rejections;
+import io.hotshot4j.runtime.internal.verify.RejectedFrameCounter;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
 import java.util.function.LongSupplier;
@@ -23,34 +23,39 @@ import java.util.function.LongSupplier;
 public record Networking(
     PeerId self,
     PeerTable peers,
-    Connection connection,
+    QuorumConnectivity connection,
     MemberPeers members,
     NonMemberLimits nonMembers,
-    Rejections rejections,
+    RejectedFrameCounter rejections,
     WireCodec codec,
     PendingRequests pendingRequests,
-    Outbound outbound,
+    OutboundSender outbound,
     RangeFetcher ranges,
-    EndExchange ends,
+    EpochEndExchange ends,
     RoundTripProbe roundTrips,
-    Submitters submitters) {
+    SubmitterPolicy submitterPolicy) {
 
   static Networking of(
-      NodeComponents components, EpochTable epochs, Connection connection, Scheduling clocks) {
+      NodeComponents components,
+      EpochTable epochs,
+      QuorumConnectivity connection,
+      Scheduling clocks) {
     LongSupplier nanoTime = clocks::nanoTime;
     var peers = new PeerTable(connection);
     var members = new MemberPeers(epochs);
     var nonMembers = new NonMemberLimits(epochs.current().peers(), nanoTime);
     members.follow(nonMembers::setMembers);
-    var rejections = new Rejections(nanoTime);
+    var rejections = new RejectedFrameCounter(nanoTime);
     var codec = new WireCodec(components.wireLimits());
     var pending = new PendingRequests();
     PeerId self = components.self().toPeerId();
-    var outbound = new Outbound(components.transport(), codec, self, pending, nonMembers, nanoTime);
-    var ends = new EndExchange(epochs, outbound::send, rejections::add, nanoTime);
-    var submitters = new Submitters(epochs, members, components.transport(), rejections, clocks);
+    var outbound =
+        new OutboundSender(components.transport(), codec, self, pending, nonMembers, nanoTime);
+    var ends = new EpochEndExchange(epochs, outbound::send, rejections::add, nanoTime);
+    var submitterPolicy =
+        new SubmitterPolicy(epochs, members, components.transport(), rejections, clocks);
     var check =
-        new RangeCheck(
+        new RangeResponseVerifier(
             epochs, components.application(), components.crypto().verifier(), rejections);
     int blockBytes = components.genesis().maxBlockBytes();
     return new Networking(
@@ -67,7 +72,7 @@ public record Networking(
         ends,
         new RoundTripProbe(
             self, () -> epochs.history().latest(), peers::isPresent, outbound::send, nanoTime),
-        submitters);
+        submitterPolicy);
   }
 
   /**
@@ -76,7 +81,7 @@ public record Networking(
    */
   public void askForRange(PeerId peer, RangeRequest request) {
     if (nonMembers.appliesTo(self)) {
-      outbound.send(peer, RangeWindow.ANNOUNCEMENT);
+      outbound.send(peer, BlockRangeSendWindow.ANNOUNCEMENT);
     }
     ranges.askForReplica(peer, request);
   }
@@ -91,8 +96,8 @@ public record Networking(
       if (!ranges.awaits(from)) {
         return true;
       }
-      if (frame.length() >= RangeWindow.MIN_RANGE_BYTES && nonMembers.appliesTo(self)) {
-        outbound.send(from, RangeWindow.ACKNOWLEDGMENT);
+      if (frame.length() >= BlockRangeSendWindow.MIN_RANGE_BYTES && nonMembers.appliesTo(self)) {
+        outbound.send(from, BlockRangeSendWindow.ACKNOWLEDGMENT);
       }
       return !ranges.onAnswer(from, (RangeResponse) codec.decode(frame), frame.length());
     } catch (DecodeException e) {

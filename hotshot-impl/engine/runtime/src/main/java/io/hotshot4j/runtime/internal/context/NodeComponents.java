@@ -14,14 +14,14 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.core.internal.Pacing;
-import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.core.internal.BlockPacing;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
-import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.runtime.internal.verify.EpochContext;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.support.internal.text.Setting;
-import io.hotshot4j.support.internal.time.SpacedTiming;
+import io.hotshot4j.support.internal.time.BlockSpacingCodec;
 import io.hotshot4j.transport.Transport;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,7 +36,7 @@ import java.util.function.LongSupplier;
  * @param storage holds the durable state; owned by the node
  * @param application the replicated state machine
  * @param options the node's own settings
- * @param custody whether it stores payloads or shares in the first epoch
+ * @param assignment whether it stores payloads or shares in the first epoch
  * @param voting which votes it sends to everyone
  * @param forcesRejoin whether it rejoins without reports
  * @param epochSettings how it takes part in changes of members and protocol version
@@ -51,12 +51,12 @@ public record NodeComponents(
     ConsensusStorage storage,
     Application application,
     NodeOptions options,
-    Custody custody,
-    Voting voting,
+    PayloadAssignment assignment,
+    VoteBroadcastPolicy voting,
     boolean forcesRejoin,
     EpochSettings epochSettings,
-    Pacing pacing,
-    Optional<RecoveryPlan> recovery,
+    BlockPacing pacing,
+    Optional<JointRecoveryPlan> recovery,
     Optional<RetainedHistory> history) {
   /** Uses the custody that the genesis specifies, and no pacing. */
   public NodeComponents(
@@ -66,7 +66,7 @@ public record NodeComponents(
       ConsensusStorage storage,
       Application application,
       NodeOptions options,
-      Voting voting,
+      VoteBroadcastPolicy voting,
       boolean forcesRejoin,
       EpochSettings epochSettings) {
     this(
@@ -76,11 +76,11 @@ public record NodeComponents(
         storage,
         application,
         options,
-        Custody.of(genesis, crypto.signer().publicKey()),
+        PayloadAssignment.of(genesis, crypto.signer().publicKey()),
         voting,
         forcesRejoin,
         epochSettings,
-        Pacing.NONE,
+        BlockPacing.NONE,
         Optional.empty(),
         Optional.empty());
   }
@@ -100,7 +100,7 @@ public record NodeComponents(
         storage,
         application,
         options,
-        Voting.DEFAULT,
+        VoteBroadcastPolicy.DEFAULT,
         false,
         EpochSettings.defaults());
   }
@@ -120,14 +120,14 @@ public record NodeComponents(
    * is used.
    */
   public NodeComponents withPacing(Duration spacing, boolean trailingBlock) {
-    Duration chosen = spacing.isZero() ? SpacedTiming.spacing(options.timing()) : spacing;
-    NodeOptions plain = options.withTiming(SpacedTiming.withoutSpacing(options.timing()));
+    Duration chosen = spacing.isZero() ? BlockSpacingCodec.spacing(options.timing()) : spacing;
+    NodeOptions plain = options.withTiming(BlockSpacingCodec.withoutSpacing(options.timing()));
     return copy(
-        transport, application, plain, new Pacing(chosen, trailingBlock), recovery, history);
+        transport, application, plain, new BlockPacing(chosen, trailingBlock), recovery, history);
   }
 
   /** Returns a copy with this joint recovery. */
-  public NodeComponents withRecovery(Optional<RecoveryPlan> plan) {
+  public NodeComponents withRecovery(Optional<JointRecoveryPlan> plan) {
     return copy(transport, application, options, pacing, plan, history);
   }
 
@@ -140,8 +140,8 @@ public record NodeComponents(
       Transport frames,
       Application other,
       NodeOptions settings,
-      Pacing pace,
-      Optional<RecoveryPlan> plan,
+      BlockPacing pace,
+      Optional<JointRecoveryPlan> plan,
       Optional<RetainedHistory> kept) {
     return new NodeComponents(
         genesis,
@@ -150,7 +150,7 @@ public record NodeComponents(
         storage,
         other,
         settings,
-        custody,
+        assignment,
         voting,
         forcesRejoin,
         epochSettings,
@@ -176,14 +176,14 @@ public record NodeComponents(
   }
 
   /** Creates an empty pool. */
-  public TransactionPool newPool(EpochParts current, LongSupplier nanoTime) {
+  public TransactionPool newPool(EpochContext current, LongSupplier nanoTime) {
     return new TransactionPool(
         options.pool(),
         genesis,
         current.peers(),
         application::quotaKey,
         application::objectionTo,
-        current.custody().storesPayloads(),
+        current.assignment().storesPayloads(),
         options.retrieval(),
         nanoTime);
   }
@@ -205,7 +205,7 @@ public record NodeComponents(
               : "its application does not support snapshots"
                   + (retainsAll ? ", and " + Setting.RETENTION + " is not set" : ""));
     }
-    if (custody.isDispersed() && application instanceof StreamingSnapshotApplication) {
+    if (assignment.isDispersed() && application instanceof StreamingSnapshotApplication) {
       return Optional.of("streamed snapshots are not supported with dispersed payloads");
     }
     if (!storage.canBeginAnew()) {

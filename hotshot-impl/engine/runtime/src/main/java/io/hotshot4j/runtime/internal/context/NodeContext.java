@@ -8,16 +8,16 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Vote;
-import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.event.EventStream;
 import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.runtime.internal.net.Outbound;
-import io.hotshot4j.runtime.internal.record.ParentLeaves;
-import io.hotshot4j.runtime.internal.snapshot.Sources;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.runtime.internal.net.OutboundSender;
+import io.hotshot4j.runtime.internal.record.ParentLeafLookup;
+import io.hotshot4j.runtime.internal.snapshot.SourcePeers;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import java.util.LinkedHashMap;
@@ -34,11 +34,11 @@ public record NodeContext(
     Scheduling scheduling,
     Lifecycle lifecycle,
     EventStream events,
-    Reports reports,
+    NodeEventReporter reporter,
     EpochTable epochs,
     Networking net,
     StepTimer steps,
-    ParentLeaves parents) {
+    ParentLeafLookup parents) {
 
   /**
    * Creates the context and takes ownership of the storage and the transport. The lifecycle closes
@@ -56,26 +56,27 @@ public record NodeContext(
             components.genesis(),
             components.crypto().quorums(),
             components.storage(),
-            components.custody(),
+            components.assignment(),
             components.epochSettings());
     Committee committee = epochs.current().membership().committee();
-    Reports reports =
-        new Reports(
+    NodeEventReporter reporter =
+        new NodeEventReporter(
             components.self().toPeerId().toString(), committee, events, scheduling::nanoTime);
-    Connection connection =
-        new Connection(committee, components.self(), events, reports, scheduling::nanoTime);
-    Networking net = Networking.of(components, epochs, connection, scheduling);
+    QuorumConnectivity connectivity =
+        new QuorumConnectivity(
+            committee, components.self(), events, reporter, scheduling::nanoTime);
+    Networking net = Networking.of(components, epochs, connectivity, scheduling);
     var node =
         new NodeContext(
             components,
             scheduling,
             lifecycle,
             events,
-            reports,
+            reporter,
             epochs,
             net,
             steps,
-            new ParentLeaves(components.storage(), components.genesis()));
+            new ParentLeafLookup(components.storage(), components.genesis()));
     epochs.onEnd(node::onEnd);
     return node;
   }
@@ -101,7 +102,7 @@ public record NodeContext(
   public void fail(Throwable cause) {
     if (lifecycle.fail(cause)) {
       halt();
-      reports.failed(cause);
+      reporter.failed(cause);
       lifecycle.failure().completeExceptionally(cause);
       scheduling.detach("close", this::tearDown);
     }
@@ -129,7 +130,7 @@ public record NodeContext(
 
   /** Returns whether this node is a member of the replica's epoch. */
   public boolean isMember() {
-    return epochs.current().custody().self() >= 0;
+    return epochs.current().assignment().self() >= 0;
   }
 
   /**
@@ -137,21 +138,21 @@ public record NodeContext(
    * the remaining members of the replica's epoch with a stake of 0. The latter are included because
    * all new members may lack data that the former ones still have.
    */
-  public Sources sources() {
+  public SourcePeers sources() {
     Committee committee = epochs.history().latest().committee();
     Map<PeerId, Long> stakes = new LinkedHashMap<>();
     committee.members().forEach(each -> stakes.put(each.key().toPeerId(), each.stake()));
     epochs.current().peers().forEach(former -> stakes.putIfAbsent(former, 0L));
     stakes.remove(components.self().toPeerId());
-    return new Sources(stakes, committee.oneHonest());
+    return new SourcePeers(stakes, committee.oneHonest());
   }
 
   /** Returns the topics that this node needs in the replica's epoch. */
   public Set<Topic> topics() {
-    Custody custody = epochs.current().custody();
-    return custody.isDispersed() && custody.storesPayloads()
-        ? Set.of(Outbound.TOPIC, Outbound.KEEPERS)
-        : Set.of(Outbound.TOPIC);
+    PayloadAssignment assignment = epochs.current().assignment();
+    return assignment.isDispersed() && assignment.storesPayloads()
+        ? Set.of(OutboundSender.TOPIC, OutboundSender.KEEPERS)
+        : Set.of(OutboundSender.TOPIC);
   }
 
   /**
@@ -188,7 +189,7 @@ public record NodeContext(
 
   /** Logs a step, and during the start also tells the host that the node waits for it. */
   public void announce(String step) {
-    reports.info(step);
+    reporter.info(step);
     lifecycle.waitFor(step);
   }
 
@@ -202,7 +203,7 @@ public record NodeContext(
       if (e.getCause() instanceof DivergenceException divergence) {
         throw divergence;
       }
-      throw new HotShotException(otherwise + ": " + Problems.describe(e.getCause()), e);
+      throw new HotShotException(otherwise + ": " + FailureText.describe(e.getCause()), e);
     }
   }
 }

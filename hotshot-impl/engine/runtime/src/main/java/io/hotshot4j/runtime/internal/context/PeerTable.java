@@ -14,21 +14,21 @@ import java.util.Set;
 public final class PeerTable {
   private static final int MAX_PEERS = 8192;
 
-  private final Connection connection;
+  private final QuorumConnectivity connectivity;
 
   // Guarded by this.
   private final Set<PeerId> present = new LinkedHashSet<>();
   private final Map<PeerId, Boolean> changes = new LinkedHashMap<>();
   private volatile boolean changed;
 
-  PeerTable(Connection connection) {
-    this.connection = connection;
+  PeerTable(QuorumConnectivity connectivity) {
+    this.connectivity = connectivity;
   }
 
   /** Records a peer's presence, replacing any earlier report. */
   public synchronized void note(PeerId peer, boolean isPresent) {
     if (isPresent ? present.size() < MAX_PEERS && present.add(peer) : present.remove(peer)) {
-      connection.onPeer(peer, isPresent);
+      connectivity.onPeer(peer, isPresent);
     }
     changes.remove(peer);
     if (changes.size() < MAX_PEERS) {
@@ -65,7 +65,7 @@ public final class PeerTable {
 
   /** Sets the committee against which the connection's quorum is measured. */
   public synchronized void setCommittee(Committee committee) {
-    connection.setCommittee(committee, present);
+    connectivity.setCommittee(committee, present);
   }
 
   public synchronized int count() {

@@ -45,10 +45,10 @@ public final class ReadinessTracker {
   private long minHeight;
   private long requiredHeight;
   private long prunedAbove = -1;
-  private Holdings holdings = Holdings.COMPLETE;
+  private DataCompleteness completeness = DataCompleteness.COMPLETE;
 
   /** Null until the node has learned how far the network is. */
-  private @Nullable Lag lag;
+  private @Nullable ApplicationLag lag;
 
   public ReadinessTracker(
       PeerPositions positions,
@@ -97,8 +97,8 @@ public final class ReadinessTracker {
   }
 
   /** The node is not ready while it retrieves the payloads that it has lost with its storage. */
-  public synchronized void require(Holdings own) {
-    holdings = own;
+  public synchronized void require(DataCompleteness own) {
+    completeness = own;
   }
 
   /**
@@ -143,7 +143,7 @@ public final class ReadinessTracker {
             && !replica.record().knowsNoStart()
             && recovery.isEmpty()
             && nanoClock.getAsLong() - decidedNanos >= HALTED_NANOS
-        ? Optional.of(RecoveryPlan.advice(RecoveryPlan.name(replica.decided())))
+        ? Optional.of(JointRecoveryPlan.advice(JointRecoveryPlan.name(replica.decided())))
         : Optional.empty();
   }
 
@@ -156,7 +156,7 @@ public final class ReadinessTracker {
     if (answer.reason() == Reason.REJOINING && (waitsForChain() || needsForce())) {
       String start =
           "; no peer has shown a chain yet, so start the members that have it or, "
-              + Reports.ifNew();
+              + NodeEventReporter.ifNew();
       return NodeReadiness.of(
           Reason.REJOINING,
           "joining: "
@@ -167,7 +167,7 @@ public final class ReadinessTracker {
                   .map(why -> "; " + why)
                   .orElse("")
               + (waitsForChain() ? start : advice)
-              + (needsForce() ? "; " + Reports.ifNoQuorum() : ""));
+              + (needsForce() ? "; " + NodeEventReporter.ifNoQuorum() : ""));
     }
     if (answer.reason() == Reason.REJOINING) {
       return NodeReadiness.of(Reason.REJOINING, answer.detail() + advice);
@@ -198,7 +198,7 @@ public final class ReadinessTracker {
     }
     update();
     long trailing = status.decidedHeight().value() - status.appliedHeight().value();
-    if (lag == null && trailing <= Lag.BEHIND_BLOCKS) {
+    if (lag == null && trailing <= ApplicationLag.BEHIND_BLOCKS) {
       return NodeReadiness.of(
           Reason.PROGRESS_UNKNOWN,
           "just started or reconnected, asking the other nodes for their progress; at height "
@@ -212,11 +212,13 @@ public final class ReadinessTracker {
               + " of "
               + Math.max(minHeight, status.certifiedHeight().value()));
     }
-    String losses = holdings.losses().map(text -> "; " + text).orElse("");
+    String losses = completeness.losses().map(text -> "; " + text).orElse("");
     return doubt
         .get()
         .map(why -> NodeReadiness.of(Reason.STATE_UNCONFIRMED, why))
-        .or(() -> holdings.progress().map(it -> NodeReadiness.of(Reason.RETRIEVING, it + losses)))
+        .or(
+            () ->
+                completeness.progress().map(it -> NodeReadiness.of(Reason.RETRIEVING, it + losses)))
         .orElse(
             losses.isEmpty() ? answer : NodeReadiness.of(Reason.READY, answer.detail() + losses));
   }
@@ -263,12 +265,12 @@ public final class ReadinessTracker {
         && (isCurrent || positions.needsOthers())
         && knowsCertifiedBlock
         && positions.areCoveredBy(status.view(), status.certifiedHeight())) {
-      lag = new Lag(network, now);
+      lag = new ApplicationLag(network, now);
     }
     if (lag != null) {
       lag.observe(applied.get().value(), network, now);
       if (!lag.isBehind() && status.homecoming().isEmpty()) {
-        holdings.onCaughtUp(status);
+        completeness.onCaughtUp(status);
       }
     }
   }

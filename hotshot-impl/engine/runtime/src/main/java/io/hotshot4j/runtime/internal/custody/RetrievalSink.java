@@ -20,7 +20,7 @@ public interface RetrievalSink {
    * Returns the share assignment for the block with this VID commitment, or empty if that block's
    * payload is not being retrieved.
    */
-  default Optional<Custody> takesShares(Hash vid) {
+  default Optional<PayloadAssignment> takesShares(Hash vid) {
     return Optional.empty();
   }
 

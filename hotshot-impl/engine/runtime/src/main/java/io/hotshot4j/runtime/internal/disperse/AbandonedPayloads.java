@@ -1,6 +1,6 @@
 package io.hotshot4j.runtime.internal.disperse;
 
-import io.hotshot4j.runtime.internal.record.RefillMarker.Heights;
+import io.hotshot4j.runtime.internal.record.BackfillProgressMarker.Heights;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The payloads that a {@link Refill} has given up on, and the members that could not be asked for
- * them. Thread-safe.
+ * The payloads that a {@link PayloadBackfill} has given up on, and the members that could not be
+ * asked for them. Thread-safe.
  */
 final class AbandonedPayloads {
   /**
@@ -33,7 +33,7 @@ final class AbandonedPayloads {
    */
   private static final long RECENT_NANOS = 60_000_000_000L;
 
-  private static final int MAX_HEIGHTS = Retrieval.MAX_WAITING;
+  private static final int MAX_HEIGHTS = PayloadRetrieval.MAX_WAITING;
 
   // All guarded by this.
   private final TreeSet<Long> heights = new TreeSet<>();

@@ -1,8 +1,8 @@
 package io.hotshot4j.runtime.internal.disperse;
 
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
+import io.hotshot4j.runtime.internal.verify.EpochContext;
 import io.hotshot4j.transport.PeerId;
 import java.util.Collection;
 import java.util.List;
@@ -18,33 +18,33 @@ import java.util.stream.Stream;
  * thread at a time.
  */
 final class PayloadHolders {
-  private final Custody custody;
+  private final PayloadAssignment assignment;
   private final Epoch latest;
   private final int members;
   private final List<PeerId> peers;
-  private final KeeperSelector keepers;
-  private final KeeperSelector successors;
-  private final KeeperSelector shareHolders;
+  private final PayloadHolderSelector keepers;
+  private final PayloadHolderSelector successors;
+  private final PayloadHolderSelector shareHolders;
 
-  PayloadHolders(EpochParts own, EpochParts latest, Collection<PeerId> formerMembers) {
-    this.custody = own.custody();
+  PayloadHolders(EpochContext own, EpochContext latest, Collection<PeerId> formerMembers) {
+    this.assignment = own.assignment();
     this.latest = latest.epoch();
     this.members = own.membership().committee().size();
     List<PeerId> later = Stream.concat(latest.peers().stream(), formerMembers.stream()).toList();
     this.peers = Stream.concat(own.peers().stream(), later.stream()).distinct().toList();
-    this.keepers = new KeeperSelector(custody.keepers(), peers.size());
+    this.keepers = new PayloadHolderSelector(assignment.keepers(), peers.size());
     List<Integer> others =
         IntStream.range(0, own.epoch().equals(this.latest) ? 0 : later.size())
-            .filter(member -> member != latest.custody().self())
+            .filter(member -> member != latest.assignment().self())
             .mapToObj(member -> peers.indexOf(later.get(member)))
             .distinct()
             .toList();
-    this.successors = new KeeperSelector(others, peers.size());
-    this.shareHolders = new KeeperSelector(custody.shareHolders(), peers.size());
+    this.successors = new PayloadHolderSelector(others, peers.size());
+    this.shareHolders = new PayloadHolderSelector(assignment.shareHolders(), peers.size());
   }
 
-  Custody custody() {
-    return custody;
+  PayloadAssignment assignment() {
+    return assignment;
   }
 
   int memberCount() {
@@ -69,7 +69,7 @@ final class PayloadHolders {
   }
 
   /**
-   * Chooses the peer to ask for a whole payload, as {@link KeeperSelector#choose} does.
+   * Chooses the peer to ask for a whole payload, as {@link PayloadHolderSelector#choose} does.
    *
    * @param anyMember whether the epoch's other members are asked too, after all the rest
    */
@@ -96,7 +96,7 @@ final class PayloadHolders {
   void onDelivered(PeerId from, long spareNanos) {
     int index = peers.indexOf(from);
     if (index >= 0) {
-      (custody.keepers().contains(index) ? keepers : successors).onDelivered(index, spareNanos);
+      (assignment.keepers().contains(index) ? keepers : successors).onDelivered(index, spareNanos);
       shareHolders.onDelivered(index, spareNanos);
     }
   }

@@ -5,9 +5,9 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.verify.PayloadCheck;
-import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.custody.ProvenShare;
-import io.hotshot4j.runtime.internal.custody.Shares;
+import io.hotshot4j.runtime.internal.custody.ShareCollector;
 import io.hotshot4j.runtime.internal.disperse.RetrievalRequests.Sent;
 import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
@@ -49,7 +49,7 @@ final class RetrievalAttempt {
 
   private final Block block;
 
-  private final Map<Asked, Sent> unanswered = new HashMap<>();
+  private final Map<SentRequest, Sent> unanswered = new HashMap<>();
   private final Set<PeerId> askedForPayload = new HashSet<>();
 
   /** Whether the last requests of a pass are out. The next pass waits until they have expired. */
@@ -78,8 +78,8 @@ final class RetrievalAttempt {
   /** After this many passes, the attempt yields to waiting payloads. */
   private final long passesAllowed;
 
-  private final Custody custody;
-  private final Shares shares;
+  private final PayloadAssignment assignment;
+  private final ShareCollector shareCollector;
 
   /** When this attempt began. */
   private final long beganNanos;
@@ -99,18 +99,18 @@ final class RetrievalAttempt {
   /** How many members this pass through the committee has covered. */
   private int passed;
 
-  private record Asked(PeerId peer, boolean forShare) {}
+  private record SentRequest(PeerId peer, boolean forShare) {}
 
   RetrievalAttempt(
       Block block,
-      Custody custody,
+      PayloadAssignment assignment,
       PayloadCheck check,
       long passesAllowed,
       boolean sharesFirst,
       long now) {
     this.block = block;
-    this.custody = custody;
-    this.shares = new Shares(block.header(), custody.scheme(), check);
+    this.assignment = assignment;
+    this.shareCollector = new ShareCollector(block.header(), assignment.scheme(), check);
     this.passesAllowed = passesAllowed;
     this.sharesFirst = sharesFirst;
     this.beganNanos = now;
@@ -120,8 +120,8 @@ final class RetrievalAttempt {
     return block;
   }
 
-  Custody custody() {
-    return custody;
+  PayloadAssignment assignment() {
+    return assignment;
   }
 
   boolean isFinished() {
@@ -200,7 +200,7 @@ final class RetrievalAttempt {
         from.choose(
             requests::isPresent,
             keepersAsked::get,
-            block.height().value() + custody.self(),
+            block.height().value() + assignment.self(),
             timeoutNanos,
             wasFruitless());
     if (keeper.isEmpty()) {
@@ -211,11 +211,11 @@ final class RetrievalAttempt {
     }
     keepersAsked.set(keeper.getAsInt());
     asked = from.peer(keeper.getAsInt());
-    if (custody.keepsEvidence()) {
-      evidenceDue.put(asked, new AtomicInteger(custody.sharesNeeded()));
+    if (assignment.keepsEvidence()) {
+      evidenceDue.put(asked, new AtomicInteger(assignment.sharesNeeded()));
     }
     askedForPayload.add(asked);
-    if (mayAsk(requests, new Asked(asked, false), block.header().payloadLength())) {
+    if (mayAsk(requests, new SentRequest(asked, false), block.header().payloadLength())) {
       requests.askForPayload(block, asked);
     }
   }
@@ -223,14 +223,14 @@ final class RetrievalAttempt {
   private void askForShare(RetrievalRequests requests, int member) {
     PeerId peer = requests.holders(block).peer(member);
     long length = block.header().payloadLength();
-    long bytes = length * custody.sharesOf(member) / custody.sharesNeeded();
-    if (mayAsk(requests, new Asked(peer, true), bytes)) {
+    long bytes = length * assignment.sharesOf(member) / assignment.sharesNeeded();
+    if (mayAsk(requests, new SentRequest(peer, true), bytes)) {
       requests.askForShare(block, peer, member);
     }
   }
 
   /** Records a request, unless the answer to the same one may be on its way. */
-  private boolean mayAsk(RetrievalRequests requests, Asked request, long bytes) {
+  private boolean mayAsk(RetrievalRequests requests, SentRequest request, long bytes) {
     Sent before = unanswered.get(request);
     if (before != null && before.expiryNanos() - askedNanos > 0) {
       return false;
@@ -251,7 +251,7 @@ final class RetrievalAttempt {
     askedAll = true;
     asked = null;
     IntStream.range(0, requests.holders(block).memberCount())
-        .filter(member -> member != custody.self() && !shares.has(member))
+        .filter(member -> member != assignment.self() && !shareCollector.has(member))
         .forEach(member -> askForShare(requests, member));
   }
 
@@ -262,8 +262,8 @@ final class RetrievalAttempt {
    */
   List<Integer> nextToAsk(int members) {
     gathering = true;
-    long first = block.height().value() + custody.self();
-    int wanted = shares.missing() + shares.missing() / 2 + 1;
+    long first = block.height().value() + assignment.self();
+    int wanted = shareCollector.missing() + shareCollector.missing() / 2 + 1;
     List<Integer> next = new ArrayList<>();
     for (int i = 0; i < members && wanted > 0; i++) {
       int member = Math.floorMod(first + passed, members);
@@ -273,9 +273,9 @@ final class RetrievalAttempt {
         isEndingPass = true;
         gathering = false; // The keepers may be reachable again.
       }
-      if (member != custody.self() && !shares.has(member)) {
+      if (member != assignment.self() && !shareCollector.has(member)) {
         next.add(member);
-        wanted -= custody.sharesOf(member);
+        wanted -= assignment.sharesOf(member);
       }
     }
     return next;
@@ -288,7 +288,7 @@ final class RetrievalAttempt {
   void onAnswer(RetrievalRequests requests, PeerId from, boolean hasPayload, long now) {
     boolean isLate = !Objects.equals(from, asked);
     requests.onAnswer(isLate);
-    Sent request = unanswered.remove(new Asked(from, false));
+    Sent request = unanswered.remove(new SentRequest(from, false));
     if (request != null && hasPayload && !isFinished) {
       requests.onTransferred(request, now);
     }
@@ -311,16 +311,16 @@ final class RetrievalAttempt {
    * completes the set.
    */
   void onShare(RetrievalRequests requests, int member, long now) {
-    Sent request = unanswered.remove(new Asked(requests.holders(block).peer(member), true));
-    if (request != null && shares.missing() <= custody.sharesOf(member)) {
+    Sent request = unanswered.remove(new SentRequest(requests.holders(block).peer(member), true));
+    if (request != null && shareCollector.missing() <= assignment.sharesOf(member)) {
       requests.onTransferred(request, now);
     }
   }
 
   /** Adds a share, and returns the payload once the shares determine it. */
   Optional<Payload> add(ProvenShare share) {
-    shares.add(share);
-    return shares.payload();
+    shareCollector.add(share);
+    return shareCollector.payload();
   }
 
   /**
@@ -329,7 +329,7 @@ final class RetrievalAttempt {
    */
   boolean isOf(VidShare message) {
     return block.header().vidCommitment().equals(message.vid())
-        && custody.proven(message).isPresent();
+        && assignment.proven(message).isPresent();
   }
 
   /** Whether neither the DA committee nor the shares have supplied the payload in a whole pass. */
@@ -366,8 +366,8 @@ final class RetrievalAttempt {
   /** Ends the attempt with a payload that is not empty, of which the log keeps only a share. */
   BlockRecord finishWithShare(Payload payload) {
     isFinished = true;
-    VidShare own = custody.share(block.view(), payload, custody.self());
-    custody.sent(payload);
+    VidShare own = assignment.share(block.view(), payload, assignment.self());
+    assignment.sent(payload);
     var share = new BlockRecord.StoredShare(own.common(), own.share());
     return new BlockRecord(block, Optional.empty(), Bytes.EMPTY, Optional.of(share));
   }
@@ -375,12 +375,12 @@ final class RetrievalAttempt {
   /** Ends the attempt with its payload, and returns the record for the log. */
   BlockRecord finish(Payload payload) {
     isFinished = true;
-    boolean isEvidence = payload.encoded().isEmpty() && custody.keepsEvidence();
+    boolean isEvidence = payload.encoded().isEmpty() && assignment.keepsEvidence();
     return new BlockRecord(
         block,
         Optional.empty(),
         payload.encoded(),
         Optional.empty(),
-        isEvidence ? shares.stored() : List.of());
+        isEvidence ? shareCollector.stored() : List.of());
   }
 }

@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.ShareRequest;
-import io.hotshot4j.runtime.internal.net.Outbound;
+import io.hotshot4j.runtime.internal.net.OutboundSender;
 import io.hotshot4j.runtime.internal.verify.KnownEpochs;
 import io.hotshot4j.transport.PeerId;
 import java.util.LinkedHashMap;
@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Sends the requests of a {@link Retrieval}, and measures how fast peers answer. On its loop. */
+/**
+ * Sends the requests of a {@link PayloadRetrieval}, and measures how fast peers answer. On its
+ * loop.
+ */
 final class RetrievalRequests {
   /**
    * The timeout for a payload or for shares. It grows while answers are late, so that a busy
@@ -30,7 +33,7 @@ final class RetrievalRequests {
   private static final int EPOCHS = 8;
 
   private final KnownEpochs epochs;
-  private final Outbound outbound;
+  private final OutboundSender outbound;
   private final Predicate<PeerId> present;
 
   /** Former members that still offer their payloads. */
@@ -39,7 +42,7 @@ final class RetrievalRequests {
   /** The cached holders of each epoch, least recently used first. */
   private final Map<Epoch, PayloadHolders> holders = new LinkedHashMap<>(EPOCHS, 1, true);
 
-  private final TransferTimes transfers = new TransferTimes();
+  private final TransferTimeEstimator transfers = new TransferTimeEstimator();
   private long timeoutNanos = MIN_TIMEOUT_NANOS;
 
   /** The total length of the payloads under way, and of the answers that may be in transit. */
@@ -60,7 +63,7 @@ final class RetrievalRequests {
    */
   record Sent(long bytes, long payloadBytes, long sentNanos, long expiryNanos) {}
 
-  RetrievalRequests(KnownEpochs epochs, Outbound outbound, Predicate<PeerId> present) {
+  RetrievalRequests(KnownEpochs epochs, OutboundSender outbound, Predicate<PeerId> present) {
     this.epochs = epochs;
     this.outbound = outbound;
     this.present = present;

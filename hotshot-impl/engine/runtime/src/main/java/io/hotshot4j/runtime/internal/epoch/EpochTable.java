@@ -20,9 +20,9 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.core.verify.CertificateVerifier;
-import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
-import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.runtime.internal.verify.EpochContext;
 import io.hotshot4j.runtime.internal.verify.KnownEpochs;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -49,14 +49,14 @@ public final class EpochTable implements KnownEpochs {
   private final QuorumScheme quorums;
   private final ConsensusStorage storage;
   private volatile Predicate<View> isGivenUp = view -> false;
-  private final Custody firstCustody;
+  private final PayloadAssignment firstCustody;
   private final Optional<Checkpoint> checkpoint;
   private final List<Consumer<EpochEnd>> listeners = new CopyOnWriteArrayList<>();
 
   // Guarded by itself.
-  private final Map<Epoch, EpochParts> cache = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<Epoch, EpochContext> cache = new LinkedHashMap<>(16, 0.75f, true);
 
-  private volatile EpochParts current;
+  private volatile EpochContext current;
   private volatile boolean switching;
 
   /** Starts with the first epoch, whose custody is given. */
@@ -64,12 +64,12 @@ public final class EpochTable implements KnownEpochs {
       Genesis genesis,
       QuorumScheme quorums,
       ConsensusStorage storage,
-      Custody custody,
+      PayloadAssignment assignment,
       EpochSettings settings) {
     this.epochs = new Epochs(genesis, quorums, settings.highestVersion());
     this.quorums = quorums;
     this.storage = storage;
-    this.firstCustody = custody;
+    this.firstCustody = assignment;
     this.checkpoint = settings.checkpoint();
     this.current = newParts(epochs.latest());
   }
@@ -252,7 +252,7 @@ public final class EpochTable implements KnownEpochs {
   }
 
   @Override
-  public EpochParts current() {
+  public EpochContext current() {
     return current;
   }
 
@@ -262,13 +262,13 @@ public final class EpochTable implements KnownEpochs {
   }
 
   @Override
-  public EpochParts parts(Epoch epoch) {
-    EpochParts now = current;
+  public EpochContext parts(Epoch epoch) {
+    EpochContext now = current;
     if (now.epoch().equals(epoch)) {
       return now;
     }
     synchronized (cache) {
-      EpochParts parts =
+      EpochContext parts =
           cache.computeIfAbsent(epoch, key -> newParts(epochs.membership(key).orElseThrow()));
       if (cache.size() > CACHED) {
         cache.remove(cache.keySet().iterator().next());
@@ -277,8 +277,8 @@ public final class EpochTable implements KnownEpochs {
     }
   }
 
-  private EpochParts newParts(Membership membership) {
-    return new EpochParts(
+  private EpochContext newParts(Membership membership) {
+    return new EpochContext(
         membership,
         new CertificateVerifier(membership, Thresholds.of(membership.committee()), quorums),
         membership.epoch().equals(Epoch.FIRST) ? firstCustody : firstCustody.in(membership),

@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.Recipients;
-import io.hotshot4j.core.internal.Responders;
+import io.hotshot4j.core.internal.ResponderSelector;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.EndsRequest;
 import io.hotshot4j.transport.PeerId;
@@ -89,7 +89,7 @@ public final class RoundTripProbe {
   /** Starts a probe unless one is running. Called when a view takes longer than expected. */
   public void onOverdue() {
     if (stage == Stage.IDLE) {
-      ask(Stage.ASKED_FEW, Responders.FIRST);
+      ask(Stage.ASKED_FEW, ResponderSelector.FIRST);
       askAwaited();
     }
   }
@@ -108,7 +108,8 @@ public final class RoundTripProbe {
     lastNanos.values().removeIf(last -> now - last >= PAUSE_NANOS);
     awaited.clear();
     for (int i = 0; i < committee.size() && awaited.size() < most; i++) {
-      int index = next == Stage.ASKED_ALL ? i : Responders.scramble(draws++) % committee.size();
+      int index =
+          next == Stage.ASKED_ALL ? i : ResponderSelector.scramble(draws++) % committee.size();
       Member member = committee.member(index);
       PeerId peer = member.key().toPeerId();
       if (isPresent.test(peer) && lastNanos.putIfAbsent(peer, now) == null) {

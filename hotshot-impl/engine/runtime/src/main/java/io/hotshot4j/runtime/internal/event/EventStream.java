@@ -2,7 +2,7 @@ package io.hotshot4j.runtime.internal.event;
 
 import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
@@ -14,7 +14,7 @@ import java.util.function.LongFunction;
  * sees a gap in the numbers. Without subscribers there is no thread.
  */
 public final class EventStream implements Flow.Publisher<NodeEvent> {
-  private static final NodeLog LOG = new NodeLog(EventStream.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(EventStream.class);
   private static final int MAX_SUBSCRIBERS = 64;
 
   private final Scheduling scheduling;
@@ -38,10 +38,10 @@ public final class EventStream implements Flow.Publisher<NodeEvent> {
   @Override
   public synchronized void subscribe(Flow.Subscriber<? super NodeEvent> subscriber) {
     if (closed) {
-      subscriber.onSubscribe(new Nothing());
+      subscriber.onSubscribe(new EmptySubscription());
       subscriber.onComplete();
     } else if (subscriptions.size() >= MAX_SUBSCRIBERS) {
-      subscriber.onSubscribe(new Nothing());
+      subscriber.onSubscribe(new EmptySubscription());
       subscriber.onError(
           new IllegalStateException("a node allows at most " + MAX_SUBSCRIBERS + " subscribers"));
     } else {
@@ -67,7 +67,7 @@ public final class EventStream implements Flow.Publisher<NodeEvent> {
     }
   }
 
-  private static final class Nothing implements Flow.Subscription {
+  private static final class EmptySubscription implements Flow.Subscription {
     @Override
     public void request(long count) {
       // This subscription has no events.

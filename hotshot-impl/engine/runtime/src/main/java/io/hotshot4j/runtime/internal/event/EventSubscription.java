@@ -4,7 +4,7 @@ import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Turn;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.util.ArrayDeque;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One subscriber with its bounded queue; all its callbacks come from one thread. */
 final class EventSubscription implements Flow.Subscription {
-  private static final NodeLog LOG = new NodeLog(EventSubscription.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(EventSubscription.class);
   private static final int CAPACITY = 1024;
 
   private final Flow.Subscriber<? super NodeEvent> subscriber;

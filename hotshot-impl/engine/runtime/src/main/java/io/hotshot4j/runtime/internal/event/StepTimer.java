@@ -5,7 +5,7 @@ import io.hotshot4j.api.StepListener.Step;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.support.internal.warmup.WarmUpThreads;
 import java.util.List;
 import java.util.Objects;
@@ -17,7 +17,7 @@ import jdk.jfr.FlightRecorder;
 
 /** Times a node's steps while a listener or a flight recording wants them. Any thread. */
 public final class StepTimer {
-  private static final NodeLog LOG = new NodeLog(StepTimer.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(StepTimer.class);
   private static final long SAMPLE_NANOS = 1_000_000;
   private static final boolean HAS_JFR =
       ModuleLayer.boot()
@@ -34,7 +34,7 @@ public final class StepTimer {
   private final String node;
   private final LongSupplier nanoTime;
   private final List<StepListener> listeners = new CopyOnWriteArrayList<>();
-  private final OwnDelays delays;
+  private final LocalDelayTracker delays;
   private volatile long sampledMillis = -1;
 
   /** A step in progress. */
@@ -53,10 +53,10 @@ public final class StepTimer {
   public StepTimer(String node, LongSupplier nanoTime) {
     this.node = node;
     this.nanoTime = nanoTime;
-    this.delays = new OwnDelays(nanoTime);
+    this.delays = new LocalDelayTracker(nanoTime);
   }
 
-  public OwnDelays delays() {
+  public LocalDelayTracker delays() {
     return delays;
   }
 

@@ -1,6 +1,6 @@
 package io.hotshot4j.runtime.internal.health;
 
-import io.hotshot4j.runtime.internal.lane.Abandoned;
+import io.hotshot4j.runtime.internal.lane.AbandonedThreadError;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -104,7 +104,7 @@ public final class CallbackTracker {
 
   /**
    * Closes the tracker. From now on, a node thread that enters or leaves the application throws
-   * {@code Abandoned}, which ends it.
+   * {@code AbandonedThreadError}, which ends it.
    */
   public void close() {
     closed = true;
@@ -112,7 +112,7 @@ public final class CallbackTracker {
 
   private void requireOpen() {
     if (closed && scheduling.isOwnThread() || scheduling.isAbandoned()) {
-      throw new Abandoned();
+      throw new AbandonedThreadError();
     }
   }
 

@@ -11,8 +11,8 @@ import io.hotshot4j.api.app.SnapshotVerifier;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.runtime.internal.event.StepTimer;
-import io.hotshot4j.support.internal.chain.AttachedChunks;
-import io.hotshot4j.support.internal.text.Callbacks;
+import io.hotshot4j.support.internal.chain.SnapshotWithAttachment;
+import io.hotshot4j.support.internal.text.CallbackFailureTagger;
 import io.hotshot4j.support.internal.thread.Futures;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -79,14 +79,17 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
     try {
       if (arguments != null && arguments[arguments.length - 1] instanceof SnapshotChunks chunks) {
         arguments[arguments.length - 1] =
-            AttachedChunks.attach(AttachedChunks.of(chunks), renewing(chunks, call));
+            SnapshotWithAttachment.attach(
+                SnapshotWithAttachment.of(chunks), renewing(chunks, call));
       }
       result = method.invoke(target, arguments);
     } catch (InvocationTargetException e) {
       Throwable cause = e.getTargetException();
-      throw Callbacks.blame(
+      throw CallbackFailureTagger.blame(
           method.getName(),
-          cause instanceof StackOverflowError overflow ? Callbacks.asException(overflow) : cause);
+          cause instanceof StackOverflowError overflow
+              ? CallbackFailureTagger.asException(overflow)
+              : cause);
     } finally {
       CompletionStage<?> stage = result instanceof CompletionStage<?> it ? it : null;
       if (stage == null) {
@@ -104,7 +107,7 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
     }
     if (type == SnapshotChunks.class && result instanceof SnapshotChunks chunks) {
       var watched = (SnapshotChunks) proxy(new WatchedApplication(chunks, callbacks, steps), type);
-      return AttachedChunks.attach(AttachedChunks.of(chunks), watched);
+      return SnapshotWithAttachment.attach(SnapshotWithAttachment.of(chunks), watched);
     }
     return result != null && type == SnapshotVerifier.class
         ? proxy(new WatchedApplication(result, callbacks, steps), type)
@@ -129,7 +132,7 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
     return stage.whenComplete(
         (value, failure) -> {
           if (failure != null) {
-            Callbacks.blame(method.getName(), Futures.cause(failure));
+            CallbackFailureTagger.blame(method.getName(), Futures.cause(failure));
           }
         });
   }

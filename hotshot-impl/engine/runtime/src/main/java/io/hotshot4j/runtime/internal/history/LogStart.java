@@ -9,10 +9,10 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.range.RangeProofs;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
-import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +22,8 @@ final class LogStart {
   private static final long BATCH_BYTES = 512 << 10;
 
   private final NodeComponents own;
-  private final BlockLog log;
-  private final Snapshots snapshots;
+  private final BlockLogReader log;
+  private final SnapshotManager snapshots;
   private Block lowest;
   private Optional<CommitProof> lowestProof;
 
@@ -36,7 +36,7 @@ final class LogStart {
   private long payloadBytes;
 
   /** Searches the log, and throws if its lowest block cannot be read. */
-  LogStart(NodeComponents own, BlockLog log, Snapshots snapshots) {
+  LogStart(NodeComponents own, BlockLogReader log, SnapshotManager snapshots) {
     this.own = own;
     this.log = log;
     this.snapshots = snapshots;
@@ -46,7 +46,7 @@ final class LogStart {
         first >= last
             ? log.last()
             : log.decided(new BlockHeight(first)).orElseThrow().record().block();
-    this.lowestProof = log.readable(lowest.height()).map(BlockLog.Decided::proof);
+    this.lowestProof = log.readable(lowest.height()).map(BlockLogReader.Decided::proof);
   }
 
   long height() {

@@ -52,7 +52,7 @@ public final class MessageInbox {
   public synchronized boolean offer(PeerId from, Bytes frame) {
     PeerQueue queue = members.getOrDefault(from, nonMembers);
     PeerId account = members.containsKey(from) ? from : accounts.apply(from);
-    boolean added = queue.add(account, new Frame(from, frame, queue));
+    boolean added = queue.add(account, new InboxFrame(from, frame, queue));
     // Even a refused frame may have displaced all that waited.
     boolean waits = !queue.isEmpty();
     if (queue.setListed(waits) != waits) {
@@ -66,12 +66,12 @@ public final class MessageInbox {
   }
 
   /** Removes the next frame, which counts against its queue until it is released. */
-  public synchronized @Nullable Frame poll() {
+  public synchronized @Nullable InboxFrame poll() {
     PeerQueue queue = ring.poll();
     if (queue == null) {
       return null;
     }
-    Frame frame = queue.poll();
+    InboxFrame frame = queue.poll();
     if (queue.isEmpty()) {
       queue.setListed(false);
     } else {
@@ -88,7 +88,7 @@ public final class MessageInbox {
   }
 
   /** Frees the capacity that a processed frame has used. */
-  public synchronized void release(Frame frame) {
+  public synchronized void release(InboxFrame frame) {
     frame.queue().release(frame);
   }
 

@@ -41,8 +41,8 @@ public final class PeerQueue {
   /** The waiting frames of one account. */
   private static final class AccountQueue {
     final PeerId account;
-    final ArrayDeque<Frame> ranges = new ArrayDeque<>(0);
-    final ArrayDeque<Frame> others = new ArrayDeque<>();
+    final ArrayDeque<InboxFrame> ranges = new ArrayDeque<>(0);
+    final ArrayDeque<InboxFrame> others = new ArrayDeque<>();
     long bytes;
 
     AccountQueue(PeerId account) {
@@ -53,7 +53,7 @@ public final class PeerQueue {
       return ranges.size() + others.size();
     }
 
-    ArrayDeque<Frame> next() {
+    ArrayDeque<InboxFrame> next() {
       return ranges.isEmpty() ? others : ranges;
     }
   }
@@ -67,7 +67,7 @@ public final class PeerQueue {
     limits = now;
   }
 
-  boolean add(PeerId account, Frame frame) {
+  boolean add(PeerId account, InboxFrame frame) {
     int length = frame.bytes().length();
     AccountQueue queue = queues.get(account);
     if (queue == null) {
@@ -107,7 +107,7 @@ public final class PeerQueue {
   }
 
   private void dropLatest(AccountQueue queue) {
-    Frame dropped = (queue.others.isEmpty() ? queue.ranges : queue.others).removeLast();
+    InboxFrame dropped = (queue.others.isEmpty() ? queue.ranges : queue.others).removeLast();
     queue.bytes -= dropped.bytes().length();
     release(dropped);
     if (queue.size() == 0) {
@@ -116,12 +116,12 @@ public final class PeerQueue {
     }
   }
 
-  @Nullable Frame poll() {
+  @Nullable InboxFrame poll() {
     AccountQueue queue = ring.poll();
     if (queue == null) {
       return null;
     }
-    Frame frame = queue.next().remove();
+    InboxFrame frame = queue.next().remove();
     queue.bytes -= frame.bytes().length();
     if (queue.size() > 0) {
       ring.add(queue);
@@ -139,7 +139,7 @@ public final class PeerQueue {
     return ring.isEmpty();
   }
 
-  void release(Frame frame) {
+  void release(InboxFrame frame) {
     messages--;
     bytes -= frame.bytes().length();
   }

@@ -16,17 +16,17 @@ import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.runtime.internal.attest.Attestations;
-import io.hotshot4j.runtime.internal.boundary.DueChange;
-import io.hotshot4j.runtime.internal.context.LostViews;
+import io.hotshot4j.runtime.internal.attest.AttestationSender;
+import io.hotshot4j.runtime.internal.boundary.PendingEpochChange;
+import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
+import io.hotshot4j.runtime.internal.context.JointRecoveryPlan;
 import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.context.NodeEventReporter;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
-import io.hotshot4j.runtime.internal.context.RecoveryPlan;
-import io.hotshot4j.runtime.internal.context.Reports;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
-import io.hotshot4j.runtime.internal.verify.EpochSink;
+import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.transport.PeerId;
@@ -43,21 +43,21 @@ import java.util.stream.IntStream;
  * travel as epoch messages, so this class wraps the sink for those and picks out its own. Runs on
  * the replica thread unless stated otherwise.
  */
-public final class JointRecovery implements EpochSink {
+public final class JointRecovery implements EpochMessageSink {
   private static final long TICK_NANOS = 250_000_000L;
 
   /** A round may take this long before the node names the members that it waits for. */
   private static final int USUAL_TICKS = 8;
 
   private final NodeContext node;
-  private final RecoveryPlan plan;
+  private final JointRecoveryPlan plan;
   private final ReplicaLoop loop;
   private final SafetyGuard guard;
-  private final Attestations attestations;
-  private final DueChange change;
+  private final AttestationSender attestationSender;
+  private final PendingEpochChange change;
   private final ReadinessTracker readiness;
-  private final RestoredBlock restored;
-  private final EpochSink others;
+  private final RestoredBlockCertifier restored;
+  private final EpochMessageSink others;
   private final WaitLog log;
   private final Hash start;
   private final long startNanos;
@@ -70,35 +70,35 @@ public final class JointRecovery implements EpochSink {
   private Hash nonce;
   private long roundTicks;
   private String roundResult = "asking the other members";
-  private Map<Integer, Standing> previous = new TreeMap<>();
-  private Map<Integer, Standing> round = new TreeMap<>();
+  private Map<Integer, SafetySummary> previous = new TreeMap<>();
+  private Map<Integer, SafetySummary> round = new TreeMap<>();
 
   /** Creates the recovery, which begins when the loop starts. */
   public JointRecovery(
       NodeContext node,
-      RecoveryPlan plan,
+      JointRecoveryPlan plan,
       ReplicaLoop loop,
       SafetyGuard guard,
-      Attestations attestations,
-      DueChange change,
+      AttestationSender attestationSender,
+      PendingEpochChange change,
       ReadinessTracker readiness,
-      RestoredBlock restored,
-      EpochSink others) {
+      RestoredBlockCertifier restored,
+      EpochMessageSink others) {
     this.node = node;
     this.plan = plan;
     this.loop = loop;
     this.guard = guard;
-    this.attestations = attestations;
+    this.attestationSender = attestationSender;
     this.change = change;
     this.readiness = readiness;
     this.restored = restored;
     this.others = others;
-    log = new WaitLog(node::nanoTime, node.reports()::info, node.reports()::warn);
+    log = new WaitLog(node::nanoTime, node.reporter()::info, node.reporter()::warn);
     start = node.scheduling().nonce();
     nonce = node.scheduling().nonce();
     startNanos = node.nanoTime();
     if (plan.isFromBackups() && !isOver()) {
-      node.reports()
+      node.reporter()
           .warn(
               ("%s gives up all blocks above height %s, and their changes of members. Anyone who has a signed"
                       + " state of such a block can post it until L1 passes that block's height")
@@ -114,10 +114,10 @@ public final class JointRecovery implements EpochSink {
   private void tick() {
     if (isOver()) {
       readiness.setRecovery(Optional.empty());
-      node.reports()
+      node.reporter()
           .info(
               "%s has no more effect, because the later block %s is decided"
-                  .formatted(plan.setting(), RecoveryPlan.name(loop.status().decided())));
+                  .formatted(plan.setting(), JointRecoveryPlan.name(loop.status().decided())));
       return;
     }
     answered.clear();
@@ -132,7 +132,7 @@ public final class JointRecovery implements EpochSink {
   }
 
   private boolean isDurable() {
-    return attestations.lane().size() == 0 && !attestations.lane().isRejoining();
+    return attestationSender.lane().size() == 0 && !attestationSender.lane().isRejoining();
   }
 
   /**
@@ -141,18 +141,20 @@ public final class JointRecovery implements EpochSink {
    */
   private Optional<String> obstacle() {
     Block decided = loop.status().decided();
-    if (LostViews.of(loop.status().record(), decided, Optional.empty()).isPresent()
+    if (AbandonedViewRange.of(loop.status().record(), decided, Optional.empty()).isPresent()
         && !(plan.isFromBackups() && decided.commitment().equals(plan.leaf()))) {
       return Optional.of(
           "refused: this member has begun to recover with %s. To give that up, start it once with %s"
               .formatted(
-                  Setting.RECOVER_FROM_BACKUPS.with(RecoveryPlan.name(decided)), Setting.REJOIN));
+                  Setting.RECOVER_FROM_BACKUPS.with(JointRecoveryPlan.name(decided)),
+                  Setting.REJOIN));
     }
     if (!decided.height().equals(plan.height()) || !decided.commitment().equals(plan.leaf())) {
       return Optional.of(
           ("waiting for block %s:%s, but the last decided block is %s. If this lasts, check"
                   + " %s and the connections")
-              .formatted(plan.height(), plan.leaf(), RecoveryPlan.name(decided), plan.setting()));
+              .formatted(
+                  plan.height(), plan.leaf(), JointRecoveryPlan.name(decided), plan.setting()));
     }
     Epoch epoch = membership().epoch();
     if (membership().isEndedBy(decided)
@@ -183,10 +185,10 @@ public final class JointRecovery implements EpochSink {
     round
         .values()
         .removeIf(
-            standing ->
-                !RecoveryRule.counts(standing, record, running)
+            summary ->
+                !RecoveryRule.counts(summary, record, running)
                     && !(plan.isFromBackups()
-                        && RecoveryRule.countsUpTo(standing, record, clock().value())));
+                        && RecoveryRule.countsUpTo(summary, record, clock().value())));
     restored.sign(this::onSignerFailed);
     if (missing().isEmpty()) {
       roundResult = finishRound(record);
@@ -208,7 +210,7 @@ public final class JointRecovery implements EpochSink {
   }
 
   private String finishRound(SafetyRecord record) {
-    Standing own = standing();
+    SafetySummary own = summary();
     round.put(self(), own);
     var step =
         plan.isFromBackups()
@@ -222,8 +224,8 @@ public final class JointRecovery implements EpochSink {
       return "refused: " + refusal.reason();
     } else if (step instanceof RecoveryRule.Store store) {
       loop.call((replica, now) -> replica.adopt(now, store.record()));
-      attestations.lane().recover(store.record());
-      node.reports()
+      attestationSender.lane().recover(store.record());
+      node.reporter()
           .info("joint recovery: signs only in views above " + store.record().silentUpTo());
     } else if (step instanceof RecoveryRule.Skip skip) {
       loop.call((replica, now) -> replica.skipTo(now, skip.view()));
@@ -235,7 +237,7 @@ public final class JointRecovery implements EpochSink {
   }
 
   private View clock() {
-    return LostViews.floorAt(node.scheduling().wallMillis());
+    return AbandonedViewRange.floorAt(node.scheduling().wallMillis());
   }
 
   /** Returns whether a verified message is for the recovery instead of the replica. */
@@ -246,12 +248,12 @@ public final class JointRecovery implements EpochSink {
   private void onSignerFailed(Throwable cause) {
     log.warn(
         "joint recovery: the signer failed: "
-            + Problems.describe(cause)
+            + FailureText.describe(cause)
             + ". The node tries again; check the device that holds the key");
   }
 
   private String names(List<Integer> members) {
-    return Reports.names(members.stream().map(this::key), members.size());
+    return NodeEventReporter.names(members.stream().map(this::key), members.size());
   }
 
   @Override
@@ -267,7 +269,7 @@ public final class JointRecovery implements EpochSink {
     if (member < 0 || plan.absent().contains(key(member)) || !message.plan().equals(planHash())) {
       return;
     }
-    if (message.standing().isEmpty()) {
+    if (message.summary().isEmpty()) {
       if (!answered.get(member)) {
         answered.set(member);
         answer(from, message);
@@ -281,7 +283,7 @@ public final class JointRecovery implements EpochSink {
               key(member),
               message.statement(membership().domain()),
               RecoveryMessage.signature(frame))) {
-        round.put(member, message.standing().get());
+        round.put(member, message.summary().get());
       } else {
         node.net().rejections().add(from, "standing failed verification");
       }
@@ -298,8 +300,8 @@ public final class JointRecovery implements EpochSink {
       SafetyRecord record = loop.status().record();
       node.net().outbound().send(peer, new Certificates(record.highQc(), record.highTc()));
       restored.ownVote().ifPresent(vote -> node.net().outbound().send(peer, vote));
-      var answer = new RecoveryMessage(request.plan(), request.nonce(), Optional.of(standing()));
-      attestations
+      var answer = new RecoveryMessage(request.plan(), request.nonce(), Optional.of(summary()));
+      attestationSender
           .lane()
           .signReady(
               answer.statement(membership().domain()),
@@ -314,8 +316,8 @@ public final class JointRecovery implements EpochSink {
         .send(Recipients.only(peer), message.frame(node.components().self(), signature));
   }
 
-  private Standing standing() {
-    return Standing.of(loop.status().record(), !guard.hasRecord(), start);
+  private SafetySummary summary() {
+    return SafetySummary.of(loop.status().record(), !guard.hasRecord(), start);
   }
 
   private Hash planHash() {
@@ -340,7 +342,7 @@ public final class JointRecovery implements EpochSink {
   }
 
   private int self() {
-    return node.epochs().current().custody().self();
+    return node.epochs().current().assignment().self();
   }
 
   private PublicKey key(int member) {

@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A request for a member's signing state ({@code Standing}) in a joint recovery, or the answer. It
- * is encoded as readiness announcements for epoch 0, which earlier releases ignore, whereas they
- * would log a new kind of frame as invalid.
+ * A request for a member's signing state ({@code SafetySummary}) in a joint recovery, or the
+ * answer. It is encoded as readiness announcements for epoch 0, which earlier releases ignore,
+ * whereas they would log a new kind of frame as invalid.
  */
-record RecoveryMessage(Hash plan, Hash nonce, Optional<Standing> standing) {
+record RecoveryMessage(Hash plan, Hash nonce, Optional<SafetySummary> summary) {
   static final Signature UNSIGNED = new Signature(Bytes.EMPTY);
   private static final Epoch NO_EPOCH = new Epoch(0);
 
@@ -37,20 +37,20 @@ record RecoveryMessage(Hash plan, Hash nonce, Optional<Standing> standing) {
     return parts.size() == 2
         ? Optional.of(new RecoveryMessage(plan, nonce, Optional.empty()))
         : decode(parts.get(2).committee(), parts.get(3))
-            .map(standing -> new RecoveryMessage(plan, nonce, Optional.of(standing)));
+            .map(summary -> new RecoveryMessage(plan, nonce, Optional.of(summary)));
   }
 
-  private static Optional<Standing> decode(Hash start, Announcement last) {
+  private static Optional<SafetySummary> decode(Hash start, Announcement last) {
     long[] numbers = new long[4];
     ByteBuffer.wrap(last.committee().toByteArray()).asLongBuffer().get(numbers);
     if (Arrays.stream(numbers).anyMatch(view -> view < 0 || view > View.MAX_VALUE)) {
       return Optional.empty();
     }
     View[] views = Arrays.stream(numbers).mapToObj(View::new).toArray(View[]::new);
-    return Arrays.stream(Standing.Kind.values())
+    return Arrays.stream(SafetySummary.Kind.values())
         .filter(kind -> kind.code == last.protocolVersion())
         .findAny()
-        .map(kind -> new Standing(kind, start, views[0], views[1], views[2], views[3]));
+        .map(kind -> new SafetySummary(kind, start, views[0], views[1], views[2], views[3]));
   }
 
   /** Returns the signature in the frame of an answer. */
@@ -60,7 +60,7 @@ record RecoveryMessage(Hash plan, Hash nonce, Optional<Standing> standing) {
 
   /** Returns what the sender of an answer signs. */
   Statement statement(SigningDomain domain) {
-    Standing own = standing.orElseThrow();
+    SafetySummary own = summary.orElseThrow();
     var content = CanonicalWriter.tagged("hotshot4j/recovery-standing", 4 * Hash.LENGTH);
     content.hash(plan).hash(nonce).hash(own.start()).hash(views(own));
     return Statement.ready(domain, NO_EPOCH, content.sha256(), own.kind().code);
@@ -70,7 +70,7 @@ record RecoveryMessage(Hash plan, Hash nonce, Optional<Standing> standing) {
     List<Announcement> parts = new ArrayList<>();
     parts.add(new Announcement(sender, plan, 0, UNSIGNED));
     parts.add(new Announcement(sender, nonce, 0, UNSIGNED));
-    standing.ifPresent(
+    summary.ifPresent(
         own -> {
           parts.add(new Announcement(sender, own.start(), 0, UNSIGNED));
           parts.add(new Announcement(sender, views(own), own.kind().code, signature));
@@ -78,7 +78,7 @@ record RecoveryMessage(Hash plan, Hash nonce, Optional<Standing> standing) {
     return new Ready(NO_EPOCH, parts);
   }
 
-  private static Hash views(Standing of) {
+  private static Hash views(SafetySummary of) {
     ByteBuffer views = ByteBuffer.allocate(Hash.LENGTH);
     List.of(of.reached(), of.closed(), of.awaited(), of.highQc())
         .forEach(view -> views.putLong(view.value()));

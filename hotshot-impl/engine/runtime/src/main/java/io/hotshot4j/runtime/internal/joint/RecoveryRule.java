@@ -5,8 +5,8 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.runtime.internal.context.LostViews;
-import io.hotshot4j.runtime.internal.joint.Standing.Kind;
+import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
+import io.hotshot4j.runtime.internal.joint.SafetySummary.Kind;
 import io.hotshot4j.support.internal.text.Setting;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,13 +48,13 @@ final class RecoveryRule {
    * certificate must not be higher than the node's own, and its views must be within a limit. The
    * limit grows with time, so that a lying member cannot push honest members beyond it permanently.
    */
-  static boolean counts(Standing other, SafetyRecord own, Duration sinceStart) {
+  static boolean counts(SafetySummary other, SafetyRecord own, Duration sinceStart) {
     return countsUpTo(
-        other, own, Standing.certified(own).value() + VIEWS_AHEAD + sinceStart.toMillis());
+        other, own, SafetySummary.certified(own).value() + VIEWS_AHEAD + sinceStart.toMillis());
   }
 
   /** Like {@code counts}, but with an explicit limit on the other participant's views. */
-  static boolean countsUpTo(Standing other, SafetyRecord own, long highestView) {
+  static boolean countsUpTo(SafetySummary other, SafetyRecord own, long highestView) {
     return !other.highQc().isAfter(own.highQc().view())
         && View.max(other.reached(), other.awaited()).value() <= highestView;
   }
@@ -73,9 +73,9 @@ final class RecoveryRule {
   static Step next(
       Committee committee,
       SafetyRecord record,
-      Standing own,
-      Map<Integer, Standing> previous,
-      Map<Integer, Standing> round) {
+      SafetySummary own,
+      Map<Integer, SafetySummary> previous,
+      Map<Integer, SafetySummary> round) {
     long intact = intactStake(committee, round);
     long blocking = blockingStake(committee);
     if (intact < blocking) {
@@ -90,7 +90,7 @@ final class RecoveryRule {
           highest(
               round.values().stream()
                   .filter(it -> it.kind() == Kind.INTACT)
-                  .map(Standing::reached));
+                  .map(SafetySummary::reached));
       return new Store(record.withFloor(reached.next()));
     }
     return stopAndSkip(record, own, previous, round, it -> it.kind() == Kind.LOST);
@@ -106,11 +106,11 @@ final class RecoveryRule {
       Block block,
       View clock,
       SafetyRecord record,
-      Standing own,
-      Map<Integer, Standing> previous,
-      Map<Integer, Standing> round) {
-    Predicate<Standing> needsReset =
-        it -> it.kind() == Kind.LOST || !LostViews.isJump(block.view(), it.reached());
+      SafetySummary own,
+      Map<Integer, SafetySummary> previous,
+      Map<Integer, SafetySummary> round) {
+    Predicate<SafetySummary> needsReset =
+        it -> it.kind() == Kind.LOST || !AbandonedViewRange.isJump(block.view(), it.reached());
     if (!needsReset.test(own)) {
       if (record.lastVote().isEmpty()) {
         return new Refuse(
@@ -127,7 +127,7 @@ final class RecoveryRule {
           "members with a third of the stake have their safety records, so no block need be lost; use %s instead"
               .formatted(Setting.RECOVER_FROM));
     }
-    if (!LostViews.isJump(View.max(block.view(), own.reached()), clock)) {
+    if (!AbandonedViewRange.isJump(View.max(block.view(), own.reached()), clock)) {
       return new Refuse(
           "the clock is behind the time of an earlier recovery or forced rejoin; correct it, or wait");
     }
@@ -144,21 +144,21 @@ final class RecoveryRule {
    */
   private static Step stopAndSkip(
       SafetyRecord record,
-      Standing own,
-      Map<Integer, Standing> previous,
-      Map<Integer, Standing> round,
-      Predicate<Standing> lacksFloor) {
-    View pause = highest(round.values().stream().map(Standing::awaited));
+      SafetySummary own,
+      Map<Integer, SafetySummary> previous,
+      Map<Integer, SafetySummary> round,
+      Predicate<SafetySummary> lacksFloor) {
+    View pause = highest(round.values().stream().map(SafetySummary::awaited));
     List<Integer> lost = members(round, lacksFloor).toList();
-    if (!lost.isEmpty() || !pause.isAfter(Standing.certified(record))) {
+    if (!lost.isEmpty() || !pause.isAfter(SafetySummary.certified(record))) {
       return new Wait(lost);
     }
     if (pause.isAfter(own.closed())) {
       return new Store(record.withPause(pause));
     }
     List<Integer> open = new ArrayList<>();
-    for (Map.Entry<Integer, Standing> each : round.entrySet()) {
-      Standing first = previous.get(each.getKey());
+    for (Map.Entry<Integer, SafetySummary> each : round.entrySet()) {
+      SafetySummary first = previous.get(each.getKey());
       // Within one start, the closed view never falls.
       if (first == null
           || first.kind() == Kind.LOST
@@ -171,13 +171,13 @@ final class RecoveryRule {
   }
 
   private static Stream<Integer> members(
-      Map<Integer, Standing> round, Predicate<Standing> condition) {
+      Map<Integer, SafetySummary> round, Predicate<SafetySummary> condition) {
     return round.entrySet().stream()
         .filter(each -> condition.test(each.getValue()))
         .map(Map.Entry::getKey);
   }
 
-  private static long intactStake(Committee committee, Map<Integer, Standing> round) {
+  private static long intactStake(Committee committee, Map<Integer, SafetySummary> round) {
     return stake(committee, members(round, it -> it.kind() == Kind.INTACT));
   }
 

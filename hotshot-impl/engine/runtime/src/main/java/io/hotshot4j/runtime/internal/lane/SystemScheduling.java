@@ -1,7 +1,7 @@
 package io.hotshot4j.runtime.internal.lane;
 
 import io.hotshot4j.support.internal.thread.DaemonThreads;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /** Real time and real threads, named after the node. */
 public final class SystemScheduling implements Scheduling {
-  private static final NodeLog LOG = new NodeLog(SystemScheduling.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(SystemScheduling.class);
 
   /** How long one step of closing may take. It exceeds the wait for a loop's turn. */
   private static final long STEP_NANOS = 10_000_000_000L;
@@ -76,7 +76,7 @@ public final class SystemScheduling implements Scheduling {
   private static void runUnlessAbandoned(Runnable task) {
     try {
       task.run();
-    } catch (Abandoned e) {
+    } catch (AbandonedThreadError e) {
       LOG.get().debug("A thread has returned after its node was closed", e);
     }
   }

@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
-import io.hotshot4j.runtime.internal.verify.EpochParts;
+import io.hotshot4j.runtime.internal.verify.EpochContext;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -19,7 +19,7 @@ public sealed interface LoopEvent {
   record ForwardsRepeated() implements LoopEvent {}
 
   /** The replica of another epoch is about to start. */
-  record EpochEntered(EpochParts epoch) implements LoopEvent {}
+  record EpochEntered(EpochContext epoch) implements LoopEvent {}
 
   /** A snapshot has replaced the application's state after this block was accepted. */
   record StateDiscarded(Block block) implements LoopEvent {}

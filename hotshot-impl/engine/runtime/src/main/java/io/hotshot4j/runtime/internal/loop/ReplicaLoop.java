@@ -14,9 +14,9 @@ import io.hotshot4j.runtime.internal.context.PeerTable;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Turn;
-import io.hotshot4j.runtime.internal.verify.Arrival;
-import io.hotshot4j.runtime.internal.verify.Arrivals;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
+import io.hotshot4j.runtime.internal.verify.ReplicaWorkItem;
+import io.hotshot4j.runtime.internal.verify.VerifyingInbox;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
@@ -38,7 +38,7 @@ public final class ReplicaLoop implements Executor {
   public interface Handler {
     Effects effects();
 
-    Arrivals arrivals();
+    VerifyingInbox verifyingInbox();
 
     /** Starts the replica, before anything else runs. */
     void onStart();
@@ -234,7 +234,7 @@ public final class ReplicaLoop implements Executor {
       return Turn.IDLE;
     }
     Handler node = handler();
-    Arrivals messages = node.arrivals();
+    VerifyingInbox messages = node.verifyingInbox();
     if (!started) {
       started = true;
       node.onStart();
@@ -291,15 +291,15 @@ public final class ReplicaLoop implements Executor {
    * the replica. Must not be called within a step, because the replica relies on that memory
    * staying unchanged.
    */
-  public void take(Arrival arrival) {
+  public void take(ReplicaWorkItem workItem) {
     if (stepping) {
       throw new IllegalStateException("payload memory must not change during a replica step");
     }
-    if (arrival.isTask()) {
-      arrival.keep().get();
-    } else if (!handler().intercepts(arrival.input()) && arrival.isFor(status.record().epoch())) {
-      arrival.keep().get().forEach(this::step);
-      step(arrival.input());
+    if (workItem.isTask()) {
+      workItem.keep().get();
+    } else if (!handler().intercepts(workItem.input()) && workItem.isFor(status.record().epoch())) {
+      workItem.keep().get().forEach(this::step);
+      step(workItem.input());
     }
   }
 

@@ -1,6 +1,6 @@
 package io.hotshot4j.runtime.internal.net;
 
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.InboundHandler;
@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 
 /** Hides denied peers from the engine, whether or not the transport can refuse them itself. */
 public final class DenyingTransport extends ForwardingTransport {
-  private static final NodeLog LOG = new NodeLog(DenyingTransport.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(DenyingTransport.class);
 
   private final Set<PeerId> denied;
 

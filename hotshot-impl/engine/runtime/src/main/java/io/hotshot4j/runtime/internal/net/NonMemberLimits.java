@@ -42,7 +42,7 @@ public final class NonMemberLimits {
 
   private volatile Set<PeerId> members;
   private final LongSupplier nanoTime;
-  private final NonMemberAccounts accounts;
+  private final NonMemberRateAccounts accounts;
 
   /** The part of the budget that greetings and other unrequested messages may take. */
   private final TokenBucket unrequested;
@@ -57,7 +57,7 @@ public final class NonMemberLimits {
   public NonMemberLimits(Collection<PeerId> members, LongSupplier nanoTime) {
     this.members = Set.copyOf(members);
     this.nanoTime = nanoTime;
-    this.accounts = new NonMemberAccounts(nanoTime);
+    this.accounts = new NonMemberRateAccounts(nanoTime);
     this.unrequested = new TokenBucket(BURST_BYTES / 4, BYTES_PER_SECOND / 4, nanoTime);
     this.refilledNanos = nanoTime.getAsLong();
   }
@@ -72,7 +72,7 @@ public final class NonMemberLimits {
     return !members.contains(peer);
   }
 
-  /** Returns the {@link NonMemberAccounts account} that a peer's frames count against. */
+  /** Returns the {@link NonMemberRateAccounts account} that a peer's frames count against. */
   public PeerId account(PeerId peer) {
     return appliesTo(peer) ? accounts.of(peer) : peer;
   }

@@ -5,10 +5,10 @@ import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Turn;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.TokenBucket;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.PeerId;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import java.util.function.ToLongFunction;
  * and their senders retry. On its own loop.
  */
 public final class RequestServer {
-  private static final NodeLog LOG = new NodeLog(RequestServer.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(RequestServer.class);
 
   /** The rate for all members together. It exceeds the throughput of a saturated network. */
   static final long MEMBER_BYTES_PER_SECOND = 64L << 20;
@@ -54,20 +54,20 @@ public final class RequestServer {
   private static final int MEMBER_REQUESTS = 64;
   private static final int NON_MEMBER_REQUESTS = 8;
 
-  private final AnswerBuilder answers;
-  private final Outbound outbound;
+  private final ResponseBuilder answers;
+  private final OutboundSender outbound;
   private final NonMemberLimits nonMembers;
   private final TokenBucket memberLimit;
   private final FairRequestQueue ofMembers =
       new FairRequestQueue(Integer.MAX_VALUE, MEMBER_REQUESTS);
   private final FairRequestQueue ofNonMembers =
-      new FairRequestQueue(NonMemberAccounts.MAX_ACCOUNTS, NON_MEMBER_REQUESTS);
+      new FairRequestQueue(NonMemberRateAccounts.MAX_ACCOUNTS, NON_MEMBER_REQUESTS);
   private final TokenBucket streamLimit;
   private final FairRequestQueue ofStreams =
-      new FairRequestQueue(NonMemberAccounts.MAX_ACCOUNTS, MEMBER_REQUESTS);
+      new FairRequestQueue(NonMemberRateAccounts.MAX_ACCOUNTS, MEMBER_REQUESTS);
   private final FairRequestQueue ofRanges =
-      new FairRequestQueue(NonMemberAccounts.MAX_ACCOUNTS, NON_MEMBER_REQUESTS);
-  private final RangeWindow window;
+      new FairRequestQueue(NonMemberRateAccounts.MAX_ACCOUNTS, NON_MEMBER_REQUESTS);
+  private final BlockRangeSendWindow window;
   private final Loop loop;
 
   /**
@@ -78,8 +78,8 @@ public final class RequestServer {
 
   /** Starts the loop. */
   public RequestServer(
-      AnswerBuilder answers,
-      Outbound outbound,
+      ResponseBuilder answers,
+      OutboundSender outbound,
       NonMemberLimits nonMembers,
       Scheduling scheduling,
       Consumer<Throwable> onFailure) {
@@ -90,18 +90,18 @@ public final class RequestServer {
         new TokenBucket(MEMBER_BURST_BYTES, MEMBER_BYTES_PER_SECOND, scheduling::nanoTime);
     this.streamLimit =
         new TokenBucket(NonMemberLimits.BURST_BYTES, STREAM_BYTES_PER_SECOND, scheduling::nanoTime);
-    this.window = new RangeWindow(scheduling::nanoTime);
+    this.window = new BlockRangeSendWindow(scheduling::nanoTime);
     this.loop = scheduling.loop("serve", this::turn, onFailure);
     loop.start();
   }
 
   /** Takes a request. Any thread. */
   public void onRequest(PeerId from, Message request) {
-    if (request.equals(RangeWindow.ANNOUNCEMENT)) {
+    if (request.equals(BlockRangeSendWindow.ANNOUNCEMENT)) {
       window.onAnnounced(from);
       return;
     }
-    if (request.equals(RangeWindow.ACKNOWLEDGMENT)) {
+    if (request.equals(BlockRangeSendWindow.ACKNOWLEDGMENT)) {
       window.onAcknowledged(from);
       loop.wake();
       return;
@@ -186,7 +186,7 @@ public final class RequestServer {
     if (outbound.isAnswering(peer, request.message())) {
       return REQUEST_WORK;
     }
-    Optional<AnswerBuilder.Answer> answer;
+    Optional<ResponseBuilder.Answer> answer;
     try {
       answer = answers.answer(request.message(), Math.min(rangeBytes, outbound.maxPayloadBytes()));
     } catch (UncheckedIOException e) {
@@ -195,7 +195,7 @@ public final class RequestServer {
               "Cannot read a block requested by peer {}: {}. Check the disk, and verify the"
                   + " stored chain with {}",
               peer,
-              Problems.message(e),
+              FailureText.message(e),
               Setting.CHECK);
       answer = Optional.empty();
     }

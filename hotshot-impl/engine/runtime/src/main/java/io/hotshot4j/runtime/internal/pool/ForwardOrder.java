@@ -7,25 +7,25 @@ import org.jspecify.annotations.Nullable;
  * entries are short-lived. Not thread-safe.
  */
 final class ForwardOrder {
-  private @Nullable Pending first;
-  private @Nullable Pending last;
+  private @Nullable PendingTransaction first;
+  private @Nullable PendingTransaction last;
 
   /**
    * The last transaction that {@link #addEarly} placed at the front, ahead of older ones; null if
    * there is none.
    */
-  private @Nullable Pending lastEarly;
+  private @Nullable PendingTransaction lastEarly;
 
-  @Nullable Pending first() {
+  @Nullable PendingTransaction first() {
     return first;
   }
 
-  @Nullable Pending firstNotEarly() {
+  @Nullable PendingTransaction firstNotEarly() {
     return lastEarly == null ? first : lastEarly.after;
   }
 
   /** Adds a transaction before the result of {@link #firstNotEarly}. */
-  void addEarly(Pending added, Pending overtaken) {
+  void addEarly(PendingTransaction added, PendingTransaction overtaken) {
     added.before = lastEarly;
     added.after = overtaken;
     overtaken.before = added;
@@ -37,8 +37,8 @@ final class ForwardOrder {
     lastEarly = added;
   }
 
-  void addLast(Pending added) {
-    Pending before = last;
+  void addLast(PendingTransaction added) {
+    PendingTransaction before = last;
     added.before = before;
     added.after = null;
     last = added;
@@ -49,9 +49,9 @@ final class ForwardOrder {
     }
   }
 
-  void remove(Pending removed) {
-    Pending before = removed.before;
-    Pending after = removed.after;
+  void remove(PendingTransaction removed) {
+    PendingTransaction before = removed.before;
+    PendingTransaction after = removed.after;
     if (removed.equals(lastEarly)) {
       lastEarly = before;
     }

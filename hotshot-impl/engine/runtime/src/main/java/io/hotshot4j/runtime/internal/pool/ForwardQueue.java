@@ -5,9 +5,9 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.Transit;
-import io.hotshot4j.core.internal.TransitBytes;
-import io.hotshot4j.runtime.internal.pool.Pending.State;
+import io.hotshot4j.core.internal.InFlightBytesEstimator;
+import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.runtime.internal.pool.PendingTransaction.State;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Selects the transactions of this node's clients that are forwarded to the next proposer. {@link
  * #isDue} is the rule for sending one again; besides, all are sent again each second that a view
  * lasts. Neither happens to a transaction that {@linkplain #isInTransit may be in transit}. A
- * {@linkplain LaggingLeaders lagging} proposer gets only a few.
+ * {@linkplain LaggingLeaderThrottle lagging} proposer gets only a few.
  *
  * <p>A view has a budget of bytes. A forwarded transaction moves to the end of the queue, so one
  * that no leader takes does not block the others. The first one of a view is sent whatever its
@@ -56,7 +56,7 @@ final class ForwardQueue {
   private final PoolLimits limits;
   private final LongSupplier nanoTime;
   private Membership membership;
-  private LaggingLeaders lagging;
+  private LaggingLeaderThrottle lagging;
 
   /** Whether this node gets payloads with their blocks, as the DA committee does. */
   private boolean seesPayloads;
@@ -67,7 +67,7 @@ final class ForwardQueue {
   /** Whether the next proposer stores payloads, and so knows what the latest blocks contain. */
   private boolean toKeeper;
 
-  /** The next proposer, as a bit for {@link Pending#wasSentTo}. */
+  /** The next proposer, as a bit for {@link PendingTransaction#wasSentTo}. */
   private long recipient;
 
   /** The number of own transactions that other nodes have too. */
@@ -76,10 +76,10 @@ final class ForwardQueue {
   private long sharedBytes;
 
   /** The bytes of forwards and copies that a slow link would still have to send. */
-  private final TransitBytes sent = new TransitBytes(1);
+  private final InFlightBytesEstimator sent = new InFlightBytesEstimator(1);
 
   /** The last large transaction that was sent to the same member again, while it is pending. */
-  private @Nullable Pending repeated;
+  private @Nullable PendingTransaction repeated;
 
   private long repeatedNanos;
 
@@ -94,7 +94,7 @@ final class ForwardQueue {
   /** All own transactions. */
   private final ForwardOrder order = new ForwardOrder();
 
-  private List<Pending> batch = new ArrayList<>();
+  private List<PendingTransaction> batch = new ArrayList<>();
   private int batchBytes;
   private View view = View.GENESIS;
   private boolean forwarding;
@@ -149,7 +149,9 @@ final class ForwardQueue {
         !membership.genesis().availability().isDispersed()
             || membership.daCommittee().contains(leader);
     begin();
-    for (Pending each = order.first(); forward && each != null && budget > 0; each = each.after) {
+    for (PendingTransaction each = order.first();
+        forward && each != null && budget > 0;
+        each = each.after) {
       if (each.inBlocks == 0 && isDue(each)) {
         add(each);
       }
@@ -160,13 +162,13 @@ final class ForwardQueue {
   void onEpoch(Membership next, boolean seesPayloads) {
     long root = next.root().view().value();
     membership = next;
-    lagging = new LaggingLeaders(next);
+    lagging = new LaggingLeaderThrottle(next);
     leader = 0;
     this.seesPayloads = seesPayloads;
     view = View.GENESIS;
     lastFailed = Math.min(lastFailed, root);
     lastEmpty = Math.min(lastEmpty, root);
-    for (Pending each = order.first(); each != null; each = each.after) {
+    for (PendingTransaction each = order.first(); each != null; each = each.after) {
       each.releaseAbove(root);
     }
   }
@@ -187,7 +189,7 @@ final class ForwardQueue {
    * Returns whether the next proposer needs a transaction. It does not while an earlier leader is
    * still expected to include it, or while it has a copy.
    */
-  private boolean isDue(Pending pending) {
+  private boolean isDue(PendingTransaction pending) {
     // A failed view can also cause the blocks of earlier views to be abandoned.
     return pending.state() == State.WAITING
         || pending.view() <= lastFailed
@@ -202,7 +204,7 @@ final class ForwardQueue {
    * Returns the number of views to wait before resending a transaction, which is how long this node
    * would need to see it in a block.
    */
-  private int viewsToWait(Pending pending) {
+  private int viewsToWait(PendingTransaction pending) {
     return switch (pending.state()) {
       case WAITING -> 0;
       case PROPOSED -> 1;
@@ -216,7 +218,7 @@ final class ForwardQueue {
    * if copies would add much to a backlog, or if leaders keep answering it with empty blocks, which
    * copies would then cause without end.
    */
-  boolean copy(@Nullable Pending pending, View last) {
+  boolean copy(@Nullable PendingTransaction pending, View last) {
     if (pending == null || pending.inBlocks > 0 || pending.copiedUpTo == last.value()) {
       return false;
     }
@@ -261,7 +263,7 @@ final class ForwardQueue {
   }
 
   /** A transaction is offered to this node's application for the block of a view. */
-  void onSelected(Pending pending, View own) {
+  void onSelected(PendingTransaction pending, View own) {
     pending.propose(own);
     lastOwn = own.value();
   }
@@ -282,7 +284,7 @@ final class ForwardQueue {
     if (made.value() > lastForwarded || view.value() - made.value() > viewsUntilSeen()) {
       return;
     }
-    for (Pending each = order.first(); each != null; each = each.after) {
+    for (PendingTransaction each = order.first(); each != null; each = each.after) {
       if (each.view() == made.value() && mayMiss(each, made) && !isDue(each)) {
         if (each.state() != State.SENT_TO_BLIND) {
           each.misses++;
@@ -305,7 +307,7 @@ final class ForwardQueue {
    * which {@code MAX_MISSES} limits. One extra miss is allowed if this node's own application built
    * an empty block: copies stop at this node's turn, so the next leader has none.
    */
-  private boolean mayMiss(Pending pending, View made) {
+  private boolean mayMiss(PendingTransaction pending, View made) {
     return pending.state() == State.PROPOSED
         ? made.value() == lastEmpty && pending.misses <= MAX_MISSES
         : pending.misses < MAX_MISSES;
@@ -323,7 +325,7 @@ final class ForwardQueue {
     }
     begin();
     boolean waits = false;
-    for (Pending each = order.first(); each != null && budget > 0; each = each.after) {
+    for (PendingTransaction each = order.first(); each != null && budget > 0; each = each.after) {
       if (each.inBlocks == 0) {
         add(each);
         waits = waits || isInTransit(each);
@@ -333,8 +335,8 @@ final class ForwardQueue {
   }
 
   /** One of this node's clients has submitted a transaction. */
-  void onOwned(Pending added) {
-    Pending overtaken = order.firstNotEarly();
+  void onOwned(PendingTransaction added) {
+    PendingTransaction overtaken = order.firstNotEarly();
     if (prefersNew && overtaken != null && overtaken.forwards > MAX_MISSES) {
       order.addEarly(added, overtaken);
     } else {
@@ -349,7 +351,7 @@ final class ForwardQueue {
   }
 
   /** A transaction of this node's clients has left the pool. */
-  void onRemoved(Pending removed) {
+  void onRemoved(PendingTransaction removed) {
     order.remove(removed);
     repeated = repeated == removed ? null : repeated;
     overdue -= removed.overdue ? 1 : 0;
@@ -358,7 +360,7 @@ final class ForwardQueue {
     }
   }
 
-  private void countShared(Pending pending, int sign) {
+  private void countShared(PendingTransaction pending, int sign) {
     shared += sign;
     sharedBytes += sign * pending.length();
   }
@@ -376,7 +378,7 @@ final class ForwardQueue {
    * cannot propose what it has forwarded, so it forwards no more than a leader keeps, and proposes
    * the rest of a backlog itself.
    */
-  private boolean mayForward(Pending pending) {
+  private boolean mayForward(PendingTransaction pending) {
     return !leadsBlind
         || pending.forwards > 0
         || sharedBytes < MAX_SHARED_BYTES
@@ -390,7 +392,7 @@ final class ForwardQueue {
    * them, because it has turns of its own. A lone transaction still goes to every leader, because
    * the network may be idle.
    */
-  private boolean staysInDaCommittee(Pending pending) {
+  private boolean staysInDaCommittee(PendingTransaction pending) {
     return !toKeeper
         && shared > 1
         && seesPayloads
@@ -409,7 +411,7 @@ final class ForwardQueue {
    * leader's turns; the first overdue turn returns false, to leave time to find the transaction in
    * older payloads.
    */
-  boolean givesUpOn(Pending pending) {
+  boolean givesUpOn(PendingTransaction pending) {
     if (pending.forwards >= overdueForwards() && pending.overdueTurns < 2) {
       pending.overdueTurns++;
     }
@@ -431,7 +433,7 @@ final class ForwardQueue {
     return overdue > 0;
   }
 
-  private void add(Pending pending) {
+  private void add(PendingTransaction pending) {
     int length = Payload.encodedLength(pending.transaction);
     if (!pending.queued
         && (length <= budget || budget == BUDGET_BYTES)
@@ -455,11 +457,11 @@ final class ForwardQueue {
    * only before it goes to the same member again. A large one waits before it goes to any member,
    * and longer for the same one, so that the others get their turns.
    */
-  private boolean isInTransit(Pending pending) {
+  private boolean isInTransit(PendingTransaction pending) {
     if (!pending.wasSentTo(recipient)) {
       return isLarge(pending) && pending.isInTransitAt(nanoTime.getAsLong());
     }
-    return pending.isInTransitAt(nanoTime.getAsLong() - Transit.nanos(pending.length()))
+    return pending.isInTransitAt(nanoTime.getAsLong() - TransitTime.nanos(pending.length()))
         || isLarge(pending) && isRepeating();
   }
 
@@ -470,7 +472,7 @@ final class ForwardQueue {
   private boolean isRepeating() {
     return repeated != null
         && repeated.inBlocks == 0
-        && nanoTime.getAsLong() - repeatedNanos < Transit.nanos(repeated.length(), 1);
+        && nanoTime.getAsLong() - repeatedNanos < TransitTime.nanos(repeated.length(), 1);
   }
 
   /**
@@ -479,7 +481,7 @@ final class ForwardQueue {
    * for the first few forwards if the transaction exceeds the payload window, and during the first
    * forward if the transaction is large and there is a backlog.
    */
-  boolean leavesToForwarding(Pending pending, View own, int window) {
+  boolean leavesToForwarding(PendingTransaction pending, View own, int window) {
     if (pending.length() > window) {
       // A member that also leads the next view proposes the transaction itself, because it may have
       // few occasions to forward.
@@ -497,7 +499,7 @@ final class ForwardQueue {
     return Math.min(sharedBytes, sent.at(nanoTime.getAsLong()));
   }
 
-  private static boolean isLarge(Pending pending) {
+  private static boolean isLarge(PendingTransaction pending) {
     return pending.length() > BUDGET_BYTES;
   }
 
@@ -514,11 +516,11 @@ final class ForwardQueue {
    *
    * @param resent receives each transaction that a leader has had before
    */
-  List<Transaction> take(Consumer<Pending> resent) {
+  List<Transaction> take(Consumer<PendingTransaction> resent) {
     int enough = overdueForwards();
     long now = nanoTime.getAsLong();
     List<Transaction> taken = new ArrayList<>(batch.size());
-    for (Pending each : batch) {
+    for (PendingTransaction each : batch) {
       if (!each.removed && each.inBlocks == 0 && mayForward(each)) {
         if (each.view() > 0) {
           resent.accept(each);

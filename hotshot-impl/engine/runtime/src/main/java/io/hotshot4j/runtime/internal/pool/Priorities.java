@@ -17,7 +17,7 @@ final class Priorities {
 
   private record Sender(Quota quota, long sender) {}
 
-  private record Ranked(Pending pending, boolean isResting, long priority) {}
+  private record Ranked(PendingTransaction pending, boolean isResting, long priority) {}
 
   private static final Comparator<Ranked> ORDER =
       Comparator.comparing(Ranked::isResting)
@@ -29,10 +29,10 @@ final class Priorities {
    * Returns the transactions sorted by descending priority. Those that this leader has recently
    * skipped come last and keep their order, whatever their priority. Runs on the application lane.
    */
-  static List<Pending> sorted(List<Pending> all, Screening screening) {
+  static List<PendingTransaction> sorted(List<PendingTransaction> all, Screening screening) {
     List<Ranked> ranked = new ArrayList<>(all.size());
     Map<Sender, Integer> urgent = new HashMap<>();
-    for (Pending each : all) {
+    for (PendingTransaction each : all) {
       boolean isResting = each.takeRestingTurn();
       long priority = isResting ? 0 : priority(screening, each);
       if (priority == Long.MAX_VALUE
@@ -45,7 +45,7 @@ final class Priorities {
     return ranked.stream().map(Ranked::pending).toList();
   }
 
-  private static long priority(Screening screening, Pending pending) {
+  private static long priority(Screening screening, PendingTransaction pending) {
     try {
       return screening.priority(pending.transaction);
     } catch (RuntimeException | StackOverflowError e) {

@@ -58,7 +58,7 @@ final class Quota {
     return batch.subList(0, count);
   }
 
-  void add(Pending pending) {
+  void add(PendingTransaction pending) {
     transactions++;
     bytes += pending.length();
     senders.add(pending);
@@ -75,7 +75,7 @@ final class Quota {
     }
   }
 
-  void remove(Pending pending) {
+  void remove(PendingTransaction pending) {
     transactions--;
     bytes -= pending.length();
     senders.remove(pending);

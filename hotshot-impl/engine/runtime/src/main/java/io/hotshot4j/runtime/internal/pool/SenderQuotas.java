@@ -41,7 +41,7 @@ final class SenderQuotas {
             && has.bytes + length <= OF_ROOM_LEFT * (bytesLeft - length);
   }
 
-  void add(Pending pending) {
+  void add(PendingTransaction pending) {
     if (pending.sender != 0) {
       Held has = held.computeIfAbsent(pending.sender, sender -> new Held());
       has.transactions++;
@@ -49,7 +49,7 @@ final class SenderQuotas {
     }
   }
 
-  void remove(Pending pending) {
+  void remove(PendingTransaction pending) {
     Held has = pending.sender == 0 ? null : held.get(pending.sender);
     if (has != null) {
       has.transactions--;

@@ -13,7 +13,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtime.internal.event.StepTimer;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,7 +41,7 @@ public final class TransactionPool {
   /** The maximum number of transactions in one forwarding message. */
   public static final int MAX_FORWARDED = ForwardQueue.BUDGET_BYTES / 4;
 
-  private static final NodeLog LOG = new NodeLog(TransactionPool.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(TransactionPool.class);
   private static final int RECENT_PER_TRANSACTION = 2;
 
   /**
@@ -55,22 +55,22 @@ public final class TransactionPool {
    * that is still waiting at its second check no longer counts as proposable, and so stops causing
    * blocks.
    */
-  private static final int PATIENCE_BLOCKS = 16;
+  private static final int RECHECK_BLOCKS = 16;
 
   private final int maxLength;
   private final ToLongFunction<Transaction> senders;
   private final Function<Transaction, Optional<String>> objections;
-  private final UnseenPayloads unseen;
-  private final PayloadWindow window;
+  private final UnretrievedPayloads unseen;
+  private final AdaptivePayloadLimit window;
   private final SkippedTransactions skipped;
 
   // All guarded by this.
-  private final LinkedHashMap<Hash, Pending> pending = new LinkedHashMap<>();
+  private final LinkedHashMap<Hash, PendingTransaction> pending = new LinkedHashMap<>();
 
   /** The pending transactions that a leader has had and left out. */
-  private final Map<Hash, Pending> passedOver = new LinkedHashMap<>();
+  private final Map<Hash, PendingTransaction> passedOver = new LinkedHashMap<>();
 
-  private final UndecidedChain undecided = new UndecidedChain();
+  private final UndecidedBlockTransactions undecided = new UndecidedBlockTransactions();
   private final RecentHashes recent;
   private final Quota own;
   private final ForwardQuotas forwarding;
@@ -106,8 +106,8 @@ public final class TransactionPool {
     this.senders = senders;
     maxLength = Math.min(limits.transactionBytes(), genesis.maxBlockBytes() - 8);
     recent = new RecentHashes(RECENT_PER_TRANSACTION * Math.max(limits.transactions(), 10_000));
-    unseen = new UnseenPayloads(learnsPayloads, recent.capacity());
-    window = new PayloadWindow(genesis.maxBlockBytes());
+    unseen = new UnretrievedPayloads(learnsPayloads, recent.capacity());
+    window = new AdaptivePayloadLimit(genesis.maxBlockBytes());
     skipped = new SkippedTransactions(nanoTime);
     own = new Quota(limits.transactions(), limits.bytes(), false);
     forwards = new ForwardQueue(limits, Membership.of(genesis), seesPayloads, nanoTime);
@@ -120,7 +120,7 @@ public final class TransactionPool {
     spans = timer;
   }
 
-  public PayloadWindow window() {
+  public AdaptivePayloadLimit window() {
     return window;
   }
 
@@ -211,7 +211,7 @@ public final class TransactionPool {
 
   /** Returns whether submitting this transaction again would add nothing. */
   public synchronized boolean isOwnOrDecided(Hash hash) {
-    Pending known = pending.get(hash);
+    PendingTransaction known = pending.get(hash);
     return known != null && known.quota == own || recent.contains(hash);
   }
 
@@ -230,14 +230,14 @@ public final class TransactionPool {
     if (!own.hasRoomFor(sender, transaction.bytes().length())) {
       return SubmitResult.POOL_FULL;
     }
-    Pending known = pending.get(hash);
+    PendingTransaction known = pending.get(hash);
     if (known != null) {
       known.quota.remove(known);
       known.quota = own;
       known.sender = sender;
       own.add(known);
     }
-    Pending owned = known != null ? known : add(transaction, own, sender);
+    PendingTransaction owned = known != null ? known : add(transaction, own, sender);
     owned.span = spans.get();
     forwards.onOwned(owned);
     return SubmitResult.ACCEPTED;
@@ -314,7 +314,7 @@ public final class TransactionPool {
 
   /** Returns whether a transaction is a forwarded copy that this leader has skipped too often. */
   public synchronized boolean isUnwantedCopy(Hash hash) {
-    Pending known = pending.get(hash);
+    PendingTransaction known = pending.get(hash);
     return known != null && known.quota != own && known.skips() >= MAX_SKIPS;
   }
 
@@ -325,7 +325,7 @@ public final class TransactionPool {
       int length = transaction.bytes().length();
       if (!isKnown(transaction.hash())) {
         while (!quota.hasRoomFor(sender, length) && quota.hasArrivals(sender)) {
-          Pending oldest = pending.get(quota.pollOldest(sender, length));
+          PendingTransaction oldest = pending.get(quota.pollOldest(sender, length));
           if (oldest != null && oldest.quota == quota) {
             remove(oldest);
           }
@@ -337,8 +337,8 @@ public final class TransactionPool {
     }
   }
 
-  private Pending add(Transaction transaction, Quota quota, long sender) {
-    Pending added = new Pending(transaction, quota);
+  private PendingTransaction add(Transaction transaction, Quota quota, long sender) {
+    PendingTransaction added = new PendingTransaction(transaction, quota);
     added.sender = sender;
     pending.put(transaction.hash(), added);
     quota.add(added);
@@ -350,7 +350,7 @@ public final class TransactionPool {
     return added;
   }
 
-  private void remove(Pending removed) {
+  private void remove(PendingTransaction removed) {
     removed.removed = true;
     pending.remove(removed.transaction.hash());
     passedOver.remove(removed.transaction.hash());
@@ -372,11 +372,11 @@ public final class TransactionPool {
     if (fitsNextBlock(maxCount, maxPayloadBytes)) {
       return;
     }
-    List<Pending> all;
+    List<PendingTransaction> all;
     synchronized (this) {
       all = List.copyOf(pending.values());
     }
-    List<Pending> sorted = Priorities.sorted(all, screening);
+    List<PendingTransaction> sorted = Priorities.sorted(all, screening);
     if (!sorted.equals(all)) {
       moveToEnd(sorted);
     }
@@ -393,15 +393,15 @@ public final class TransactionPool {
     }
     long room = window.wantedBytes();
     if (encoded > room) {
-      for (Pending each : pending.values()) {
+      for (PendingTransaction each : pending.values()) {
         room -= each.inBlocks == 0 ? Payload.encodedLength(each.transaction) : 0;
       }
     }
     return room >= 0;
   }
 
-  private synchronized void moveToEnd(List<Pending> sorted) {
-    for (Pending each : sorted) {
+  private synchronized void moveToEnd(List<PendingTransaction> sorted) {
+    for (PendingTransaction each : sorted) {
       Hash hash = each.transaction.hash();
       if (pending.remove(hash, each)) {
         pending.put(hash, each);
@@ -413,15 +413,16 @@ public final class TransactionPool {
    * Selects the oldest transactions that fit in a block and are not in its undecided ancestors. A
    * leader that lacks a payload of that chain selects only transactions that no other leader can
    * have received, and overdue ones of its own clients that other leaders have not included. The
-   * selection ends with the transaction that fills the {@linkplain PayloadWindow window}.
+   * selection ends with the transaction that fills the {@linkplain AdaptivePayloadLimit window}.
    */
   public synchronized List<Transaction> select(
       View view, Hash parent, int maxCount, int maxPayloadBytes) {
-    List<UndecidedChain.Node> ancestors = undecided.ancestors(parent);
-    UnseenPayloads.Shared shared =
-        unseen.onTurn(UndecidedChain.areSeen(ancestors), seesPayloads, forwards.hasOverdue());
-    boolean takesShared = shared == UnseenPayloads.Shared.ALL;
-    boolean takesOverdue = shared == UnseenPayloads.Shared.OVERDUE;
+    List<UndecidedBlockTransactions.Node> ancestors = undecided.ancestors(parent);
+    UnretrievedPayloads.Shared shared =
+        unseen.onTurn(
+            UndecidedBlockTransactions.areSeen(ancestors), seesPayloads, forwards.hasOverdue());
+    boolean takesShared = shared == UnretrievedPayloads.Shared.ALL;
+    boolean takesOverdue = shared == UnretrievedPayloads.Shared.OVERDUE;
     if (!takesShared && !seesPayloads && !unseen.isRetrieving()) {
       dropForwarded(); // This node would never find out whether they are decided.
     }
@@ -430,7 +431,7 @@ public final class TransactionPool {
     int windowBytes = window.bytes();
     int minTransactions = window.minTransactions();
     long wanted = window.wantedBytes();
-    for (Pending each : pending.values()) {
+    for (PendingTransaction each : pending.values()) {
       if (selected.size() >= maxCount
           || room < 5
           || (wanted <= 0 && selected.size() >= minTransactions)) {
@@ -444,7 +445,7 @@ public final class TransactionPool {
           && !(each.quota == own
               && selected.size() + 1 >= minTransactions
               && forwards.leavesToForwarding(each, view, windowBytes))
-          && !UndecidedChain.isIn(ancestors, each)) {
+          && !UndecidedBlockTransactions.isIn(ancestors, each)) {
         forwards.onSelected(each, view);
         selected.add(each.transaction);
         room -= length;
@@ -496,7 +497,7 @@ public final class TransactionPool {
         .forEach(this::markPassedOver);
   }
 
-  private void markPassedOver(Pending known) {
+  private void markPassedOver(PendingTransaction known) {
     passedOver.put(known.transaction.hash(), known);
   }
 
@@ -518,7 +519,7 @@ public final class TransactionPool {
 
   /** Removes a rejected transaction unless it is in a block, and returns whether it did. */
   public synchronized boolean onObjection(Transaction transaction) {
-    Pending known = pending.get(transaction.hash());
+    PendingTransaction known = pending.get(transaction.hash());
     if (known == null || known.inBlocks > 0) {
       return false;
     }
@@ -528,14 +529,15 @@ public final class TransactionPool {
 
   /** Removes a transaction of this node's clients, and returns whether it was pending. */
   public synchronized boolean withdraw(Hash hash) {
-    Optional<Pending> known = Optional.ofNullable(pending.get(hash)).filter(it -> it.quota == own);
+    Optional<PendingTransaction> known =
+        Optional.ofNullable(pending.get(hash)).filter(it -> it.quota == own);
     known.ifPresent(this::remove);
     return known.isPresent();
   }
 
   private synchronized void passOver(List<Hash> transactions, boolean inVain) {
     for (Hash each : transactions) {
-      Pending known = pending.remove(each);
+      PendingTransaction known = pending.remove(each);
       if (known != null) {
         pending.put(each, known);
         known.onSkipped();
@@ -547,7 +549,7 @@ public final class TransactionPool {
     publishCount();
   }
 
-  private void markInVain(Pending known) {
+  private void markInVain(PendingTransaction known) {
     if (known.inBlocks == 0 && !known.inVain) {
       known.inVain = true;
       offeredInVain++;
@@ -555,7 +557,7 @@ public final class TransactionPool {
     }
   }
 
-  private void clearInVain(Pending known) {
+  private void clearInVain(PendingTransaction known) {
     offeredInVain -= known.inVain ? 1 : 0;
     known.inVain = false;
   }
@@ -576,9 +578,9 @@ public final class TransactionPool {
     count(undecided.complete(block, payload.transactions()));
   }
 
-  private void count(UndecidedChain.@Nullable Node node) {
+  private void count(UndecidedBlockTransactions.@Nullable Node node) {
     if (node != null) {
-      for (Pending known : node.link(pending)) {
+      for (PendingTransaction known : node.link(pending)) {
         inBlocks += known.inBlocks++ == 0 ? 1 : 0;
         clearInVain(known);
       }
@@ -591,7 +593,7 @@ public final class TransactionPool {
    * to its view, which are now decided or abandoned.
    */
   public synchronized void onDecided(View view, Payload decided) {
-    List<UndecidedChain.Node> over = undecided.removeUpTo(view);
+    List<UndecidedBlockTransactions.Node> over = undecided.removeUpTo(view);
     if (offeredInVain > 0 && !decided.transactions().isEmpty()) {
       // The new state may make a skipped transaction valid.
       passedOver.values().stream()
@@ -599,7 +601,8 @@ public final class TransactionPool {
           .forEach(this::clearInVain);
     }
     recent.addAll(decided.transactions());
-    for (Pending known : UndecidedChain.pooled(decided.transactions(), over, pending)) {
+    for (PendingTransaction known :
+        UndecidedBlockTransactions.pooled(decided.transactions(), over, pending)) {
       if (!known.removed) {
         remove(known);
         known.span.end();
@@ -613,7 +616,7 @@ public final class TransactionPool {
       forwards.onProposed(view);
       forwards.onMissed(view);
       emptyBlocks = 0;
-    } else if (++emptyBlocks % PATIENCE_BLOCKS == 0) {
+    } else if (++emptyBlocks % RECHECK_BLOCKS == 0) {
       // Stops counting long-waiting forwarded transactions as proposable. A member whose own views
       // fail never learns that leaders skip them, whereas their sender does.
       pending.values().stream()
@@ -624,7 +627,7 @@ public final class TransactionPool {
   }
 
   /** Returns what the pool knows of the payloads of decided blocks. */
-  public UnseenPayloads unseen() {
+  public UnretrievedPayloads unseen() {
     return unseen;
   }
 
@@ -663,7 +666,7 @@ public final class TransactionPool {
     publishCount();
   }
 
-  private void release(UndecidedChain.Node node) {
+  private void release(UndecidedBlockTransactions.Node node) {
     inBlocks -= node.release();
   }
 
@@ -693,7 +696,7 @@ public final class TransactionPool {
    */
   public synchronized boolean stillHasOwnWaiting() {
     boolean found = isOwnPoolWaiting;
-    for (Pending each : pending.values()) {
+    for (PendingTransaction each : pending.values()) {
       if (each.quota == own && each.inBlocks == 0 && !each.inVain) {
         found |= each.hasWaitedBefore();
       }

@@ -1,7 +1,7 @@
 package io.hotshot4j.runtime.internal.range;
 
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.core.internal.Transit;
+import io.hotshot4j.core.internal.TransitTime;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.support.internal.time.Backoff;
@@ -68,11 +68,11 @@ public final class RangeFetcher {
    * The replica's open requests, each with the time it was last sent. Their answers are accepted
    * however late they arrive.
    */
-  private final Map<Asked, Long> ofReplica = new LinkedHashMap<>();
+  private final Map<SentRequest, Long> ofReplica = new LinkedHashMap<>();
 
   private long heldBytes;
 
-  private record Asked(PeerId peer, long from) {}
+  private record SentRequest(PeerId peer, long from) {}
 
   /** The state of a request. */
   enum Status {
@@ -161,18 +161,18 @@ public final class RangeFetcher {
     this.isPresent = isPresent;
     this.nanoTime = nanoTime;
     this.timeoutNanos =
-        LATENCY_NANOS + Math.max(RANGE_BYTES, maxBlockBytes) * Transit.NANOS_PER_BYTE;
+        LATENCY_NANOS + Math.max(RANGE_BYTES, maxBlockBytes) * TransitTime.NANOS_PER_BYTE;
   }
 
   /** Sends a request whose answer goes to the replica, which has its own timeouts. */
   public void askForReplica(PeerId peer, RangeRequest request) {
     synchronized (this) {
-      sendForReplica(new Asked(peer, request.from().value()));
+      sendForReplica(new SentRequest(peer, request.from().value()));
     }
     makeCalls();
   }
 
-  private void sendForReplica(Asked asked) {
+  private void sendForReplica(SentRequest asked) {
     ofReplica.remove(asked);
     ofReplica.put(asked, nanoTime.getAsLong());
     if (ofReplica.size() > MAX_OF_REPLICA) {
@@ -318,7 +318,7 @@ public final class RangeFetcher {
     Request request = supplier.find(RangeProofs.first(range)).orElse(null);
     boolean isAskedByReplica =
         (request == null || request.wake == null)
-            && ofReplica.remove(new Asked(peer, RangeProofs.first(range))) != null;
+            && ofReplica.remove(new SentRequest(peer, RangeProofs.first(range))) != null;
     if (request != null) {
       boolean isKept =
           request.wake != null && (heldBytes == 0 || heldBytes + bytes <= MAX_HELD_BYTES);
@@ -344,7 +344,7 @@ public final class RangeFetcher {
    * decided height. Otherwise the answer is counted for the searches' open requests.
    */
   private boolean onEmpty(PeerId peer, Supplier supplier, long decided) {
-    Optional<Asked> answered =
+    Optional<SentRequest> answered =
         allOfReplica(peer).filter(it -> supplier.open.isEmpty() || it.from() > decided).findFirst();
     answered.ifPresent(ofReplica::remove);
     if (answered.isEmpty() && !supplier.open.isEmpty()) {
@@ -359,7 +359,7 @@ public final class RangeFetcher {
     if (supplier.emptyAnswers == 0) {
       return;
     }
-    List<Asked> others = recentOfReplica(peer, now);
+    List<SentRequest> others = recentOfReplica(peer, now);
     int open = supplier.open.size() + others.size();
     if (open <= supplier.emptyAnswers) {
       supplier.isAskedSingly |= open > 1;
@@ -387,12 +387,12 @@ public final class RangeFetcher {
     }
   }
 
-  private Stream<Asked> allOfReplica(PeerId peer) {
+  private Stream<SentRequest> allOfReplica(PeerId peer) {
     return ofReplica.keySet().stream().filter(asked -> asked.peer().equals(peer));
   }
 
   /** Returns the replica's requests to a peer that may still get an empty answer. */
-  private List<Asked> recentOfReplica(PeerId peer, long now) {
+  private List<SentRequest> recentOfReplica(PeerId peer, long now) {
     return allOfReplica(peer)
         .filter(it -> now - ofReplica.getOrDefault(it, now) < LATENCY_NANOS)
         .toList();

@@ -27,7 +27,7 @@ public record SnapshotRecord(
   private static final int LENGTH_BYTES = 4;
 
   /** A complete file of chunks, and its length in bytes. */
-  public record Chunks(StreamName name, long length) {}
+  public record Chunks(SnapshotFileName name, long length) {}
 
   /** Returns the record of a streamed snapshot. */
   public static SnapshotRecord streamed(
@@ -96,7 +96,7 @@ public record SnapshotRecord(
   /** Returns the write that starts the log at this block. The payload must be known to decode. */
   public WriteBatch beginning() {
     try {
-      return new BlockLog.Decided(new BlockRecord(block, Optional.empty(), payload()), proof)
+      return new BlockLogReader.Decided(new BlockRecord(block, Optional.empty(), payload()), proof)
           .beginning();
     } catch (DecodeException e) {
       throw new IllegalStateException("cannot decode the restored snapshot", e);
@@ -132,7 +132,8 @@ public record SnapshotRecord(
       throw new DecodeException("unknown snapshot origin " + origin + "; expected 0 or 1");
     }
     var name =
-        new StreamName(origin == 1, reader.counter("height"), block.header().stateCommitment());
+        new SnapshotFileName(
+            origin == 1, reader.counter("height"), block.header().stateCommitment());
     Chunks chunks = new Chunks(name, reader.counter("length of a snapshot"));
     Bytes payload = reader.bytes(reader.remaining(), "length of a payload");
     Bytes attachment =

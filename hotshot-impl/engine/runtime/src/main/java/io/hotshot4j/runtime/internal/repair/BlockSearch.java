@@ -4,8 +4,8 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.runtime.internal.range.RangeFetcher;
 import io.hotshot4j.runtime.internal.range.RangeSearch;
-import io.hotshot4j.runtime.internal.snapshot.Sources;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.runtime.internal.snapshot.SourcePeers;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
 import java.util.Set;
@@ -33,7 +33,7 @@ public final class BlockSearch {
   private static final long LIMIT_NANOS = 60_000_000_000L;
 
   public final BlockHeight height;
-  private final Supplier<Sources> sources;
+  private final Supplier<SourcePeers> sources;
   private final RangeSearch search;
   private final long sinceNanos;
   private final Set<PeerId> lacking = ConcurrentHashMap.newKeySet();
@@ -43,7 +43,7 @@ public final class BlockSearch {
   /** Creates a search; {@code wake} runs on any thread when an answer has arrived. */
   public BlockSearch(
       RangeFetcher fetcher,
-      Supplier<Sources> sources,
+      Supplier<SourcePeers> sources,
       BlockHeight height,
       long now,
       Runnable wake) {
@@ -118,7 +118,7 @@ public final class BlockSearch {
         "Cannot read the block at height "
             + height
             + " from the storage ("
-            + Problems.describe(why)
+            + FailureText.describe(why)
             + ")";
     return new HotShotException(
         others().isEmpty()

@@ -9,9 +9,9 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.runtime.internal.record.SnapshotFileName;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
-import io.hotshot4j.runtime.internal.record.StreamName;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 
 /**
@@ -27,14 +27,14 @@ final class ChunkFile {
    */
   private static final int SYNC_BYTES = 8 << 20;
 
-  private final StreamName name;
+  private final SnapshotFileName name;
   private final SnapshotStore store;
   private final SnapshotVerifier verifier;
   private long position;
   private long synced;
   private boolean complete;
 
-  ChunkFile(SnapshotStore store, StreamName name, SnapshotVerifier verifier) {
+  ChunkFile(SnapshotStore store, SnapshotFileName name, SnapshotVerifier verifier) {
     this.store = store;
     this.name = name;
     this.verifier = verifier;
@@ -45,7 +45,7 @@ final class ChunkFile {
     return position;
   }
 
-  StreamName name() {
+  SnapshotFileName name() {
     return name;
   }
 
@@ -99,7 +99,7 @@ final class ChunkFile {
     } catch (RuntimeException e) {
       // Failure policy: a verifier's exception counts as an invalid chunk. Otherwise the chunk's
       // sender could end the search.
-      throw new DecodeException("the verifier failed: " + Problems.describe(e));
+      throw new DecodeException("the verifier failed: " + FailureText.describe(e));
     }
     position += PREFIX_BYTES + chunk.length();
   }

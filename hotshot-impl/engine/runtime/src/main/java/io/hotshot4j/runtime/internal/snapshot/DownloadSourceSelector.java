@@ -55,30 +55,30 @@ final class DownloadSourceSelector {
    */
   private static final long STALL_NANOS = 2_000_000_000L;
 
-  private static final Comparator<Candidate> HIGHEST_FIRST =
-      Comparator.comparing(Candidate::height).reversed();
+  private static final Comparator<CandidatePeer> HIGHEST_FIRST =
+      Comparator.comparing(CandidatePeer::height).reversed();
 
-  private final Sources sources;
+  private final SourcePeers sources;
   private final int chunkBytes;
-  private final Downloads kind;
+  private final SnapshotDownloads kind;
   private final Random random;
   private final Consumer<String> info;
 
   /** The members that have not failed, including those being downloaded from. */
-  private final List<Candidate> candidates = new ArrayList<>();
+  private final List<CandidatePeer> candidates = new ArrayList<>();
 
   /** How many trials each candidate has lost against the current main download. */
-  private final Map<Candidate, Integer> lostTrials = new HashMap<>();
+  private final Map<CandidatePeer, Integer> lostTrials = new HashMap<>();
 
   /**
    * The candidates that have won a trial and so discarded another member's download. Each may do
    * that only once.
    */
-  private final Set<Candidate> displacers = new HashSet<>();
+  private final Set<CandidatePeer> displacers = new HashSet<>();
 
   private final Set<PeerId> removed = new HashSet<>();
-  private @Nullable Download main;
-  private @Nullable Download trial;
+  private @Nullable SnapshotDownload main;
+  private @Nullable SnapshotDownload trial;
   private long nextTrialNanos;
 
   // The start of the interval over which the two downloads are compared, and their byte counts at
@@ -94,7 +94,11 @@ final class DownloadSourceSelector {
   private long aloneBefore;
 
   DownloadSourceSelector(
-      Sources sources, Downloads kind, int chunkBytes, long seed, Consumer<String> info) {
+      SourcePeers sources,
+      SnapshotDownloads kind,
+      int chunkBytes,
+      long seed,
+      Consumer<String> info) {
     this.random = new Random(seed);
     this.sources = sources;
     this.kind = kind;
@@ -106,15 +110,15 @@ final class DownloadSourceSelector {
    * Adds a candidate at a random position, so that among offers of the same height replying first
    * is no advantage.
    */
-  void add(Candidate candidate) {
+  void add(CandidatePeer candidate) {
     candidates.add(random.nextInt(candidates.size() + 1), candidate);
   }
 
-  Optional<Candidate> candidate(PeerId peer) {
+  Optional<CandidatePeer> candidate(PeerId peer) {
     return candidates.stream().filter(each -> each.peer().equals(peer)).findFirst();
   }
 
-  Optional<Download> download(PeerId peer) {
+  Optional<SnapshotDownload> download(PeerId peer) {
     return downloads().stream().filter(each -> each.candidate().peer().equals(peer)).findFirst();
   }
 
@@ -129,10 +133,10 @@ final class DownloadSourceSelector {
 
   /** The members that have not failed. */
   List<PeerId> members() {
-    return candidates.stream().map(Candidate::peer).toList();
+    return candidates.stream().map(CandidatePeer::peer).toList();
   }
 
-  List<Download> downloads() {
+  List<SnapshotDownload> downloads() {
     return Stream.of(main, trial).filter(Objects::nonNull).toList();
   }
 
@@ -141,11 +145,11 @@ final class DownloadSourceSelector {
    * together because they may share a slow link.
    */
   long progressNanos() {
-    return downloads().stream().mapToLong(Download::progressNanos).max().orElse(0);
+    return downloads().stream().mapToLong(SnapshotDownload::progressNanos).max().orElse(0);
   }
 
   /** Ends a download. Its member is not used again unless it is readmitted. */
-  void remove(Download download, long now) {
+  void remove(SnapshotDownload download, long now) {
     candidates.remove(download.candidate());
     lostTrials.remove(download.candidate());
     displacers.remove(download.candidate());
@@ -154,7 +158,7 @@ final class DownloadSourceSelector {
   }
 
   /** Ends a download. Its member remains a candidate. */
-  void end(Download download, long now) {
+  void end(SnapshotDownload download, long now) {
     if (download.equals(main)) {
       lead(trial, now);
     }
@@ -170,8 +174,8 @@ final class DownloadSourceSelector {
   /** Starts and ends downloads as due. */
   void advance(long now) {
     candidates.sort(HIGHEST_FIRST);
-    Download first = main;
-    Download second = trial;
+    SnapshotDownload first = main;
+    SnapshotDownload second = trial;
     if (first == null) {
       if (!candidates.isEmpty()) {
         lead(begin(Collections.max(candidates, Comparator.comparingLong(kind::stored)), now), now);
@@ -183,7 +187,7 @@ final class DownloadSourceSelector {
     }
   }
 
-  private boolean hasStalled(Download download, long now) {
+  private boolean hasStalled(SnapshotDownload download, long now) {
     return kind.areResumable()
         && now - download.progressNanos()
             >= Math.max(STALL_NANOS, queueNanos(download, download.progressNanos()));
@@ -193,14 +197,14 @@ final class DownloadSourceSelector {
    * Estimates how long replies queue on the link: the average time that this download has taken for
    * {@code TRIAL_CHUNKS} chunks.
    */
-  private long queueNanos(Download download, long now) {
+  private long queueNanos(SnapshotDownload download, long now) {
     return download.ageNanos(now) / (1 + download.delivered() / chunkBytes) * TRIAL_CHUNKS;
   }
 
-  private Download begin(Candidate candidate, long now) {
+  private SnapshotDownload begin(CandidatePeer candidate, long now) {
     // If the node's own link is what limits the main download, it delays this one as much.
-    Download first = main;
-    Download next = kind.begin(candidate, first == null ? 0 : queueNanos(first, now), now);
+    SnapshotDownload first = main;
+    SnapshotDownload next = kind.begin(candidate, first == null ? 0 : queueNanos(first, now), now);
     if (first != null && kind.areResumable()) {
       // Otherwise repeated short trials would hide that all members are silent.
       next.inheritSilence(first);
@@ -211,14 +215,14 @@ final class DownloadSourceSelector {
     return next;
   }
 
-  private void lead(@Nullable Download download, long now) {
+  private void lead(@Nullable SnapshotDownload download, long now) {
     main = download;
     endTrial(now);
     nextTrialNanos = now + HEAD_START_NANOS;
     lostTrials.clear();
   }
 
-  private int trialsLostBy(Candidate candidate) {
+  private int trialsLostBy(CandidatePeer candidate) {
     return lostTrials.getOrDefault(candidate, 0);
   }
 
@@ -229,10 +233,10 @@ final class DownloadSourceSelector {
    * members attract a node by offering the highest. Members that can continue a stored download
    * also compete, and come first.
    */
-  private Optional<Candidate> challenger(Candidate leader) {
-    List<Candidate> contenders = new ArrayList<>();
+  private Optional<CandidatePeer> challenger(CandidatePeer leader) {
+    List<CandidatePeer> contenders = new ArrayList<>();
     long stake = 0;
-    for (Candidate next : candidates) {
+    for (CandidatePeer next : candidates) {
       if (stake >= sources.oneHonest()
           && contenders.get(contenders.size() - 1).height().isAfter(next.height())) {
         break;
@@ -253,10 +257,10 @@ final class DownloadSourceSelector {
             Comparator.comparingInt(this::trialsLostBy)
                 .thenComparingLong(each -> -kind.stored(each))
                 .thenComparing(displacers::contains)
-                .thenComparing(Candidate::height));
+                .thenComparing(CandidatePeer::height));
   }
 
-  private void beginTrial(Download first, Download second, long now) {
+  private void beginTrial(SnapshotDownload first, SnapshotDownload second, long now) {
     trial = second;
     sinceNanos = now;
     mainBefore = first.delivered();
@@ -265,7 +269,7 @@ final class DownloadSourceSelector {
     mainTransferredBefore = first.transferred();
   }
 
-  private void compare(Download first, Download second, long now) {
+  private void compare(SnapshotDownload first, SnapshotDownload second, long now) {
     long ofMain = first.delivered() - mainBefore;
     long ofTrial = second.delivered() - trialBefore;
     long roundTrip = Math.min(MAX_ROUND_TRIP_NANOS, second.candidate().roundTripNanos());
@@ -313,13 +317,13 @@ final class DownloadSourceSelector {
    * Estimates the bytes that the main download would have delivered without the trial. A trial that
    * is just ahead in the same file delivers every chunk first, although it is no faster.
    */
-  private double ifAlone(Download first, long nanos) {
+  private double ifAlone(SnapshotDownload first, long nanos) {
     double atEarlierRate =
         (double) (mainBefore - aloneBefore) * nanos / Math.max(1, sinceNanos - aloneNanos);
     return Math.min(atEarlierRate, first.transferred() - mainTransferredBefore);
   }
 
-  private boolean sharesFile(Download first, Download second) {
+  private boolean sharesFile(SnapshotDownload first, SnapshotDownload second) {
     return kind.areResumable()
         && first.candidate().offer().hash().equals(second.candidate().offer().hash());
   }
@@ -328,7 +332,7 @@ final class DownloadSourceSelector {
    * Returns the maximum duration of a trial. For resumable downloads it starts short, to get past
    * silent members, and doubles with each lost trial, to allow for slow links.
    */
-  private long maxTrialNanos(Download download) {
+  private long maxTrialNanos(SnapshotDownload download) {
     return kind.areResumable()
         ? Math.min(MAX_TRIAL_NANOS, TRIAL_NANOS << Math.min(trialsLostBy(download.candidate()), 5))
         : MAX_TRIAL_NANOS;

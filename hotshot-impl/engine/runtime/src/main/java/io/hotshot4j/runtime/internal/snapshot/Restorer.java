@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Restores the application's state from a snapshot, calling the application on {@code lane}. */
 public record Restorer(
-    Snapshots snapshots, PayloadCheck payloads, Lane lane, Consumer<String> warn) {
+    SnapshotManager snapshots, PayloadCheck payloads, Lane lane, Consumer<String> warn) {
 
   /** The result of a restore. */
   public enum Outcome {
@@ -53,7 +53,8 @@ public record Restorer(
               if (failure != null) {
                 return refused(
                     block,
-                    "the application cannot restore it: " + Problems.describe(failure.getCause()),
+                    "the application cannot restore it: "
+                        + FailureText.describe(failure.getCause()),
                     outcomeOf(record, failure.getCause()));
               }
               return commitment.equals(block.header().stateCommitment())

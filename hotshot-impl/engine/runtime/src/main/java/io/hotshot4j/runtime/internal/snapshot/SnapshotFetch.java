@@ -13,7 +13,7 @@ import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,14 +51,14 @@ public final class SnapshotFetch {
   /** The number of received bytes between progress reports. */
   private static final int REPORT_BYTES = 16 << 20;
 
-  private final Sources sources;
+  private final SourcePeers sources;
   private final boolean optional;
   private final BlockHeight above;
   private final WireCodec codec;
   private final BiConsumer<PeerId, SnapshotRequest> outbound;
   private final Predicate<CommitProof> proofs;
   private volatile BooleanSupplier abandoned = () -> false;
-  private final Downloads kind;
+  private final SnapshotDownloads kind;
   private final Scheduling scheduling;
   private final Consumer<String> info;
   private final Loop loop;
@@ -100,13 +100,13 @@ public final class SnapshotFetch {
    * @param outbound sends a request to a peer
    */
   public SnapshotFetch(
-      Sources sources,
+      SourcePeers sources,
       boolean optional,
       BlockHeight above,
       WireCodec codec,
       BiConsumer<PeerId, SnapshotRequest> outbound,
       Predicate<CommitProof> proofs,
-      Downloads kind,
+      SnapshotDownloads kind,
       Scheduling scheduling,
       Consumer<String> info) {
     this.sources = sources;
@@ -178,7 +178,7 @@ public final class SnapshotFetch {
     try {
       return search();
     } catch (IOException e) {
-      throw new UncheckedIOException(Problems.describe(e), e);
+      throw new UncheckedIOException(FailureText.describe(e), e);
     }
   }
 
@@ -251,7 +251,8 @@ public final class SnapshotFetch {
    * downloaded. The request also makes them keep that snapshot.
    */
   private void poll() {
-    Optional<Candidate> leader = selector.downloads().stream().map(Download::candidate).findFirst();
+    Optional<CandidatePeer> leader =
+        selector.downloads().stream().map(SnapshotDownload::candidate).findFirst();
     for (PeerId member : sources.members()) {
       // Readmits failed members after a while. Otherwise a slow faulty member could outlast honest
       // ones that were temporarily offline.
@@ -268,7 +269,9 @@ public final class SnapshotFetch {
                 .candidate(member)
                 .filter(each -> kind.stored(each) > 0)
                 .or(() -> leader)
-                .map(each -> new SnapshotRequest(each.offer().hash(), StreamOffers.NO_PIECE))
+                .map(
+                    each ->
+                        new SnapshotRequest(each.offer().hash(), StreamedSnapshotServer.NO_PIECE))
                 .orElseGet(kind::inquiry));
       }
     }
@@ -276,7 +279,7 @@ public final class SnapshotFetch {
 
   /** Advances the downloads, and returns a snapshot that is complete. */
   private Optional<SnapshotRecord> download() throws IOException {
-    for (Download each : selector.downloads()) {
+    for (SnapshotDownload each : selector.downloads()) {
       Optional<SnapshotRecord> record;
       try {
         record = each.advance();
@@ -291,7 +294,8 @@ public final class SnapshotFetch {
         return record;
       } else if (now - selector.progressNanos() >= SILENCE_NANOS) {
         leave(each, "stopped responding");
-      } else if (isDispensable() && each.ageNanos(now) >= Snapshots.holdNanos(each.delivered())) {
+      } else if (isDispensable()
+          && each.ageNanos(now) >= SnapshotManager.holdNanos(each.delivered())) {
         leave(each, "exceeded the time limit");
       }
     }
@@ -299,7 +303,7 @@ public final class SnapshotFetch {
     kind.retain(selector.downloads(), this::stakeOffering);
     replies.expectChunks(
         selector.downloads().stream().map(each -> each.candidate().peer()).toList());
-    for (Download each : selector.downloads()) {
+    for (SnapshotDownload each : selector.downloads()) {
       each.request(now, request -> outbound.accept(each.candidate().peer(), request));
     }
     return Optional.empty();
@@ -312,7 +316,7 @@ public final class SnapshotFetch {
         .sum();
   }
 
-  private void report(Download download) {
+  private void report(SnapshotDownload download) {
     if (selector.downloads().stream().anyMatch(other -> other.received() > download.received())) {
       return;
     }
@@ -334,8 +338,8 @@ public final class SnapshotFetch {
     return optional && sources.includeHonest(without) && !sources.includeHonest(selector.members());
   }
 
-  private void leave(Download download, String why) {
-    Candidate from = download.candidate();
+  private void leave(SnapshotDownload download, String why) {
+    CandidatePeer from = download.candidate();
     info.accept(
         "%s %s after %d of %d bytes of its snapshot"
             .formatted(from.peer(), why, download.received(), download.length()));
@@ -344,7 +348,7 @@ public final class SnapshotFetch {
   }
 
   private void take(PeerId peer, Bytes frame) {
-    Optional<Download> running = selector.download(peer);
+    Optional<SnapshotDownload> running = selector.download(peer);
     boolean isAwaited = answered.add(peer) | polled.remove(peer);
     if (running.isEmpty() && (!isAwaited || selector.isRemoved(peer))) {
       return;
@@ -372,12 +376,12 @@ public final class SnapshotFetch {
           .candidate(peer)
           .ifPresentOrElse(
               known -> known.replaceOffer(offer, 0),
-              () -> selector.add(new Candidate(peer, offer, roundTrip)));
+              () -> selector.add(new CandidatePeer(peer, offer, roundTrip)));
     }
   }
 
-  private void take(Download download, SnapshotResponse response) {
-    if (download.hasAll() || response.chunk() == StreamOffers.NO_PIECE) {
+  private void take(SnapshotDownload download, SnapshotResponse response) {
+    if (download.hasAll() || response.chunk() == StreamedSnapshotServer.NO_PIECE) {
       return;
     }
     if (response.offer().isEmpty()) {
@@ -385,7 +389,7 @@ public final class SnapshotFetch {
       return;
     }
     SnapshotResponse.Offer offer = response.offer().get();
-    Candidate from = download.candidate();
+    CandidatePeer from = download.candidate();
     boolean sameContent = from.hasContentOf(offer);
     if (offer.block().height().isAfter(from.height())) {
       if (!from.mayChangeOffer() || !isGood(from.peer(), offer)) {

@@ -8,7 +8,7 @@ import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
-import io.hotshot4j.support.internal.chain.AttachedChunks;
+import io.hotshot4j.support.internal.chain.SnapshotWithAttachment;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,14 +20,14 @@ import java.util.stream.IntStream;
  * together from the pieces of one member, so a wrong one shows who sent it. Memory holds one chunk,
  * or the payload and the attachment, and one window of pieces.
  */
-final class StreamDownload extends Download {
+final class StreamDownload extends SnapshotDownload {
   private final ChunkFile file;
   private final PayloadCheck payloads;
-  private final Room room;
+  private final SpaceReclaimer spaceReclaimer;
   private long delivered;
 
   /** Frees disk space. */
-  interface Room {
+  interface SpaceReclaimer {
     /**
      * Deletes unused files, as far as possible, until {@code missing} more bytes fit for a file
      * whose final size is {@code length}.
@@ -36,27 +36,27 @@ final class StreamDownload extends Download {
   }
 
   StreamDownload(
-      Candidate candidate,
+      CandidatePeer candidate,
       ChunkFile file,
-      Room room,
+      SpaceReclaimer spaceReclaimer,
       PayloadCheck payloads,
       int pieceBytes,
       long queueNanos,
       long now) {
     super(
         candidate,
-        candidate.offer().length() * StreamOffers.LENGTH_UNIT,
+        candidate.offer().length() * StreamedSnapshotServer.LENGTH_UNIT,
         pieceBytes,
         queueNanos,
         now);
     this.file = file;
-    this.room = room;
+    this.spaceReclaimer = spaceReclaimer;
     this.payloads = payloads;
   }
 
   @Override
   long length() {
-    return candidate().offer().length() * StreamOffers.LENGTH_UNIT;
+    return candidate().offer().length() * StreamedSnapshotServer.LENGTH_UNIT;
   }
 
   @Override
@@ -75,7 +75,7 @@ final class StreamDownload extends Download {
    * neither member gains by understating its length.
    */
   @Override
-  long remaining(Download rival) {
+  long remaining(SnapshotDownload rival) {
     return Math.max(pieceBytes, Math.max(length(), rival.length()) - received());
   }
 
@@ -119,7 +119,7 @@ final class StreamDownload extends Download {
       if (!has(from, length)) {
         return;
       }
-      room.make(from + length, ChunkFile.PREFIX_BYTES + length);
+      spaceReclaimer.make(from + length, ChunkFile.PREFIX_BYTES + length);
       file.append(read(from, length));
       delivered += ChunkFile.PREFIX_BYTES + length;
     }
@@ -144,14 +144,14 @@ final class StreamDownload extends Download {
    * optional until it has arrived.
    */
   private Optional<Bytes> attachment(long from) throws DecodeException {
-    if (length() - from < StreamOffers.LENGTH_UNIT) {
+    if (length() - from < StreamedSnapshotServer.LENGTH_UNIT) {
       return Optional.of(Bytes.EMPTY);
     }
     if (!has(from, Integer.BYTES)) {
       return Optional.empty();
     }
     long start = from + Integer.BYTES;
-    long max = Math.min(AttachedChunks.MAX_BYTES, length() - start);
+    long max = Math.min(SnapshotWithAttachment.MAX_BYTES, length() - start);
     int length = new CanonicalReader(read(from, Integer.BYTES)).i32();
     if (length < 1 || length > max) {
       throw new DecodeException(

@@ -5,8 +5,8 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.verify.PayloadCheck;
-import io.hotshot4j.runtime.internal.record.StreamName;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.runtime.internal.record.SnapshotFileName;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -24,10 +24,10 @@ import java.util.function.ToLongFunction;
  * newer ones. A file's length does not count, because a faulty member can send most of an obsolete
  * state.
  */
-final class StreamDownloads extends Downloads {
+final class StreamDownloads extends SnapshotDownloads {
   private static final int MAX_FILES = 3;
 
-  private final StreamFiles files;
+  private final StreamedSnapshotFiles files;
   private final BlockHeight above;
   private final int pieceBytes;
   private final PayloadCheck payloads;
@@ -45,7 +45,7 @@ final class StreamDownloads extends Downloads {
   private int inquiries;
 
   StreamDownloads(
-      StreamFiles files,
+      StreamedSnapshotFiles files,
       BlockHeight above,
       int pieceBytes,
       PayloadCheck payloads,
@@ -92,13 +92,14 @@ final class StreamDownloads extends Downloads {
    * and duplicate ones. The members' offers will show which of the rest are useful.
    */
   private void openStored() throws IOException {
-    List<StreamName> names =
+    List<SnapshotFileName> names =
         files.list().stream()
-            .filter(StreamName::fetched)
-            .sorted(Comparator.comparingLong(StreamName::height).reversed())
+            .filter(SnapshotFileName::fetched)
+            .sorted(Comparator.comparingLong(SnapshotFileName::height).reversed())
             .toList();
-    for (StreamName name : names) {
-      if (name.height() > above.value() && !byId.containsKey(StreamOffers.id(name.state()))) {
+    for (SnapshotFileName name : names) {
+      if (name.height() > above.value()
+          && !byId.containsKey(StreamedSnapshotServer.id(name.state()))) {
         rereading.add(file(name));
       } else {
         files.discard(name);
@@ -115,8 +116,8 @@ final class StreamDownloads extends Downloads {
     }
   }
 
-  private ChunkFile file(StreamName name) {
-    return byId.computeIfAbsent(StreamOffers.id(name.state()), id -> files.open(name));
+  private ChunkFile file(SnapshotFileName name) {
+    return byId.computeIfAbsent(StreamedSnapshotServer.id(name.state()), id -> files.open(name));
   }
 
   /**
@@ -127,22 +128,22 @@ final class StreamDownloads extends Downloads {
   SnapshotRequest inquiry() {
     List<Hash> ids = List.copyOf(byId.keySet());
     Hash id = ids.isEmpty() ? Hash.ZERO : ids.get(Math.floorMod(inquiries++, ids.size()));
-    return new SnapshotRequest(id, StreamOffers.NO_PIECE);
+    return new SnapshotRequest(id, StreamedSnapshotServer.NO_PIECE);
   }
 
   @Override
   Optional<String> objectionTo(SnapshotResponse.Offer offer) {
-    if (!offer.hash().equals(StreamOffers.id(offer.block()))) {
+    if (!offer.hash().equals(StreamedSnapshotServer.id(offer.block()))) {
       return Optional.of("it is not streamed, but this application's snapshots are");
     }
     // The stored files are either part of this snapshot, or can be deleted for it.
     long stored = byId.values().stream().mapToLong(ChunkFile::position).sum();
-    long length = offer.length() * StreamOffers.LENGTH_UNIT;
+    long length = offer.length() * StreamedSnapshotServer.LENGTH_UNIT;
     Optional<String> shortage;
     try {
       shortage = files.shortage(length, length - stored);
     } catch (IOException e) {
-      throw new UncheckedIOException(Problems.describe(e), e);
+      throw new UncheckedIOException(FailureText.describe(e), e);
     }
     if (shortage.isPresent() && !warned) {
       warned = true;
@@ -156,20 +157,20 @@ final class StreamDownloads extends Downloads {
   }
 
   @Override
-  Download begin(Candidate candidate, long queueNanos, long now) {
-    ChunkFile file = file(StreamName.of(true, candidate.offer().block()));
+  SnapshotDownload begin(CandidatePeer candidate, long queueNanos, long now) {
+    ChunkFile file = file(SnapshotFileName.of(true, candidate.offer().block()));
     return new StreamDownload(
         candidate, file, this::makeRoom, payloads, pieceBytes, queueNanos, now);
   }
 
   @Override
-  long stored(Candidate candidate) {
+  long stored(CandidatePeer candidate) {
     ChunkFile file = byId.get(candidate.offer().hash());
     return file == null ? 0 : file.position();
   }
 
   @Override
-  void retain(List<Download> running, ToLongFunction<Hash> offering) throws IOException {
+  void retain(List<SnapshotDownload> running, ToLongFunction<Hash> offering) throws IOException {
     Map<Hash, ChunkFile> unused = new LinkedHashMap<>(byId);
     running.forEach(each -> unused.remove(each.candidate().offer().hash()));
     idle.clear();
@@ -191,7 +192,7 @@ final class StreamDownloads extends Downloads {
   }
 
   private void delete(ChunkFile file) throws IOException {
-    byId.remove(StreamOffers.id(file.name().state()));
+    byId.remove(StreamedSnapshotServer.id(file.name().state()));
     files.discard(file.name());
   }
 

@@ -15,11 +15,11 @@ import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
+import io.hotshot4j.runtime.internal.record.SnapshotFileName;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
-import io.hotshot4j.runtime.internal.record.StreamName;
-import io.hotshot4j.support.internal.chain.AttachedChunks;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.chain.SnapshotWithAttachment;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * file, one in each turn, verifies the files on offer, and deletes unused files. Any thread unless
  * stated otherwise.
  */
-public final class StreamedSnapshots extends Snapshots {
+public final class StreamedSnapshots extends SnapshotManager {
   private static final long SWEEP_NANOS = 5_000_000_000L;
 
   /** Taking or restoring a smaller snapshot is not logged. */
@@ -48,14 +48,14 @@ public final class StreamedSnapshots extends Snapshots {
   private static final int ATTEMPTS_PER_TRIAL = 8;
 
   private final SnapshotStore store;
-  private final StreamOffers offers;
-  private final StreamFiles files;
+  private final StreamedSnapshotServer offers;
+  private final StreamedSnapshotFiles files;
   private final StreamingSnapshotApplication application;
   private final Consumer<String> info;
   private final SnapshotPeriod period = new SnapshotPeriod();
-  private final StreamChecks checks;
+  private final SnapshotFileVerifier checks;
   private final Loop loop;
-  private final AtomicReference<@Nullable Taking> taking = new AtomicReference<>();
+  private final AtomicReference<@Nullable SnapshotInProgress> inProgress = new AtomicReference<>();
   private volatile long applied;
   private volatile boolean closed;
   private volatile boolean reading;
@@ -66,7 +66,7 @@ public final class StreamedSnapshots extends Snapshots {
   /** How many snapshots have been begun. On the application lane. */
   private long attempts;
 
-  private record Taking(
+  private record SnapshotInProgress(
       DecidedBlock at, ChunkFile file, SnapshotChunks chunks, Bytes attachment, long begunNanos) {}
 
   /**
@@ -88,9 +88,9 @@ public final class StreamedSnapshots extends Snapshots {
     this.application = application;
     this.info = info;
     this.store = store;
-    this.offers = new StreamOffers(store, pieceBytes, scheduling::nanoTime);
-    this.files = new StreamFiles(store, application, offers);
-    this.checks = new StreamChecks(files, offers, scheduling::nanoTime, this::withdraw);
+    this.offers = new StreamedSnapshotServer(store, pieceBytes, scheduling::nanoTime);
+    this.files = new StreamedSnapshotFiles(store, application, offers);
+    this.checks = new SnapshotFileVerifier(files, offers, scheduling::nanoTime, this::withdraw);
     this.loop = scheduling.loop("snapshot-writer", this::turn, onFailure);
   }
 
@@ -111,7 +111,7 @@ public final class StreamedSnapshots extends Snapshots {
   }
 
   @Override
-  public Downloads downloads(BlockHeight above, PayloadCheck payloads, int maxBlockBytes) {
+  public SnapshotDownloads downloads(BlockHeight above, PayloadCheck payloads, int maxBlockBytes) {
     return new StreamDownloads(files, above, chunkBytes, payloads, info, trouble, loop::wake);
   }
 
@@ -139,12 +139,12 @@ public final class StreamedSnapshots extends Snapshots {
   @Override
   public boolean isForStreamAbove(SnapshotRequest request, long bytes) {
     return offers.available().stream()
-        .filter(each -> StreamOffers.length(each) > bytes)
-        .anyMatch(each -> StreamOffers.id(each.block()).equals(request.snapshot()));
+        .filter(each -> StreamedSnapshotServer.length(each) > bytes)
+        .anyMatch(each -> StreamedSnapshotServer.id(each.block()).equals(request.snapshot()));
   }
 
   @Override
-  public SnapshotResponse answer(SnapshotRequest request, BlockLog log) {
+  public SnapshotResponse answer(SnapshotRequest request, BlockLogReader log) {
     reloadIfDue();
     SnapshotRecord record = offers.hold(request.snapshot()).orElse(null);
     if (checks.request()) {
@@ -155,7 +155,8 @@ public final class StreamedSnapshots extends Snapshots {
     }
     // Keeps the blocks longer for a larger snapshot: the peer's restore also takes time in
     // proportion to the length.
-    retainAbove(record.block().height(), HOLD_NANOS + holdNanos(StreamOffers.length(record)));
+    retainAbove(
+        record.block().height(), HOLD_NANOS + holdNanos(StreamedSnapshotServer.length(record)));
     try {
       return offers.answer(record, request);
     } catch (IOException e) {
@@ -168,7 +169,7 @@ public final class StreamedSnapshots extends Snapshots {
    * Stops offering a file that cannot be read or verified. The error may be temporary, so the file
    * is checked again, and is deleted only once it has been replaced.
    */
-  private void withdraw(StreamName file, IOException why) {
+  private void withdraw(SnapshotFileName file, IOException why) {
     trouble.accept(
         "cannot serve the snapshot at height %d, and no longer offers it; check the disk: %s"
             .formatted(file.height(), why.getMessage()));
@@ -182,7 +183,7 @@ public final class StreamedSnapshots extends Snapshots {
     offers.setLatest(record);
     files.onRecord(record);
     if (record.flatMap(SnapshotRecord::chunks).isPresent()) {
-      lastBytes = StreamOffers.length(record.get());
+      lastBytes = StreamedSnapshotServer.length(record.get());
       period.onSnapshot(record.get().block().header().timestampMillis(), lastBytes, 0);
     } else if (record.isPresent()) {
       // The stored snapshot is not streamed, so it cannot be offered: the application has switched
@@ -205,7 +206,7 @@ public final class StreamedSnapshots extends Snapshots {
   }
 
   private boolean isTaking() {
-    return taking.get() != null;
+    return inProgress.get() != null;
   }
 
   /** Starts to take a snapshot, unless it is too soon and not urgent. On the application lane. */
@@ -217,10 +218,13 @@ public final class StreamedSnapshots extends Snapshots {
       if (++attempts % ATTEMPTS_PER_TRIAL != 0) {
         DiskReserve.require(store, lastBytes, lastBytes);
       }
-      ChunkFile file = files.open(StreamName.of(false, at.block()));
+      ChunkFile file = files.open(SnapshotFileName.of(false, at.block()));
       open(at)
           .ifPresent(
-              chunks -> taking.set(new Taking(at, file, chunks, AttachedChunks.of(chunks), now())));
+              chunks ->
+                  inProgress.set(
+                      new SnapshotInProgress(
+                          at, file, chunks, SnapshotWithAttachment.of(chunks), now())));
     } catch (IOException | RuntimeException e) {
       // Failure policy: the node continues with its previous snapshot.
       reportFailure(at, e);
@@ -243,7 +247,7 @@ public final class StreamedSnapshots extends Snapshots {
   }
 
   private long turn() {
-    Taking current = taking.get();
+    SnapshotInProgress current = inProgress.get();
     if (current != null) {
       if (!copyChunk(current)) {
         return 0;
@@ -269,7 +273,7 @@ public final class StreamedSnapshots extends Snapshots {
    * Copies the application's next chunk to the file, or stores the snapshot after the last one.
    * Returns true once the snapshot is stored or has failed.
    */
-  private boolean copyChunk(Taking current) {
+  private boolean copyChunk(SnapshotInProgress current) {
     DecidedBlock at = current.at();
     ChunkFile file = current.file();
     try {
@@ -303,13 +307,13 @@ public final class StreamedSnapshots extends Snapshots {
     }
   }
 
-  private long millis(Taking current) {
+  private long millis(SnapshotInProgress current) {
     return (now() - current.begunNanos()) / 1_000_000;
   }
 
   /** Closes the application's chunks, and deletes the file unless it has been stored. */
   private void abandon() {
-    Taking current = taking.getAndSet(null);
+    SnapshotInProgress current = inProgress.getAndSet(null);
     if (current != null) {
       try {
         current.chunks().close();
@@ -325,7 +329,7 @@ public final class StreamedSnapshots extends Snapshots {
 
   private void cannotDelete(IOException why) {
     trouble.accept(
-        "cannot delete an unused snapshot: " + Problems.describe(why) + ". Check the disk");
+        "cannot delete an unused snapshot: " + FailureText.describe(why) + ". Check the disk");
   }
 
   @Override
@@ -353,7 +357,8 @@ public final class StreamedSnapshots extends Snapshots {
           }
           return chunk;
         };
-    return application.restore(record.block(), AttachedChunks.attach(record.attachment(), chunks));
+    return application.restore(
+        record.block(), SnapshotWithAttachment.attach(record.attachment(), chunks));
   }
 
   private Bytes read(ChunkFile file) throws IOException {

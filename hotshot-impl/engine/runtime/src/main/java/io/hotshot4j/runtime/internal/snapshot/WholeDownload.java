@@ -11,10 +11,10 @@ import java.util.Optional;
  * A snapshot download into memory. Only the pieces that have arrived use memory, whatever length
  * was offered.
  */
-final class WholeDownload extends Download {
+final class WholeDownload extends SnapshotDownload {
   private int received;
 
-  WholeDownload(Candidate candidate, int pieceBytes, long queueNanos, long now) {
+  WholeDownload(CandidatePeer candidate, int pieceBytes, long queueNanos, long now) {
     super(candidate, candidate.offer().length(), pieceBytes, queueNanos, now);
   }
 
@@ -34,7 +34,7 @@ final class WholeDownload extends Download {
   }
 
   @Override
-  long remaining(Download rival) {
+  long remaining(SnapshotDownload rival) {
     return length() - received;
   }
 

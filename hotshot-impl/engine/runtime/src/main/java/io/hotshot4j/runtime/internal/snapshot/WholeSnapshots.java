@@ -12,11 +12,11 @@ import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.verify.PayloadCheck;
+import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.lane.Stages;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Snapshots that are one array of bytes. The one being served stays the same, and in memory, for
  * long enough that a peer can download all of it.
  */
-public final class WholeSnapshots extends Snapshots {
+public final class WholeSnapshots extends SnapshotManager {
   /**
    * The slowest download rate that is supported: chunk requests extend the time for which a
    * snapshot is served, but only as long as a download at this rate takes.
@@ -113,8 +113,8 @@ public final class WholeSnapshots extends Snapshots {
   }
 
   @Override
-  public Downloads downloads(BlockHeight above, PayloadCheck payloads, int maxBlockBytes) {
-    return Downloads.whole(
+  public SnapshotDownloads downloads(BlockHeight above, PayloadCheck payloads, int maxBlockBytes) {
+    return SnapshotDownloads.whole(
         chunkBytes, SnapshotRecord.maxContentBytes(maxBlockBytes, maxBytes), this::check);
   }
 
@@ -136,7 +136,7 @@ public final class WholeSnapshots extends Snapshots {
                 trouble.accept(
                     "Rejected the snapshot at height %s: %s"
                             .formatted(
-                                record.block().height(), Problems.describe(failure.getCause()))
+                                record.block().height(), FailureText.describe(failure.getCause()))
                         + ". The node looks for another one");
               }
               return failure == null;
@@ -157,8 +157,8 @@ public final class WholeSnapshots extends Snapshots {
     long height = block.height().value();
     pending.set(height);
     CompletableFuture<Void> taken = new CompletableFuture<>();
-    Stages.then(
-        Stages.called(() -> able.snapshot(block)),
+    CompletionStages.then(
+        CompletionStages.called(() -> able.snapshot(block)),
         applicationLane::execute,
         (state, failure) -> {
           if (pending.get() == height) {
@@ -195,7 +195,7 @@ public final class WholeSnapshots extends Snapshots {
   }
 
   @Override
-  public synchronized SnapshotResponse answer(SnapshotRequest request, BlockLog log) {
+  public synchronized SnapshotResponse answer(SnapshotRequest request, BlockLogReader log) {
     reloadIfDue();
     Held current = current();
     if (current == null || !log.keeps(current.offer().block().height())) {

@@ -12,9 +12,9 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.runtime.internal.context.JointRecoveryPlan;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
-import io.hotshot4j.runtime.internal.context.RecoveryPlan;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.support.internal.text.Setting;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +53,7 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
           "Cannot force a rejoin: the other members are a quorum, so they would not follow this"
               + " one. Rejoin without force (%s instead of %s); "
                   .formatted(Setting.REJOIN, Setting.FORCE_REJOIN)
-              + RecoveryPlan.advice("HEIGHT:LEAF")
+              + JointRecoveryPlan.advice("HEIGHT:LEAF")
               + ", which a rejoining member's readiness shows");
     }
   }
@@ -74,7 +74,7 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
    * @throws HotShotException if the member could not continue the stored chain
    */
   SafetyRecord record(
-      BlockLog log,
+      BlockLogReader log,
       Optional<CommitProof> proof,
       List<Recovered.Undecided> undecided,
       List<QuorumCertificate> certificates,
@@ -85,7 +85,7 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
     }
     View floor = floor(record.highQc().view(), wallMillis);
     boolean atBoundary = proof.isEmpty() && !membership.epoch().equals(Epoch.FIRST);
-    if (Founder.decidesAlone(components, membership)
+    if (SecondBootstrapDetector.decidesAlone(components, membership)
         && !proof.map(last -> hasChild(undecided, last)).orElse(atBoundary)) {
       record =
           SafetyRecord.initial(
@@ -112,7 +112,7 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
    */
   static boolean abandonsChild(
       NodeComponents components, Membership membership, SafetyRecord record, CommitProof proof) {
-    return Founder.decidesAlone(components, membership)
+    return SecondBootstrapDetector.decidesAlone(components, membership)
         && record.floor().isAfter(proof.childQc().view())
         && proof.isAbout(record.highQc().leaf());
   }
@@ -128,7 +128,7 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
    * Returns empty if {@code proof} also finalizes later blocks, because the last decided block
    * cannot be built on then.
    */
-  private static Optional<QuorumCertificate> subjectQc(BlockLog log, CommitProof proof) {
+  private static Optional<QuorumCertificate> subjectQc(BlockLogReader log, CommitProof proof) {
     long height = log.lastDecided().value();
     if (height < 2 || proof.path().size() > 1 || !proof.isAbout(log.last().commitment())) {
       return Optional.empty();

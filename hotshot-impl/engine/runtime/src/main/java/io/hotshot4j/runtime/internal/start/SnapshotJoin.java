@@ -9,11 +9,11 @@ import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.history.HistoryFill;
+import io.hotshot4j.runtime.internal.history.HistoryBackfill;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
-import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ import java.util.function.Function;
  */
 record SnapshotJoin(
     NodeContext node,
-    Snapshots snapshots,
+    SnapshotManager snapshots,
     Function<SnapshotRecord, Restorer.Outcome> restorer,
     BlockHeight height,
     Block last) {
@@ -86,7 +86,7 @@ record SnapshotJoin(
     // supplied since.
     Optional<BlockHeight> begun = beginWithStored();
     if (begun.isEmpty() && !fetch.isAbandoned()) {
-      node.reports()
+      node.reporter()
           .info(
               "continuing from %s: no member offered a snapshot"
                   .formatted(isGenesis() ? "genesis" : "height " + height));
@@ -141,14 +141,14 @@ record SnapshotJoin(
 
   private BlockHeight install(SnapshotRecord record) {
     install(record.beginning());
-    node.reports().info("starting from the snapshot at height " + record.block().height());
+    node.reporter().info("starting from the snapshot at height " + record.block().height());
     return record.block().height();
   }
 
   /** Makes a block the first of the chain. */
   void install(WriteBatch first) {
     ConsensusStorage storage = node.components().storage();
-    HistoryFill.schedule(node);
+    HistoryBackfill.schedule(node);
     node.await(
         isGenesis() ? storage.append(first, Durability.SYNCED) : storage.beginAnew(first),
         "Cannot write to the storage");

@@ -18,16 +18,16 @@ import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.health.WatchedApplication;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
-import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshots;
 import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
-import io.hotshot4j.support.internal.chain.GuardedStorage;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.chain.NoSkipAheadStorage;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.Topic;
@@ -46,7 +46,7 @@ public final class Startup {
   private final NodeComponents components;
 
   private final Lane applicationLane;
-  private final Snapshots snapshots;
+  private final SnapshotManager snapshots;
   private final Restorer restorer;
   private final StartupLoop loop;
   private final TransportStart transport;
@@ -77,10 +77,10 @@ public final class Startup {
     this.snapshots = newSnapshots(io);
     this.loop = new StartupLoop(node);
     this.transport = new TransportStart(node);
-    this.restorer = new Restorer(snapshots, payloads(), applicationLane, node.reports()::warn);
+    this.restorer = new Restorer(snapshots, payloads(), applicationLane, node.reporter()::warn);
   }
 
-  private Snapshots newSnapshots(Lane io) {
+  private SnapshotManager newSnapshots(Lane io) {
     ConsensusStorage storage = components.storage();
     int chunkBytes = node.net().codec().limits().chunkBytes();
     Optional<SnapshotStore> store = storage.snapshotStore();
@@ -94,8 +94,8 @@ public final class Startup {
               components.options(),
               chunkBytes,
               node.scheduling(),
-              node.reports()::info,
-              node.reports()::trouble,
+              node.reporter()::info,
+              node.reporter()::trouble,
               node::fail);
       node.onClose(streamed::close);
       return streamed;
@@ -108,7 +108,7 @@ public final class Startup {
         applicationLane,
         io,
         node::nanoTime,
-        node.reports()::trouble);
+        node.reporter()::trouble);
   }
 
   /** Whether the node fetches a snapshot if its own is unusable and the blocks below are pruned. */
@@ -116,7 +116,7 @@ public final class Startup {
     return snapshots instanceof StreamedSnapshots && components.objectionToSnapshots().isEmpty();
   }
 
-  public Snapshots snapshots() {
+  public SnapshotManager snapshots() {
     return snapshots;
   }
 
@@ -132,7 +132,7 @@ public final class Startup {
    */
   Optional<DurableState> databaseAbove(BlockHeight last) {
     Application application =
-        components.storage() instanceof GuardedStorage it
+        components.storage() instanceof NoSkipAheadStorage it
             ? it.application()
             : components.application();
     if (!(application instanceof DurableApplication durable)) {
@@ -145,8 +145,9 @@ public final class Startup {
             "The node cannot start");
     state
         .filter(it -> it.height().equals(BlockHeight.GENESIS))
-        .ifPresent(it -> StartupCheck.requireInitialState(components.genesis(), it.commitment()));
-    if (!(components.storage() instanceof GuardedStorage)
+        .ifPresent(
+            it -> StartupStateCheck.requireInitialState(components.genesis(), it.commitment()));
+    if (!(components.storage() instanceof NoSkipAheadStorage)
         && !WatchedApplication.overrides(durable, "onStart", "stateCommitmentAtStart")) {
       database = state;
     }
@@ -170,18 +171,18 @@ public final class Startup {
    * @param beforeWrite runs once the database is verified, before the chain changes
    */
   void beginAtDatabase(DurableState state, BlockHeight last, Runnable beforeWrite) {
-    var join = new DatabaseJoin(node, loop, state);
+    var join = new JoinAtDatabaseHeight(node, loop, state);
     join.requireSupport(last.isAfter(BlockHeight.GENESIS));
     loop.add(join);
     listenEarly(false);
-    BlockLog.Decided found =
-        join.verifiedBlock(new BlockLog(components.storage(), components.genesis().block()));
+    BlockLogReader.Decided found =
+        join.verifiedBlock(new BlockLogReader(components.storage(), components.genesis().block()));
     loop.remove(join);
     SnapshotJoin chain = snapshotJoin(last);
     chain.requireNoFork(found.record().block());
     beforeWrite.run();
     chain.install(found.beginning());
-    node.reports().info("continuing from the application's database at height " + state.height());
+    node.reporter().info("continuing from the application's database at height " + state.height());
     begunAt = state.height();
   }
 
@@ -199,7 +200,7 @@ public final class Startup {
   public Optional<BlockHeight> begin(BlockHeight last, boolean optional) {
     if (!components.supportsSnapshots()
         || node.sources().members().isEmpty()
-        || (components.custody().isDispersed() && snapshots instanceof StreamedSnapshots)) {
+        || (components.assignment().isDispersed() && snapshots instanceof StreamedSnapshots)) {
       return Optional.empty();
     }
     Optional<BlockHeight> begun = snapshotJoin(last).beginWithStored();
@@ -212,7 +213,7 @@ public final class Startup {
   }
 
   private Optional<BlockHeight> beginFromMembers(BlockHeight last, boolean optional) {
-    EarlyEnds ends = new EarlyEnds(node);
+    StartupEpochEndExchange ends = new StartupEpochEndExchange(node);
     loop.add(ends);
     listenEarly(optional && last.isAfter(BlockHeight.GENESIS));
     Optional<BlockHeight> begun;
@@ -235,14 +236,14 @@ public final class Startup {
    */
   boolean inquire() {
     listenEarly(false); // Silence counts as an answer only once the transport has started.
-    Inquiry inquiry = new Inquiry(node);
-    loop.add(inquiry);
-    settle(inquiry);
-    loop.remove(inquiry);
-    return inquiry.sawCertificate();
+    EpochEndPoll epochEndPoll = new EpochEndPoll(node);
+    loop.add(epochEndPoll);
+    settle(epochEndPoll);
+    loop.remove(epochEndPoll);
+    return epochEndPoll.sawCertificate();
   }
 
-  private Epoch settle(EarlyEnds ends) {
+  private Epoch settle(StartupEpochEndExchange ends) {
     return loop.await(ends.settle(), "Cannot fetch the ends of past epochs");
   }
 
@@ -284,7 +285,7 @@ public final class Startup {
   /** The last decided block; if that is unreadable, its parent, or else genesis. */
   private Block readableBlock(BlockHeight last) {
     Block genesis = components.genesis().block();
-    BlockLog log = new BlockLog(components.storage(), genesis);
+    BlockLogReader log = new BlockLogReader(components.storage(), genesis);
     return log.readable(last)
         .or(() -> log.readable(new BlockHeight(Math.max(0, last.value() - 1))))
         .map(stored -> stored.record().block())
@@ -297,20 +298,20 @@ public final class Startup {
    *
    * @throws HotShotException if neither is available
    */
-  BlockLog.Decided repairLast(BlockLog log, BlockHeight last, Throwable why) {
-    node.reports()
+  BlockLogReader.Decided repairLast(BlockLogReader log, BlockHeight last, Throwable why) {
+    node.reporter()
         .trouble(
             "cannot read the block at height "
                 + last
                 + "; requesting it from peers: "
-                + Problems.describe(why)
+                + FailureText.describe(why)
                 + ". Check the disk, and verify the stored chain with "
                 + Setting.CHECK);
     StartupBlockSearch repair = new StartupBlockSearch(node, log, last, false, loop::wake);
     loop.add(repair);
     listenEarly(false);
     node.lifecycle().waitFor("asking the members for the unreadable block at height " + last);
-    Optional<BlockLog.Decided> found =
+    Optional<BlockLogReader.Decided> found =
         repair.awaitPruned(loop) ? snapshotAbove(log, last) : Optional.empty();
     found = found.or(() -> repair.awaitBlock(loop).map(this::requireNoFork));
     loop.remove(repair);
@@ -318,13 +319,13 @@ public final class Startup {
     return found.or(() -> snapshotAbove(log, last)).orElseThrow(() -> repair.failure(why));
   }
 
-  private Optional<BlockLog.Decided> snapshotAbove(BlockLog log, BlockHeight last) {
+  private Optional<BlockLogReader.Decided> snapshotAbove(BlockLogReader log, BlockHeight last) {
     return components.objectionToSnapshots().isPresent()
         ? Optional.empty()
         : begin(last, false).flatMap(log::decided);
   }
 
-  private BlockLog.Decided requireNoFork(BlockLog.Decided supplied) {
+  private BlockLogReader.Decided requireNoFork(BlockLogReader.Decided supplied) {
     Block block = supplied.record().block();
     Block own = readableBlock(block.height());
     if (own.height().next().equals(block.height()) && !block.leaf().isChildOf(own.leaf())) {
@@ -400,13 +401,14 @@ public final class Startup {
    * contain none.
    */
   private PayloadCheck payloads() {
-    return components.custody().isDispersed()
+    return components.assignment().isDispersed()
         ? (header, payload) -> payload.isEmpty()
-        : CommitmentCheck.of(components.application(), components.genesis(), components.custody());
+        : CommitmentCheck.of(
+            components.application(), components.genesis(), components.assignment());
   }
 
   /** Returns the application's height, after restoring the stored snapshot if it needs that. */
-  public BlockHeight startApplication(BlockLog log) {
+  public BlockHeight startApplication(BlockLogReader log) {
     BlockHeight lastDecided = log.lastDecided();
     hasChain = lastDecided.isAfter(BlockHeight.GENESIS);
     if (snapshots.load().isEmpty()
@@ -479,7 +481,8 @@ public final class Startup {
   }
 
   private boolean decidesAlone(Epoch epoch) {
-    return Founder.decidesAlone(components, node.epochs().parts(epoch).membership());
+    return SecondBootstrapDetector.decidesAlone(
+        components, node.epochs().parts(epoch).membership());
   }
 
   /** Changes the subscriptions if the replica's epoch needs others. */

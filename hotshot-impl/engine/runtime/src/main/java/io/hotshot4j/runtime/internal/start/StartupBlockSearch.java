@@ -9,10 +9,10 @@ import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.runtime.internal.range.RangeProofs;
 import io.hotshot4j.runtime.internal.range.RangeSearch;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.repair.BlockSearch;
-import io.hotshot4j.runtime.internal.repair.Confirmation;
+import io.hotshot4j.runtime.internal.repair.FetchedBlockChainCheck;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
 import java.util.Optional;
@@ -30,30 +30,35 @@ final class StartupBlockSearch implements StartupLoop.Task {
   private static final long READ_NANOS = 500_000_000L;
 
   /** Completes with the block, or empty at the time limit. */
-  private final CompletableFuture<Optional<BlockLog.Decided>> ended = new CompletableFuture<>();
+  private final CompletableFuture<Optional<BlockLogReader.Decided>> ended =
+      new CompletableFuture<>();
 
   /** Completes when the members seem to have pruned the block. */
   private final CompletableFuture<Void> pruned = new CompletableFuture<>();
 
   /** Completes with empty when all other members have reported that they have pruned the block. */
-  private final CompletableFuture<Optional<BlockLog.Decided>> prunedByAll =
+  private final CompletableFuture<Optional<BlockLogReader.Decided>> prunedByAll =
       new CompletableFuture<>();
 
   private final NodeContext node;
-  private final BlockLog log;
+  private final BlockLogReader log;
   private final BlockSearch search;
-  private final Confirmation confirmation;
+  private final FetchedBlockChainCheck chainCheck;
   private final boolean needsOwnProof;
   private long readNanos;
   private Epoch epoch;
 
   StartupBlockSearch(
-      NodeContext node, BlockLog log, BlockHeight height, boolean needsOwnProof, Runnable wake) {
+      NodeContext node,
+      BlockLogReader log,
+      BlockHeight height,
+      boolean needsOwnProof,
+      Runnable wake) {
     this.needsOwnProof = needsOwnProof;
     this.node = node;
     this.epoch = node.epochs().latest();
     this.log = log;
-    this.confirmation = Confirmation.of(node, log);
+    this.chainCheck = FetchedBlockChainCheck.of(node, log);
     this.readNanos = node.nanoTime();
     this.search = new BlockSearch(node.net().ranges(), node::sources, height, readNanos, wake);
   }
@@ -67,12 +72,12 @@ final class StartupBlockSearch implements StartupLoop.Task {
     return !ended.isDone();
   }
 
-  Optional<BlockLog.Decided> awaitBlock(StartupLoop loop) {
+  Optional<BlockLogReader.Decided> awaitBlock(StartupLoop loop) {
     return loop.await(ended, FAILED);
   }
 
   /** Like {@link #awaitBlock}, but returns empty as soon as all members have pruned the block. */
-  Optional<BlockLog.Decided> awaitUnlessPruned(StartupLoop loop) {
+  Optional<BlockLogReader.Decided> awaitUnlessPruned(StartupLoop loop) {
     return loop.await(ended.applyToEither(prunedByAll, found -> found), FAILED);
   }
 
@@ -106,7 +111,7 @@ final class StartupBlockSearch implements StartupLoop.Task {
     }
     if (!ended.isDone() && now >= readNanos) {
       readNanos = now + READ_NANOS;
-      Optional<BlockLog.Decided> own = log.readable(search.height);
+      Optional<BlockLogReader.Decided> own = log.readable(search.height);
       if (own.isPresent() || search.isOverdue(now)) {
         ended.complete(own);
       }
@@ -125,7 +130,7 @@ final class StartupBlockSearch implements StartupLoop.Task {
     BlockRecord record = new BlockRecord(first.block(), Optional.empty(), first.payload());
     RangeProofs.of(range, 0)
         .filter(proof -> !needsOwnProof || proof.fits(first.block()))
-        .filter(any -> confirmation.count(from, range) > 0)
-        .ifPresent(proof -> ended.complete(Optional.of(new BlockLog.Decided(record, proof))));
+        .filter(any -> chainCheck.count(from, range) > 0)
+        .ifPresent(proof -> ended.complete(Optional.of(new BlockLogReader.Decided(record, proof))));
   }
 }

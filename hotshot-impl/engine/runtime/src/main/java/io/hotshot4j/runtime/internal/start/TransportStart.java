@@ -4,7 +4,7 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Turn;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Futures;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.ReportingTransport;
@@ -80,7 +80,7 @@ final class TransportStart {
       timer.close();
     }
     if (!started.isDone()) {
-      node.reports().info("starting before the transport has connected; it keeps trying");
+      node.reporter().info("starting before the transport has connected; it keeps trying");
     }
     var unused = started.exceptionally(this::fail);
   }
@@ -95,13 +95,13 @@ final class TransportStart {
   }
 
   private @Nullable Void fail(Throwable cause) {
-    node.fail(new HotShotException(FAILED + ": " + Problems.describe(cause), cause));
+    node.fail(new HotShotException(FAILED + ": " + FailureText.describe(cause), cause));
     return null;
   }
 
   private void await(CompletableFuture<?> step) {
     if (!step.isDone()) {
-      node.reports().info(WAITING);
+      node.reporter().info(WAITING);
       setWaiting(true);
     }
     try {

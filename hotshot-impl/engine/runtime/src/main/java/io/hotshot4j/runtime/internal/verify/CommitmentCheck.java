@@ -8,8 +8,8 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.verify.PayloadCheck;
-import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -22,21 +22,26 @@ public final class CommitmentCheck implements PayloadCheck {
   private final Application application;
   private final int maxTransactions;
   private final Hash emptyCommitment;
-  private final Custody custody;
+  private final PayloadAssignment assignment;
   private final Map<Hash, Payload> checked = new HashMap<>();
 
-  CommitmentCheck(Application application, Genesis genesis, Hash emptyCommitment, Custody custody) {
+  CommitmentCheck(
+      Application application,
+      Genesis genesis,
+      Hash emptyCommitment,
+      PayloadAssignment assignment) {
     this.application = application;
     this.maxTransactions = genesis.maxTransactions();
     this.emptyCommitment = emptyCommitment;
-    this.custody = custody;
+    this.assignment = assignment;
   }
 
   /** Returns a payload check that caches nothing between calls. */
-  public static PayloadCheck of(Application application, Genesis genesis, Custody custody) {
+  public static PayloadCheck of(
+      Application application, Genesis genesis, PayloadAssignment assignment) {
     Hash empty = application.commit(Payload.EMPTY);
     return (header, encoded) ->
-        new CommitmentCheck(application, genesis, empty, custody).matches(header, encoded);
+        new CommitmentCheck(application, genesis, empty, assignment).matches(header, encoded);
   }
 
   @Override
@@ -51,7 +56,8 @@ public final class CommitmentCheck implements PayloadCheck {
       Payload payload = Payload.decode(encoded, maxTransactions);
       if (payload.transactions().size() != header.transactionCount()
           || !commit(payload).equals(header.payloadCommitment())
-          || custody.isDispersed() && !custody.commitment(payload).equals(header.vidCommitment())) {
+          || assignment.isDispersed()
+              && !assignment.commitment(payload).equals(header.vidCommitment())) {
         return false;
       }
       checked.put(header.payloadCommitment(), payload);
@@ -69,7 +75,7 @@ public final class CommitmentCheck implements PayloadCheck {
       // Failure policy: a payload on which the application fails is invalid. Otherwise its sender
       // could stop this node.
       throw new DecodeException(
-          "the application cannot compute the payload commitment: " + Problems.describe(e));
+          "the application cannot compute the payload commitment: " + FailureText.describe(e));
     }
   }
 

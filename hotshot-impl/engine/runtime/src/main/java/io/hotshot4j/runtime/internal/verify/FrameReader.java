@@ -32,12 +32,12 @@ import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.verify.MessageVerifier;
 import io.hotshot4j.core.verify.Verification;
 import io.hotshot4j.core.verify.Verified;
-import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.custody.PayloadMemory;
-import io.hotshot4j.runtime.internal.custody.PayloadMemory.Known;
+import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
+import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache.Known;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.custody.ProvenShare;
 import io.hotshot4j.runtime.internal.custody.RetrievalSink;
-import io.hotshot4j.runtime.internal.inbox.Frame;
+import io.hotshot4j.runtime.internal.inbox.InboxFrame;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockRecord.StoredShare;
 import io.hotshot4j.runtime.internal.wire.EpochFrames;
@@ -56,12 +56,12 @@ public final class FrameReader {
   private final IntFunction<List<Bytes>> behind;
 
   // These belong to the replica's epoch, as of the current frame.
-  private EpochParts parts;
-  private Custody custody;
+  private EpochContext parts;
+  private PayloadAssignment assignment;
   private CommitmentCheck payloadCheck;
-  private VoteBursts bursts;
+  private VoteBatchVerifier bursts;
   private MessageVerifier verifier;
-  private OldCertificates old;
+  private ObsoleteCertificateFilter old;
 
   /**
    * The dependencies that the readers of all lanes share.
@@ -83,13 +83,13 @@ public final class FrameReader {
       WireCodec codec,
       Application application,
       Verifier signatures,
-      PayloadMemory memory,
+      PayloadAndShareCache memory,
       RetrievalSink retrieval,
       PendingRequests pendingRequests,
-      Rejections rejections,
+      RejectedFrameCounter rejections,
       Supplier<ReplicaProgress> progress,
       RequestSink requests,
-      EpochSink boundary) {}
+      EpochMessageSink boundary) {}
 
   /**
    * Creates a reader for one lane. {@code behind} returns up to the given number of frames that
@@ -101,27 +101,28 @@ public final class FrameReader {
     enter(shared.epochs().current());
   }
 
-  private void enter(EpochParts current) {
+  private void enter(EpochContext current) {
     parts = current;
-    custody = current.custody();
+    assignment = current.assignment();
     payloadCheck = commitmentCheck(current);
-    bursts = new VoteBursts(current.membership(), shared.codec(), shared.signatures(), behind);
+    bursts =
+        new VoteBatchVerifier(current.membership(), shared.codec(), shared.signatures(), behind);
     verifier = current.verifier(bursts, payloadCheck);
-    old = new OldCertificates();
+    old = new ObsoleteCertificateFilter();
   }
 
-  private CommitmentCheck commitmentCheck(EpochParts of) {
+  private CommitmentCheck commitmentCheck(EpochContext of) {
     return new CommitmentCheck(
         shared.application(),
         of.membership().genesis(),
         shared.memory().emptyCommitment(),
-        of.custody());
+        of.assignment());
   }
 
   /** Reads a frame, and returns the resulting work for the replica thread, if any. */
-  public Optional<Arrival> read(Frame frame) {
+  public Optional<ReplicaWorkItem> read(InboxFrame frame) {
     PeerId from = frame.from();
-    EpochParts current = shared.epochs().current();
+    EpochContext current = shared.epochs().current();
     if (!current.epoch().equals(parts.epoch())) {
       enter(current);
     }
@@ -131,7 +132,8 @@ public final class FrameReader {
         if (message instanceof EpochMessage.Ends ends) {
           requireCertified(ends);
         }
-        return Optional.of(Arrival.task(() -> shared.boundary().onEpochMessage(from, message)));
+        return Optional.of(
+            ReplicaWorkItem.task(() -> shared.boundary().onEpochMessage(from, message)));
       }
       Message message = shared.codec().decode(frame.bytes());
       if (message instanceof RangeResponse range && range.proof().isEmpty()) {
@@ -151,7 +153,7 @@ public final class FrameReader {
    * occupying it.
    */
   private void requireCertified(EpochMessage.Ends ends) throws DecodeException {
-    EpochParts latest = shared.epochs().parts(shared.epochs().latest());
+    EpochContext latest = shared.epochs().parts(shared.epochs().latest());
     boolean isForged =
         ends.pieces().stream()
             .map(EpochMessage.Piece::certificate)
@@ -163,7 +165,7 @@ public final class FrameReader {
     }
   }
 
-  private Optional<Arrival> read(PeerId from, Message message) throws DecodeException {
+  private Optional<ReplicaWorkItem> read(PeerId from, Message message) throws DecodeException {
     shared.requests().onMessage(from, message);
     if (message instanceof DaProposal ahead) {
       return readPayload(from, ahead);
@@ -177,7 +179,7 @@ public final class FrameReader {
           .onForward(from, Payload.decode(forward.transactions(), TransactionPool.MAX_FORWARDED));
       return Optional.empty();
     }
-    if (isAboutAvailability(message) && !custody.isDispersed()) {
+    if (isAboutAvailability(message) && !assignment.isDispersed()) {
       throw new DecodeException(
           "unexpected %s: payloads are not dispersed"
               .formatted(message.getClass().getSimpleName()));
@@ -208,19 +210,19 @@ public final class FrameReader {
     Epoch latest = shared.epochs().latest();
     boolean mayBeOver = isAnswer ? epoch.compareTo(latest) > 0 : !epoch.equals(latest);
     if (mayBeOver && !(message instanceof ReportRequest)) {
-      return Optional.of(Arrival.task(() -> shared.boundary().onEpochSeen(from, epoch)));
+      return Optional.of(ReplicaWorkItem.task(() -> shared.boundary().onEpochSeen(from, epoch)));
     }
     if (!epoch.equals(parts.epoch()) || !parts.isSupported()) {
       return Optional.empty();
     }
     ReplicaProgress progress = shared.progress().get();
-    return switch (Triage.of(message, progress, parts.membership().committee())) {
+    return switch (MessageTriage.of(message, progress, parts.membership().committee())) {
       case STALE -> Optional.of(stale(from, (ViewMessage) message));
       case TOO_FAR, SURPLUS -> Optional.empty();
       case VERIFY -> {
         Optional<Message> relevant = old.leaveOut(message, progress);
         yield relevant.isEmpty() && message instanceof Certificates
-            ? Optional.of(new Arrival(heartbeat(from)))
+            ? Optional.of(new ReplicaWorkItem(heartbeat(from)))
             : relevant.flatMap(it -> verify(from, it));
       }
     };
@@ -230,7 +232,7 @@ public final class FrameReader {
    * Verifies a block response from a past epoch and passes it to the payload retrieval, which may
    * need it. The replica does not receive it.
    */
-  private void readOld(PeerId from, Message answer, EpochParts past) {
+  private void readOld(PeerId from, Message answer, EpochContext past) {
     if (answer instanceof BlockResponse) {
       CommitmentCheck check = commitmentCheck(past);
       verified(from, answer, past.verifier(shared.signatures(), check), check);
@@ -242,11 +244,11 @@ public final class FrameReader {
    * view's leader also counts as a heartbeat, because it shows that the leader is alive, however
    * late it is.
    */
-  private Arrival stale(PeerId from, ViewMessage message) {
+  private ReplicaWorkItem stale(PeerId from, ViewMessage message) {
     Input stale = new Input.Stale(from, message.view());
     return message instanceof Proposal && isLeader(from, message.view())
-        ? new Arrival(stale, () -> List.of(heartbeat(from)))
-        : new Arrival(stale);
+        ? new ReplicaWorkItem(stale, () -> List.of(heartbeat(from)))
+        : new ReplicaWorkItem(stale);
   }
 
   private static Input heartbeat(PeerId from) {
@@ -300,12 +302,12 @@ public final class FrameReader {
   private boolean isForRetrievalOnly(BlockResponse response) {
     Leaf leaf = response.block().leaf();
     QuorumCertificate root = shared.epochs().parts(leaf.epoch()).membership().rootCertificate();
-    return custody.isDispersed()
+    return assignment.isDispersed()
         && response.justify().equals(root)
         && !root.leaf().equals(leaf.parent());
   }
 
-  private Optional<Arrival> verify(PeerId from, Message message) {
+  private Optional<ReplicaWorkItem> verify(PeerId from, Message message) {
     Verified passed = verified(from, message, verifier, payloadCheck).orElse(null);
     if (passed == null) {
       return Optional.empty();
@@ -315,12 +317,13 @@ public final class FrameReader {
     Input input = new Input.Received(passed);
     List<RangeResponse.Entry> blocks = blocks(verified);
     if (blocks.isEmpty()) {
-      return Optional.of(new Arrival(input));
+      return Optional.of(new ReplicaWorkItem(input));
     }
     Map<View, Known> payloads =
         shared.memory().byView(blocks, entry -> payloadCheck.payload(entry.block().header()));
     return Optional.of(
-        new Arrival(input, () -> shared.memory().keepAnswers(payloads)).onlyIn(parts.epoch()));
+        new ReplicaWorkItem(input, () -> shared.memory().keepAnswers(payloads))
+            .onlyIn(parts.epoch()));
   }
 
   /** The blocks that a response has brought. */
@@ -331,9 +334,10 @@ public final class FrameReader {
     return message instanceof RangeResponse range ? range.blocks() : List.of();
   }
 
-  private Optional<Arrival> readPayload(PeerId from, DaProposal ahead) throws DecodeException {
+  private Optional<ReplicaWorkItem> readPayload(PeerId from, DaProposal ahead)
+      throws DecodeException {
     View view = ahead.view();
-    if (!shared.progress().get().wantsPayloadOf(view) || !custody.storesPayloads()) {
+    if (!shared.progress().get().wantsPayloadOf(view) || !assignment.storesPayloads()) {
       return Optional.empty();
     }
     if (!isLeader(from, view)) {
@@ -343,19 +347,20 @@ public final class FrameReader {
     if (ahead.payload().isEmpty()) {
       throw new DecodeException("an empty payload, which must not be sent");
     }
-    PayloadMemory memory = shared.memory();
+    PayloadAndShareCache memory = shared.memory();
     Optional<Known> held = memory.find(view, ahead.payload());
     if (held.isEmpty() && !memory.admitsAhead(view)) {
       throw new DecodeException("more payloads for view " + view + " than a leader may send");
     }
     Known known = held.isPresent() ? held.get() : hash(ahead.payload());
     return Optional.of(
-        new Arrival(known.news(view), () -> memory.keep(view, known)).onlyIn(parts.epoch()));
+        new ReplicaWorkItem(known.news(view), () -> memory.keep(view, known))
+            .onlyIn(parts.epoch()));
   }
 
   private Known hash(Bytes encoded) throws DecodeException {
     Payload payload = Payload.decode(encoded, parts.membership().genesis().maxTransactions());
-    return new Known(payloadCheck.commit(payload), custody.commitment(payload), payload);
+    return new Known(payloadCheck.commit(payload), assignment.commitment(payload), payload);
   }
 
   private boolean isLeader(PeerId peer, View view) {
@@ -363,12 +368,12 @@ public final class FrameReader {
   }
 
   /** Reads this node's share for a vote, or any share that was requested for a retrieval. */
-  private Optional<Arrival> readShare(PeerId from, VidShare share) throws DecodeException {
+  private Optional<ReplicaWorkItem> readShare(PeerId from, VidShare share) throws DecodeException {
     boolean own =
-        custody.keepsShares()
-            && share.member() == custody.self()
+        assignment.keepsShares()
+            && share.member() == assignment.self()
             && shared.progress().get().wantsPayloadOf(share.view());
-    Optional<Custody> restoring = shared.retrieval().takesShares(share.vid());
+    Optional<PayloadAssignment> restoring = shared.retrieval().takesShares(share.vid());
     boolean wanted = restoring.isPresent();
     boolean unasked = own && isLeader(from, share.view());
     // An unrequested share from the leader must not count as the answer to an outstanding request.
@@ -394,7 +399,7 @@ public final class FrameReader {
             "more shares for view " + share.view() + " than a leader may send");
       }
     }
-    Custody checking = restores ? restoring.orElseThrow() : custody;
+    PayloadAssignment checking = restores ? restoring.orElseThrow() : assignment;
     ProvenShare proven =
         checking
             .proven(share)
@@ -402,14 +407,14 @@ public final class FrameReader {
     if (restores) {
       shared.retrieval().onShare(share, proven);
     }
-    if (!own || !checking.equals(custody)) {
+    if (!own || !checking.equals(assignment)) {
       return Optional.empty();
     }
     return Optional.of(own(share, new StoredShare(share.common(), share.share())));
   }
 
-  private Arrival own(VidShare share, StoredShare stored) {
-    return new Arrival(
+  private ReplicaWorkItem own(VidShare share, StoredShare stored) {
+    return new ReplicaWorkItem(
             new Input.ShareAvailable(share.view(), share.vid()),
             () -> shared.memory().keepShare(share.view(), share.vid(), stored))
         .onlyIn(parts.epoch());

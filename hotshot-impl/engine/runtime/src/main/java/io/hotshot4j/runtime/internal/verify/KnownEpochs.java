@@ -6,13 +6,13 @@ import io.hotshot4j.api.types.Epoch;
 public interface KnownEpochs {
 
   /** Returns the replica's epoch. */
-  EpochParts current();
+  EpochContext current();
 
   /** Returns the latest known epoch, which is later than the replica's while that catches up. */
   Epoch latest();
 
   /** Returns a known epoch. */
-  EpochParts parts(Epoch epoch);
+  EpochContext parts(Epoch epoch);
 
   /** Returns whether the replica is being replaced, so that frames should wait for the new one. */
   boolean isSwitching();

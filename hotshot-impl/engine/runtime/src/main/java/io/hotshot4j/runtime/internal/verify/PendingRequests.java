@@ -23,17 +23,17 @@ public final class PendingRequests {
    * A request to one peer for one block. Requests are tracked per peer, so that one peer's answer
    * without the payload does not exclude the others' answers.
    */
-  private record Asked(PeerId peer, Hash leaf) {}
+  private record SentRequest(PeerId peer, Hash leaf) {}
 
   // Guarded by this.
-  private final Map<Asked, Boolean> blocks = new Bounded<>();
+  private final Map<SentRequest, Boolean> blocks = new Bounded<>();
   private final Map<PeerId, Integer> shares = new Bounded<>();
   private Optional<Hash> nonce = Optional.empty();
 
   /** Records an outgoing request. */
   public synchronized void onRequest(PeerId to, Message request) {
     if (request instanceof BlockRequest block) {
-      blocks.put(new Asked(to, block.leaf()), true);
+      blocks.put(new SentRequest(to, block.leaf()), true);
     } else if (request instanceof ShareRequest) {
       shares.merge(to, 1, Integer::sum);
     }
@@ -57,7 +57,7 @@ public final class PendingRequests {
    */
   synchronized boolean admits(PeerId from, Message message) {
     if (message instanceof BlockResponse response) {
-      return blocks.containsKey(new Asked(from, response.block().commitment()));
+      return blocks.containsKey(new SentRequest(from, response.block().commitment()));
     }
     if (message instanceof Report report) {
       return nonce.equals(Optional.of(report.nonce()));
@@ -67,7 +67,7 @@ public final class PendingRequests {
 
   /** Ends a request at its first verified answer, so that copies cannot fill the memory. */
   synchronized void answered(PeerId from, BlockResponse response) {
-    blocks.remove(new Asked(from, response.block().commitment()));
+    blocks.remove(new SentRequest(from, response.block().commitment()));
   }
 
   private static final class Bounded<K, V> extends LinkedHashMap<K, V> {

@@ -29,13 +29,13 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
-import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
-import io.hotshot4j.runtime.internal.pool.Receipts;
+import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
-import io.hotshot4j.runtime.internal.verify.Arrival;
+import io.hotshot4j.runtime.internal.verify.ReplicaWorkItem;
 import io.hotshot4j.storage.MemoryStorage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,9 +107,9 @@ class ApplicationLaneTest {
           throw new AssertionError("payloads are not dispersed");
         }
       };
-  private final PayloadMemory memory =
-      new PayloadMemory(
-          application, Custody.of(genesis, genesis.committee().member(0).key()), 1000);
+  private final PayloadAndShareCache memory =
+      new PayloadAndShareCache(
+          application, PayloadAssignment.of(genesis, genesis.committee().member(0).key()), 1000);
   private final TransactionPool pool =
       new TransactionPool(
           PoolLimits.defaults(),
@@ -120,21 +120,22 @@ class ApplicationLaneTest {
           true,
           true,
           () -> 0);
-  private final States states = new States(genesis.block(), BlockHeight.GENESIS);
+  private final ApplicationStatesByBlock states =
+      new ApplicationStatesByBlock(genesis.block(), BlockHeight.GENESIS);
   private final ApplicationLane lane =
       new ApplicationLane(
           new ApplicationContext(
               application,
               tasks,
               pool,
-              new Receipts(),
+              new PendingReceipts(),
               troubles::add,
               () -> {},
               any -> {},
               Duration.ZERO,
               () -> false),
           new DivergenceCheck(
-              new WholeBlocks(
+              new WholeBlockExecution(
                   application,
                   new WholeSnapshots(
                       MemoryStorage.create(),
@@ -153,9 +154,9 @@ class ApplicationLaneTest {
               new DivergenceCheck.Setting(
                   true,
                   genesis.initialState(),
-                  Resumption.onIntactStorage(BlockHeight.GENESIS),
+                  StartupAppliedRange.onIntactStorage(BlockHeight.GENESIS),
                   height -> Optional.empty(),
-                  new LateValidations(new SystemScheduling("test"), stops::add),
+                  new DecidedBlockValidations(new SystemScheduling("test"), stops::add),
                   troubles::add,
                   stops::add)),
           Membership.of(genesis),
@@ -193,7 +194,8 @@ class ApplicationLaneTest {
   @Test
   void aBlockIsJudgedAlthoughItsPayloadIsLetGoOf() {
     Block block = child(genesis.block(), 1);
-    memory.keep(block.view(), new PayloadMemory.Known(PAYLOAD.merkleRoot(), Hash.ZERO, PAYLOAD));
+    memory.keep(
+        block.view(), new PayloadAndShareCache.Known(PAYLOAD.merkleRoot(), Hash.ZERO, PAYLOAD));
     lane.validate(
         new Effect.Validate(block, false), PAYLOAD, () -> false, failures::incrementAndGet);
     memory.prune(new View(1));
@@ -283,12 +285,12 @@ class ApplicationLaneTest {
   @Test
   void aBlockIsBuiltThatIsAskedForBeforeTheDecisionOnItsParent() {
     Block parent = child(genesis.block(), 1);
-    List<Arrival> built = new ArrayList<>();
+    List<ReplicaWorkItem> built = new ArrayList<>();
     lane.decidedAhead(parent);
     lane.build(
         new Effect.Build(new View(2), parent, 1_000_000),
         Membership.of(genesis).rootCertificate(),
-        new PayloadAttempts(Duration.ZERO, () -> 0),
+        new EmptyBlockFallback(Duration.ZERO, () -> 0),
         built::add);
     tasks.run();
     decide(parent);
@@ -300,12 +302,12 @@ class ApplicationLaneTest {
 
   @Test
   void aLateLeaderProposesAnEmptyBlockWithoutTheLane() {
-    List<Arrival> built = new ArrayList<>();
+    List<ReplicaWorkItem> built = new ArrayList<>();
     PAYLOAD.transactions().forEach(pool::submit);
     lane.build(
             new Effect.Build(new View(1), genesis.block(), 1_000_000),
             Membership.of(genesis).rootCertificate(),
-            new PayloadAttempts(Duration.ZERO, () -> 0),
+            new EmptyBlockFallback(Duration.ZERO, () -> 0),
             built::add)
         .onLate();
     assertEquals(0, ((Input.Built) built.get(0).input()).header().transactionCount());
@@ -371,7 +373,7 @@ class ApplicationLaneTest {
   @Test
   void statesDoNotPileUpForASlowApplication() {
     Block block = genesis.block();
-    for (int view = 1; view <= States.MAX_UNAPPLIED + 1; view++) {
+    for (int view = 1; view <= ApplicationStatesByBlock.MAX_UNAPPLIED + 1; view++) {
       block = child(block, view);
       states.accepted(block, StateRef.of(block.commitment()));
       states.decided(block);

@@ -31,10 +31,10 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
-import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.runtime.internal.pool.Receipts;
+import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -67,8 +67,8 @@ class BlockBuilderTest {
   private final List<String> troubles = new ArrayList<>();
   private final List<Hash> skipped = new ArrayList<>();
   private final Tasks lane = new Tasks();
-  private final StateReads reads = new StateReads(lane);
-  private final PayloadAttempts attempts = new PayloadAttempts(Duration.ZERO, () -> 0);
+  private final PendingStateReads reads = new PendingStateReads(lane);
+  private final EmptyBlockFallback attempts = new EmptyBlockFallback(Duration.ZERO, () -> 0);
   private Optional<NextEpoch> end = Optional.empty();
   private long now = START;
   private Hash initial = INITIAL;
@@ -113,7 +113,7 @@ class BlockBuilderTest {
               application,
               lane,
               pool,
-              new Receipts(),
+              new PendingReceipts(),
               troubles::add,
               () -> {},
               skipped::add,
@@ -123,7 +123,7 @@ class BlockBuilderTest {
               application.validate(new ProposedBlock(block, payload, parent)),
           GENESIS,
           clock(),
-          new PayloadMemory(application, Custody.of(GENESIS, SELF), 1000),
+          new PayloadAndShareCache(application, PayloadAssignment.of(GENESIS, SELF), 1000),
           () -> new NetworkTime(Membership.of(GENESIS), 1, View.GENESIS),
           epochs(),
           reads);
@@ -203,11 +203,11 @@ class BlockBuilderTest {
   @Test
   void aDraftThatIsTooLargeIsBuiltAgainWithoutTheExcessUntilTheOfferIsCompleteAgain() {
     List<Integer> offers = offersToAdding(any -> TENTH, 0);
-    for (int i = 0; i <= Drafts.REDUCED_DRAFTS; i++) {
+    for (int i = 0; i <= DraftRequester.REDUCED_DRAFTS; i++) {
       start(job());
     }
     assertEquals(List.of(10, 9, 9), offers.subList(0, 3));
-    assertEquals(List.of(9, 10, 9), offers.subList(Drafts.REDUCED_DRAFTS, offers.size()));
+    assertEquals(List.of(9, 10, 9), offers.subList(DraftRequester.REDUCED_DRAFTS, offers.size()));
     assertEquals(Set.of(10), Set.copyOf(counts(answers)));
     assertLinesMatch(List.of("the draft for view 1 .* 9 transactions instead of 10.*"), troubles);
   }
@@ -571,8 +571,9 @@ class BlockBuilderTest {
     builder.onVerdict(header, parent(), Verdict.accept(StateRef.of(stateAt(1))));
   }
 
-  private States.State parent() {
-    return new States.State(GENESIS.withInitialState(initial).block(), StateRef.of(initial));
+  private ApplicationStatesByBlock.State parent() {
+    return new ApplicationStatesByBlock.State(
+        GENESIS.withInitialState(initial).block(), StateRef.of(initial));
   }
 
   private BlockBuilder.Job job() {
@@ -611,11 +612,11 @@ class BlockBuilderTest {
   }
 
   /** The builder asks only for the members and for the end of the epoch. */
-  private EpochRules epochs() {
-    return (EpochRules)
+  private EpochEndRules epochs() {
+    return (EpochEndRules)
         Proxy.newProxyInstance(
-            EpochRules.class.getClassLoader(),
-            new Class<?>[] {EpochRules.class},
+            EpochEndRules.class.getClassLoader(),
+            new Class<?>[] {EpochEndRules.class},
             (proxy, method, arguments) ->
                 method.getName().equals("after") ? Membership.of(GENESIS) : end);
   }

@@ -3,7 +3,7 @@ package io.hotshot4j.runtime.internal.apply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.Transit;
+import io.hotshot4j.core.internal.TransitTime;
 import org.junit.jupiter.api.Test;
 
 class DispersalDelayTest {
@@ -45,7 +45,7 @@ class DispersalDelayTest {
   @Test
   void theDelayEndsWithTheTransitTime() {
     failTwice(LARGE);
-    nanos = SECOND + Transit.nanos(LARGE, 1) - 1;
+    nanos = SECOND + TransitTime.nanos(LARGE, 1) - 1;
     assertEquals(1, delay.nanos(LARGE));
     nanos += SECOND;
     assertEquals(0, delay.nanos(LARGE));
@@ -59,7 +59,7 @@ class DispersalDelayTest {
 
   @Test
   void theFailureOfASmallPayloadDelaysNothing() {
-    failTwice(Transit.PROMPT_BYTES);
+    failTwice(TransitTime.PROMPT_BYTES);
     assertEquals(0, delay.nanos(LARGE));
   }
 

@@ -13,7 +13,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.runtime.internal.pool.Receipts;
+import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ class PoolRecheckTest {
               application,
               tasks,
               pool,
-              new Receipts(),
+              new PendingReceipts(),
               troubles::add,
               () -> changes++,
               any -> {},

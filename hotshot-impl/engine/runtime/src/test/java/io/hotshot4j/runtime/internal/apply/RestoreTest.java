@@ -27,12 +27,12 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
-import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
-import io.hotshot4j.runtime.internal.pool.Receipts;
+import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
-import io.hotshot4j.runtime.internal.snapshot.Snapshots;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
 import io.hotshot4j.storage.MemoryStorage;
 import java.time.Duration;
@@ -94,8 +94,9 @@ class RestoreTest {
           true,
           true,
           () -> 0);
-  private final States states = new States(genesis.block(), BlockHeight.GENESIS);
-  private final Snapshots snapshots =
+  private final ApplicationStatesByBlock states =
+      new ApplicationStatesByBlock(genesis.block(), BlockHeight.GENESIS);
+  private final SnapshotManager snapshots =
       new WholeSnapshots(
           MemoryStorage.create(),
           application,
@@ -111,17 +112,17 @@ class RestoreTest {
               application,
               tasks,
               pool,
-              new Receipts(),
+              new PendingReceipts(),
               text -> {},
               () -> {},
               any -> {},
               Duration.ZERO,
               () -> false),
-          new WholeBlocks(application, snapshots, states, tasks, Optional.empty()),
+          new WholeBlockExecution(application, snapshots, states, tasks, Optional.empty()),
           Membership.of(genesis),
           new OneEpoch(genesis),
           new SystemScheduling("test"),
-          new PayloadMemory(application, Custody.of(genesis, SELF), 1000),
+          new PayloadAndShareCache(application, PayloadAssignment.of(genesis, SELF), 1000),
           states,
           verdicts::add);
 
@@ -146,7 +147,7 @@ class RestoreTest {
     lane.build(
         new Effect.Build(parent.view().next(), parent, 1_000_000),
         Membership.of(genesis).rootCertificate(),
-        new PayloadAttempts(Duration.ZERO, () -> 0),
+        new EmptyBlockFallback(Duration.ZERO, () -> 0),
         built -> {});
   }
 

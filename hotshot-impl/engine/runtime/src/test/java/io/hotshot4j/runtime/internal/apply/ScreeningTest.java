@@ -18,8 +18,8 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.Transit;
-import io.hotshot4j.runtime.internal.pool.Receipts;
+import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.ScreeningQueue;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.transport.PeerId;
@@ -50,7 +50,7 @@ class ScreeningTest {
           any -> Optional.empty(),
           true,
           true,
-          () -> nanos.addAndGet(10 * Transit.MAX_NANOS)); // Nothing stays in transit.
+          () -> nanos.addAndGet(10 * TransitTime.MAX_NANOS)); // Nothing stays in transit.
   private final Tasks lane = new Tasks();
   private final Tasks worker = new Tasks();
   private final Set<String> refused = new HashSet<>();
@@ -147,7 +147,7 @@ class ScreeningTest {
             application,
             lane,
             pool,
-            new Receipts(),
+            new PendingReceipts(),
             done::add,
             () -> {},
             any -> {},
@@ -217,10 +217,10 @@ class ScreeningTest {
 
   @Test
   void validationsFollowTheirPreparationsInOrder() {
-    Preparations preparations = new Preparations(application, lane, List.of(worker));
-    preparations.prepare(payload("fail", "a"), () -> false).thenRun(() -> done.add("first"));
-    preparations.prepare(payload("over"), () -> true).thenRun(() -> done.add("second"));
-    preparations.prepare(payload(), () -> false).thenRun(() -> done.add("at once"));
+    PreparationRunner preparationRunner = new PreparationRunner(application, lane, List.of(worker));
+    preparationRunner.prepare(payload("fail", "a"), () -> false).thenRun(() -> done.add("first"));
+    preparationRunner.prepare(payload("over"), () -> true).thenRun(() -> done.add("second"));
+    preparationRunner.prepare(payload(), () -> false).thenRun(() -> done.add("at once"));
     lane.run();
     assertEquals(List.of("at once"), done);
     worker.run();

@@ -22,17 +22,17 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.NoApplication;
 import io.hotshot4j.runtime.internal.apply.ApplicationContext;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
+import io.hotshot4j.runtime.internal.apply.ApplicationStatesByBlock;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.runtime.internal.apply.OneEpoch;
-import io.hotshot4j.runtime.internal.apply.States;
-import io.hotshot4j.runtime.internal.apply.WholeBlocks;
+import io.hotshot4j.runtime.internal.apply.WholeBlockExecution;
 import io.hotshot4j.runtime.internal.context.Contexts;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.pool.Receipts;
-import io.hotshot4j.runtime.internal.record.BlockLog;
+import io.hotshot4j.runtime.internal.pool.PendingReceipts;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
@@ -56,7 +56,7 @@ class WaitingDecisionsTest {
   private final CompletableFuture<FinalBlock> given = new CompletableFuture<>();
   private final List<BlockHeight> asked = new ArrayList<>();
   private final List<Throwable> failures = new ArrayList<>();
-  private final Decisions decisions = decisions();
+  private final BlockLogWriter logWriter = logWriter();
 
   private static Block on(Block parent) {
     BlockHeader header =
@@ -76,10 +76,11 @@ class WaitingDecisionsTest {
   }
 
   @SuppressWarnings("NullAway") // Nothing gets as far as the application's cursor.
-  private Decisions decisions() {
+  private BlockLogWriter logWriter() {
     NoApplication none = new NoApplication();
-    PayloadMemory memory =
-        new PayloadMemory(none, Custody.of(GENESIS, SELF), GENESIS.maxBlockBytes());
+    PayloadAndShareCache memory =
+        new PayloadAndShareCache(
+            none, PayloadAssignment.of(GENESIS, SELF), GENESIS.maxBlockBytes());
     NodeContext node = Contexts.of(GENESIS, KEY, storage, failures::add);
     ApplicationLane application =
         new ApplicationLane(
@@ -87,22 +88,22 @@ class WaitingDecisionsTest {
                 none,
                 new Inline(),
                 node.components().newPool(node.epochs().current(), node::nanoTime),
-                new Receipts(),
+                new PendingReceipts(),
                 trouble -> {},
                 () -> {},
                 any -> {},
                 Duration.ZERO,
                 () -> false),
-            new WholeBlocks(none, null, null, null, Optional.empty()),
+            new WholeBlockExecution(none, null, null, null, Optional.empty()),
             Membership.of(GENESIS),
             new OneEpoch(GENESIS),
             node.scheduling(),
             memory,
-            new States(GENESIS.block(), BlockHeight.GENESIS),
+            new ApplicationStatesByBlock(GENESIS.block(), BlockHeight.GENESIS),
             answer -> {});
-    return new Decisions(
+    return new BlockLogWriter(
         node,
-        new BlockLog(storage, GENESIS.block()),
+        new BlockLogReader(storage, GENESIS.block()),
         memory,
         application,
         null,
@@ -118,7 +119,7 @@ class WaitingDecisionsTest {
   @BeforeEach
   void decide() throws IOException {
     storage.recover();
-    decisions.decide(new Effect.Decide(List.of(new Effect.Decided(first, proof(first)))));
+    logWriter.decide(new Effect.Decide(List.of(new Effect.Decided(first, proof(first)))));
     assertEquals(List.of(first.height()), asked);
   }
 
@@ -134,7 +135,7 @@ class WaitingDecisionsTest {
   void whatIsBelowANewBeginningIsNotNeededAnyMore() {
     Block later = on(first);
     CompletableFuture<Void> begun = new CompletableFuture<>();
-    decisions.beginAnew(
+    logWriter.beginAnew(
         SnapshotRecord.of(later, proof(later), PAYLOAD.encoded(), Bytes.EMPTY),
         () -> begun.complete(null));
     assertTrue(begun.isDone());

@@ -19,7 +19,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.NoApplication;
-import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.custody.ProvenShare;
 import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
 import io.hotshot4j.vid.Dispersal;
@@ -41,7 +41,7 @@ class RetrievalAttemptTest {
       IntStream.range(0, MEMBERS).mapToObj(i -> Ed25519.insecureKeyPair(i).publicKey()).toList();
   private static final Genesis GENESIS =
       Genesis.of(Committee.ofEqualStake(KEYS)).withAvailability(Availability.committee(4));
-  private static final Custody CUSTODY = Custody.of(GENESIS, KEYS.get(9));
+  private static final PayloadAssignment CUSTODY = PayloadAssignment.of(GENESIS, KEYS.get(9));
   private static final Payload PAYLOAD =
       Payload.of(IntStream.range(0, 50).mapToObj(i -> Transaction.ofUtf8("text " + i)).toList());
 

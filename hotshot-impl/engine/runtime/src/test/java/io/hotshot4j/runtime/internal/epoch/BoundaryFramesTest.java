@@ -23,16 +23,16 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.NoApplication;
-import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.custody.RetrievalSink;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
-import io.hotshot4j.runtime.internal.range.RangeCheck;
-import io.hotshot4j.runtime.internal.verify.EpochSink;
+import io.hotshot4j.runtime.internal.range.RangeResponseVerifier;
+import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
 import io.hotshot4j.runtime.internal.verify.FrameReader;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
-import io.hotshot4j.runtime.internal.verify.Rejections;
+import io.hotshot4j.runtime.internal.verify.RejectedFrameCounter;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
 import io.hotshot4j.runtime.internal.verify.RequestSink;
 import io.hotshot4j.runtime.internal.wire.EpochFrames;
@@ -65,8 +65,8 @@ class BoundaryFramesTest {
   BoundaryFramesTest() throws IOException {
     MemoryStorage storage = MemoryStorage.create();
     storage.recover();
-    Custody custody = Custody.of(GENESIS, Chains.key(0));
-    epochs = new EpochTable(GENESIS, counting(), storage, custody, EpochSettings.defaults());
+    PayloadAssignment assignment = PayloadAssignment.of(GENESIS, Chains.key(0));
+    epochs = new EpochTable(GENESIS, counting(), storage, assignment, EpochSettings.defaults());
     reader =
         new FrameReader(
             new FrameReader.Shared(
@@ -74,10 +74,10 @@ class BoundaryFramesTest {
                 codec,
                 NONE,
                 CRYPTO.verifier(),
-                new PayloadMemory(NONE, custody, GENESIS.maxBlockBytes()),
+                new PayloadAndShareCache(NONE, assignment, GENESIS.maxBlockBytes()),
                 RetrievalSink.NOTHING,
                 requests,
-                new Rejections(() -> 0),
+                new RejectedFrameCounter(() -> 0),
                 () -> ReplicaProgress.START,
                 new RequestSink() {
                   @Override
@@ -86,7 +86,7 @@ class BoundaryFramesTest {
                   @Override
                   public void onForward(PeerId from, Payload transactions) {}
                 },
-                new EpochSink() {}),
+                new EpochMessageSink() {}),
             max -> List.of());
   }
 
@@ -107,7 +107,7 @@ class BoundaryFramesTest {
   }
 
   private static Piece top() {
-    return EndPieces.piece(Chains.end(FIRST, committee(4), 17), BlockHeight.GENESIS);
+    return EpochEndFragments.piece(Chains.end(FIRST, committee(4), 17), BlockHeight.GENESIS);
   }
 
   private static Piece unsigned(Piece piece) {
@@ -120,7 +120,7 @@ class BoundaryFramesTest {
 
   @Test
   void aFrameThatEndsNoEpochCostsOneCertificate() {
-    new EndExchange(epochs, (to, message) -> {}, (from, why) -> {}, () -> 0)
+    new EpochEndExchange(epochs, (to, message) -> {}, (from, why) -> {}, () -> 0)
         .onEnds(
             peer(7), new Ends(new Epoch(2), Collections.nCopies(Ends.MAX_PIECES, unsigned(top()))));
     assertEquals(1, certificatesChecked);
@@ -149,7 +149,8 @@ class BoundaryFramesTest {
     var entry = new RangeResponse.Entry(block, Bytes.EMPTY);
     var range = new RangeResponse(block.height(), List.of(entry), Optional.of(proof));
     var signatures = Ed25519.suite(Ed25519.insecureKeyPair(0)).verifier();
-    return new RangeCheck(epochs, new NoApplication(), signatures, new Rejections(() -> 0))
+    return new RangeResponseVerifier(
+            epochs, new NoApplication(), signatures, new RejectedFrameCounter(() -> 0))
         .verified(peer(7), range)
         .isPresent();
   }

@@ -17,7 +17,7 @@ import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.runtime.internal.custody.Custody;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
@@ -60,7 +60,7 @@ final class Chains {
     MemoryStorage storage = MemoryStorage.create();
     storage.recover();
     return new EpochTable(
-        GENESIS, CRYPTO.quorums(), storage, Custody.of(GENESIS, key(0)), settings);
+        GENESIS, CRYPTO.quorums(), storage, PayloadAssignment.of(GENESIS, key(0)), settings);
   }
 
   static Block child(Membership in, Block parent, int views, BlockHeader header) {

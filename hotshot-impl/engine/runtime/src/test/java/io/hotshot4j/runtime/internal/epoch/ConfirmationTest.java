@@ -9,8 +9,8 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Leaf;
-import io.hotshot4j.runtime.internal.repair.Confirmation;
-import io.hotshot4j.runtime.internal.snapshot.Sources;
+import io.hotshot4j.runtime.internal.repair.FetchedBlockChainCheck;
+import io.hotshot4j.runtime.internal.snapshot.SourcePeers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 class ConfirmationTest {
   private final EpochTable table = Chains.table(EpochSettings.defaults());
   private final Map<BlockHeight, Leaf> readable = new HashMap<>();
-  private final Confirmation confirmation =
-      new Confirmation(
+  private final FetchedBlockChainCheck chainCheck =
+      new FetchedBlockChainCheck(
           table.history(),
           height -> Optional.ofNullable(readable.get(height)),
-          () -> new Sources(Map.of(peer(5), 1L, peer(6), 1L, peer(7), 1L, peer(0), 0L), 2));
+          () -> new SourcePeers(Map.of(peer(5), 1L, peer(6), 1L, peer(7), 1L, peer(0), 0L), 2));
   private final EpochEnd end = Chains.end(FIRST, Chains.committee(4, 5, 6, 7), 1);
   private final List<Leaf> real = chain(1);
   private final List<Leaf> forged = chain(2);
@@ -46,30 +46,30 @@ class ConfirmationTest {
 
   @Test
   void aProofIsEnoughInTheLatestEpoch() {
-    assertEquals(4, confirmation.count(peer(5), real));
+    assertEquals(4, chainCheck.count(peer(5), real));
   }
 
   @Test
   void theEndOfAnEpochIsKnown() {
     table.addDecided(end);
-    assertEquals(1, confirmation.count(peer(5), List.of(end.block().leaf())));
+    assertEquals(1, chainCheck.count(peer(5), List.of(end.block().leaf())));
   }
 
   @Test
   void aReadableBlockConfirmsItsAncestorsOnly() {
     table.addDecided(end);
     readable.put(real.get(2).height(), real.get(2));
-    assertEquals(0, confirmation.count(peer(5), forged));
-    assertEquals(2, confirmation.count(peer(6), real));
+    assertEquals(0, chainCheck.count(peer(5), forged));
+    assertEquals(2, chainCheck.count(peer(6), real));
   }
 
   @Test
   void otherwiseAnHonestMemberMustBeAmongTheSuppliers() {
     table.addDecided(end);
-    assertEquals(0, confirmation.count(peer(5), forged));
-    assertEquals(0, confirmation.count(peer(5), forged), "a member counts once");
-    assertEquals(0, confirmation.count(peer(0), forged), "a former member does not count");
-    assertEquals(0, confirmation.count(peer(6), real.subList(0, 3)));
-    assertEquals(3, confirmation.count(peer(7), real));
+    assertEquals(0, chainCheck.count(peer(5), forged));
+    assertEquals(0, chainCheck.count(peer(5), forged), "a member counts once");
+    assertEquals(0, chainCheck.count(peer(0), forged), "a former member does not count");
+    assertEquals(0, chainCheck.count(peer(6), real.subList(0, 3)));
+    assertEquals(3, chainCheck.count(peer(7), real));
   }
 }

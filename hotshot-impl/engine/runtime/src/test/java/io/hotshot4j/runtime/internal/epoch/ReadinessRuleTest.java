@@ -24,7 +24,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
-import io.hotshot4j.runtime.internal.epoch.ReadyBook.Objection;
+import io.hotshot4j.runtime.internal.epoch.EpochChangeReadiness.Violation;
 import io.hotshot4j.runtime.internal.wire.EpochMessage;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.Announcement;
 import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
@@ -48,18 +48,18 @@ class ReadinessRuleTest {
 
   private long now;
   private Map<Committee, Map<PublicKey, String>> discounted = Map.of();
-  private final ReadyBook book =
-      new ReadyBook(
+  private final EpochChangeReadiness book =
+      new EpochChangeReadiness(
           FIRST,
           Chains.CRYPTO.verifier(),
           TIMEOUT,
           () -> now,
           it -> discounted.getOrDefault(it, Map.of()));
   private final List<EpochMessage> broadcast = new ArrayList<>();
-  private final EndingBlocks rules =
-      new EndingBlocks(
+  private final EndingBlockPolicy rules =
+      new EndingBlockPolicy(
           new Epochs(GENESIS, Chains.CRYPTO.quorums()),
-          new NamedCommittee(new Naming(), Chains.CRYPTO.verifier(), trouble -> {}),
+          new NextCommitteeQuery(new Naming(), Chains.CRYPTO.verifier(), trouble -> {}),
           () -> book,
           broadcast::add);
 
@@ -88,7 +88,7 @@ class ReadinessRuleTest {
     return ready(book, member, next);
   }
 
-  private static Ready ready(ReadyBook book, int member, NextEpoch next) {
+  private static Ready ready(EpochChangeReadiness book, int member, NextEpoch next) {
     Hash hash = next.committeeHash();
     Signature signature = Chains.sign(key(member), book.statement(hash, next.protocolVersion()));
     return new Ready(
@@ -116,9 +116,9 @@ class ReadinessRuleTest {
   @Test
   void itNeedsAQuorumOfTheCurrentMembersAndAllOfTheNext() {
     announce(NEXT, 2, 3, 4, 5);
-    assertEquals(Optional.of(Objection.NO_CURRENT_QUORUM), book.objection(NEXT));
+    assertEquals(Optional.of(Violation.NO_CURRENT_QUORUM), book.objection(NEXT));
     announce(NextEpoch.of(1, committee(2, 3, 4)), 0);
-    assertEquals(Optional.of(Objection.NO_CURRENT_QUORUM), book.objection(NEXT));
+    assertEquals(Optional.of(Violation.NO_CURRENT_QUORUM), book.objection(NEXT));
     announce(NEXT, 0);
     assertEquals(Optional.empty(), book.objection(NEXT));
   }
@@ -127,19 +127,19 @@ class ReadinessRuleTest {
   void afterTheTimeoutAQuorumOfTheNextIsEnough() {
     announce(NEXT, 0, 2, 3);
     now = TIMEOUT.toNanos();
-    assertEquals(Optional.of(Objection.NO_NEXT_QUORUM), book.objection(NEXT));
+    assertEquals(Optional.of(Violation.NO_NEXT_QUORUM), book.objection(NEXT));
     announce(NEXT, 4);
     assertEquals(Optional.empty(), book.objection(NEXT));
     now--;
-    assertEquals(Optional.of(Objection.MEMBERS_MISSING), book.objection(NEXT));
+    assertEquals(Optional.of(Violation.MEMBERS_MISSING), book.objection(NEXT));
   }
 
   /** Without a DA quorum, no block with a transaction could be certified after the boundary. */
   @Test
   void afterTheTimeoutTheNextMembersStillNeedADaQuorum() {
     Membership dispersed = Membership.of(GENESIS.withAvailability(Availability.committee(2)));
-    ReadyBook own =
-        new ReadyBook(
+    EpochChangeReadiness own =
+        new EpochChangeReadiness(
             dispersed, Chains.CRYPTO.verifier(), Duration.ZERO, () -> now, any -> Map.of());
     NextEpoch missingKeeper = NextEpoch.of(1, committee(5, 0, 1, 2));
     NextEpoch missingOther = NextEpoch.of(1, committee(0, 1, 2, 5));
@@ -149,7 +149,7 @@ class ReadinessRuleTest {
     }
     own.setDue(Optional.of(missingKeeper));
     assertEquals(Optional.empty(), own.proposal(missingKeeper.committee()));
-    assertEquals(Optional.of(Objection.NO_DA_QUORUM), own.objection(missingKeeper));
+    assertEquals(Optional.of(Violation.NO_DA_QUORUM), own.objection(missingKeeper));
     own.setDue(Optional.of(missingOther));
     assertEquals(Optional.of(missingOther), own.proposal(missingOther.committee()));
   }
@@ -184,7 +184,7 @@ class ReadinessRuleTest {
     book.setDue(Optional.of(withSix));
     announce(withSix, 0, 2, 3, 4);
     now = 2 * TIMEOUT.toNanos() - 2;
-    assertEquals(Optional.of(Objection.MEMBERS_MISSING), book.objection(withSix));
+    assertEquals(Optional.of(Violation.MEMBERS_MISSING), book.objection(withSix));
     book.setDue(Optional.of(withSeven));
     now += 2;
     assertEquals(Optional.empty(), book.objection(withSeven));
@@ -196,7 +196,7 @@ class ReadinessRuleTest {
     now = 10 * TIMEOUT.toNanos();
     book.setDue(Optional.of(corrected));
     announce(corrected, 0, 2, 3, 4);
-    assertEquals(Optional.of(Objection.MEMBERS_MISSING), book.objection(corrected));
+    assertEquals(Optional.of(Violation.MEMBERS_MISSING), book.objection(corrected));
   }
 
   @Test
@@ -218,9 +218,9 @@ class ReadinessRuleTest {
     NextEpoch raised = NextEpoch.of(2, GENESIS.committee());
     book.setDue(Optional.empty());
     IntStream.range(0, 4).forEach(member -> book.add(peer(3), ready(member, raised)));
-    assertEquals(Optional.of(Objection.VERSION_NOT_ALLOWED), book.objection(raised));
+    assertEquals(Optional.of(Violation.VERSION_NOT_ALLOWED), book.objection(raised));
     book.setDue(Optional.of(NEXT));
-    assertEquals(Optional.of(Objection.VERSION_NOT_ALLOWED), book.objection(raised));
+    assertEquals(Optional.of(Violation.VERSION_NOT_ALLOWED), book.objection(raised));
     book.setDue(Optional.of(raised));
     assertEquals(Optional.empty(), book.objection(raised));
   }
@@ -249,7 +249,7 @@ class ReadinessRuleTest {
     announce(NextEpoch.of(2, NAMED), 0, 2, 3, 4);
     now = TIMEOUT.toNanos();
     assertEquals(
-        Optional.of(Objection.VERSION_NOT_ALLOWED), book.objection(NextEpoch.of(2, NAMED)));
+        Optional.of(Violation.VERSION_NOT_ALLOWED), book.objection(NextEpoch.of(2, NAMED)));
   }
 
   @Test

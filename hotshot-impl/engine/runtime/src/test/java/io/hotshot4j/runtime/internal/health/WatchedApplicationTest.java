@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.runtime.VirtualScheduling;
 import io.hotshot4j.runtime.internal.event.StepTimer;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -39,7 +39,7 @@ class WatchedApplicationTest {
                 new StepTimer("test", () -> 0));
 
     String message =
-        Problems.describe(
+        FailureText.describe(
             assertThrows(
                 RuntimeException.class,
                 () ->

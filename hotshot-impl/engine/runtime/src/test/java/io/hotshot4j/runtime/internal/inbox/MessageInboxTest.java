@@ -47,7 +47,7 @@ class MessageInboxTest {
     }
     assertFalse(inbox.offer(ALICE, Bytes.EMPTY));
     assertTrue(inbox.offer(BOB, Bytes.EMPTY), "others have room of their own");
-    Frame taken = inbox.poll();
+    InboxFrame taken = inbox.poll();
     assertFalse(inbox.offer(ALICE, Bytes.EMPTY), "taken is not yet dealt with");
     inbox.release(java.util.Objects.requireNonNull(taken));
     assertTrue(inbox.offer(ALICE, Bytes.EMPTY));
@@ -134,7 +134,7 @@ class MessageInboxTest {
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     List<PeerId> peers = List.of(ALICE, BOB, FLOODER, OBSERVER);
-    List<Frame> taken = new ArrayList<>();
+    List<InboxFrame> taken = new ArrayList<>();
     for (int step = 0; step < 20_000; step++) {
       int action = random.nextInt(4);
       if (action < 2) {
@@ -143,7 +143,7 @@ class MessageInboxTest {
             peers.get(random.nextInt(4)), action == 0 ? range(content) : Bytes.ofUtf8(content));
       } else if (action == 2 && !inbox.isEmpty()) {
         Bytes next = inbox.peek(4).get(0);
-        Frame frame = Objects.requireNonNull(inbox.poll());
+        InboxFrame frame = Objects.requireNonNull(inbox.poll());
         assertEquals(next, frame.bytes());
         taken.add(frame);
       } else if (!taken.isEmpty()) {
@@ -158,7 +158,7 @@ class MessageInboxTest {
 
   private List<String> drain() {
     List<String> order = new ArrayList<>();
-    for (Frame frame = inbox.poll(); frame != null; frame = inbox.poll()) {
+    for (InboxFrame frame = inbox.poll(); frame != null; frame = inbox.poll()) {
       order.add(frame.bytes().utf8());
       inbox.release(frame);
     }

@@ -47,19 +47,19 @@ class RecoveryRuleTest {
         Hash.ZERO, new View(view), Epoch.FIRST, SignerSet.NONE, Bytes.EMPTY);
   }
 
-  private static Standing standing(SafetyRecord record) {
-    return Standing.of(record, record.equals(LOST), Hash.ZERO);
+  private static SafetySummary summary(SafetyRecord record) {
+    return SafetySummary.of(record, record.equals(LOST), Hash.ZERO);
   }
 
-  private static Map<Integer, Standing> round(SafetyRecord... records) {
-    Map<Integer, Standing> round = new TreeMap<>();
-    List.of(records).forEach(record -> round.put(round.size(), standing(record)));
+  private static Map<Integer, SafetySummary> round(SafetyRecord... records) {
+    Map<Integer, SafetySummary> round = new TreeMap<>();
+    List.of(records).forEach(record -> round.put(round.size(), summary(record)));
     return round;
   }
 
   /** Returns the step of the first member. */
-  private static Step after(Map<Integer, Standing> previous, SafetyRecord... records) {
-    return RecoveryRule.next(FOUR, records[0], standing(records[0]), previous, round(records));
+  private static Step after(Map<Integer, SafetySummary> previous, SafetyRecord... records) {
+    return RecoveryRule.next(FOUR, records[0], summary(records[0]), previous, round(records));
   }
 
   private static Step step(SafetyRecord... records) {
@@ -68,9 +68,9 @@ class RecoveryRuleTest {
 
   @Test
   void aStandingNeedsItsCertificateAndANearView() {
-    assertTrue(RecoveryRule.counts(standing(PAUSED), IDLE, Duration.ZERO));
-    assertFalse(RecoveryRule.counts(standing(IDLE.learning(qc(11))), IDLE, Duration.ZERO));
-    Standing far = standing(IDLE.withPause(new View(1011)));
+    assertTrue(RecoveryRule.counts(summary(PAUSED), IDLE, Duration.ZERO));
+    assertFalse(RecoveryRule.counts(summary(IDLE.learning(qc(11))), IDLE, Duration.ZERO));
+    SafetySummary far = summary(IDLE.withPause(new View(1011)));
     assertFalse(RecoveryRule.counts(far, IDLE, Duration.ZERO));
     assertTrue(RecoveryRule.counts(far, IDLE, Duration.ofSeconds(1)));
   }
@@ -114,9 +114,9 @@ class RecoveryRuleTest {
     assertEquals(new Skip(new View(13)), step(FLOORED, PAUSED, PAUSED.withTimeout(new View(13))));
     assertEquals(new Wait(List.of(2)), step(FLOORED, PAUSED, VOTED));
     assertEquals(new Wait(List.of(0, 1, 2)), after(Map.of(), FLOORED, PAUSED, PAUSED));
-    Map<Integer, Standing> first = round(FLOORED, PAUSED, VOTED);
+    Map<Integer, SafetySummary> first = round(FLOORED, PAUSED, VOTED);
     assertEquals(new Wait(List.of(2)), after(first, FLOORED, PAUSED, PAUSED));
-    first.put(2, Standing.of(PAUSED, false, Hash.parse("0x" + "1".repeat(64))));
+    first.put(2, SafetySummary.of(PAUSED, false, Hash.parse("0x" + "1".repeat(64))));
     assertEquals(new Wait(List.of(2)), after(first, FLOORED, PAUSED, PAUSED));
   }
 

@@ -108,7 +108,7 @@ class GoldenRecordsTest {
     Block block = Block.extending(Samples.BLOCK.leaf(), new View(9), Epoch.FIRST, lie);
     BlockRecord record = new BlockRecord(block, Optional.of(Samples.QC), three.encoded());
     BlockRecord stored = BlockRecord.decode(joined(record.parts()));
-    assertEquals(three, BlockLog.payload(stored));
+    assertEquals(three, BlockLogReader.payload(stored));
   }
 
   private static void check(String name, BlockRecord record) throws IOException, DecodeException {
@@ -124,7 +124,7 @@ class GoldenRecordsTest {
 
   @Test
   void streamedSnapshot() throws IOException, DecodeException {
-    var chunks = new SnapshotRecord.Chunks(StreamName.of(true, Samples.BLOCK), 5L << 30);
+    var chunks = new SnapshotRecord.Chunks(SnapshotFileName.of(true, Samples.BLOCK), 5L << 30);
     SnapshotRecord record =
         SnapshotRecord.streamed(Samples.BLOCK, Samples.PROOF, Samples.PAYLOAD.encoded(), chunks);
     Golden.assertGolden("records/snapshot-streamed", record.encoded());

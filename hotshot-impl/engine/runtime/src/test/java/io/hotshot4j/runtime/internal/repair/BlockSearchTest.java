@@ -12,7 +12,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.range.RangeFetcher;
 import io.hotshot4j.runtime.internal.range.RangeSearch;
-import io.hotshot4j.runtime.internal.snapshot.Sources;
+import io.hotshot4j.runtime.internal.snapshot.SourcePeers;
 import io.hotshot4j.runtime.internal.wire.Samples;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
@@ -46,10 +46,10 @@ class BlockSearchTest {
           () -> now);
   private final BlockSearch search = new BlockSearch(fetcher, this::sources, HEIGHT, 0, () -> {});
 
-  private Sources sources() {
+  private SourcePeers sources() {
     Map<PeerId, Long> stakes = new LinkedHashMap<>();
     members.forEach(member -> stakes.put(member, 1L));
-    return new Sources(stakes, 34);
+    return new SourcePeers(stakes, 34);
   }
 
   /** Polls until a member has been asked, and returns the time. */

@@ -20,8 +20,8 @@ import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.rules.LeaderSchedule;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.NoApplication;
-import io.hotshot4j.runtime.internal.custody.Custody;
-import io.hotshot4j.runtime.internal.custody.PayloadMemory;
+import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
+import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.custody.RetrievalSink;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
@@ -65,8 +65,9 @@ class FrameReaderTest {
 
   private final CryptoSuite crypto = Ed25519.suite(Ed25519.insecureKeyPair(SELF));
   private final WireCodec codec = new WireCodec(WireLimits.of(GENESIS, crypto.quorums()));
-  private final Custody custody = Custody.of(GENESIS, KEYS.get(SELF));
-  private final PayloadMemory memory = new PayloadMemory(NONE, custody, GENESIS.maxBlockBytes());
+  private final PayloadAssignment assignment = PayloadAssignment.of(GENESIS, KEYS.get(SELF));
+  private final PayloadAndShareCache memory =
+      new PayloadAndShareCache(NONE, assignment, GENESIS.maxBlockBytes());
   private final MessageInbox inbox =
       new MessageInbox(List.of(), InboxLimits.of(1, codec.limits().frameBytes()));
   private final FrameReader reader =
@@ -76,7 +77,7 @@ class FrameReaderTest {
                   GENESIS,
                   crypto.quorums(),
                   MemoryStorage.create(),
-                  memory.custody(),
+                  memory.assignment(),
                   EpochSettings.defaults()),
               codec,
               NONE,
@@ -84,10 +85,10 @@ class FrameReaderTest {
               memory,
               RetrievalSink.NOTHING,
               new PendingRequests(),
-              new Rejections(() -> 0),
+              new RejectedFrameCounter(() -> 0),
               () -> new ReplicaProgress(FIRST, View.GENESIS, View.GENESIS, BlockHeight.GENESIS),
               NOBODY,
-              new EpochSink() {}),
+              new EpochMessageSink() {}),
           max -> List.of());
 
   private static PeerId leader(View view) {
@@ -96,15 +97,15 @@ class FrameReaderTest {
 
   private Optional<Input> read(PeerId from, VidShare share) {
     inbox.offer(from, codec.encode(share));
-    Optional<Arrival> arrival = reader.read(Objects.requireNonNull(inbox.poll()));
-    arrival.ifPresent(came -> assertEquals(List.of(), came.keep().get()));
-    return arrival.map(Arrival::input);
+    Optional<ReplicaWorkItem> workItem = reader.read(Objects.requireNonNull(inbox.poll()));
+    workItem.ifPresent(came -> assertEquals(List.of(), came.keep().get()));
+    return workItem.map(ReplicaWorkItem::input);
   }
 
   /** A block of one view decided must not take the share away that a later block needs. */
   @Test
   void aShareThatIsHeldIsKeptForEachViewItIsAnnouncedFor() {
-    VidShare first = custody.share(FIRST, PAYLOAD, SELF);
+    VidShare first = assignment.share(FIRST, PAYLOAD, SELF);
     assertEquals(
         Optional.of(new Input.ShareAvailable(FIRST, first.vid())), read(leader(FIRST), first));
     VidShare junk = new VidShare(LATER, first.vid(), SELF, Bytes.EMPTY, Bytes.EMPTY);
@@ -118,7 +119,7 @@ class FrameReaderTest {
 
   @Test
   void aShareThatIsNotHeldHasToBeProven() {
-    VidShare first = custody.share(FIRST, PAYLOAD, SELF);
+    VidShare first = assignment.share(FIRST, PAYLOAD, SELF);
     VidShare junk = new VidShare(FIRST, first.vid(), SELF, Bytes.EMPTY, Bytes.EMPTY);
     assertEquals(Optional.empty(), read(leader(FIRST), junk));
     assertTrue(memory.share(first.vid()).isEmpty());

@@ -86,7 +86,7 @@ final class RandomHistory {
   RandomHistory(Genesis genesis, long seed) {
     this.genesis = genesis;
     this.random = new Random(seed);
-    this.trouble = random.nextInt(4 * OldCertificates.VIEWS);
+    this.trouble = random.nextInt(4 * ObsoleteCertificateFilter.VIEWS);
     blocks.add(genesis.block());
   }
 

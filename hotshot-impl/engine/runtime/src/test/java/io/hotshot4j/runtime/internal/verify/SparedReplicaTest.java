@@ -36,7 +36,7 @@ import net.jqwik.api.Tag;
  */
 class SparedReplicaTest {
   /** More than are remembered, with those that fail. */
-  private static final int VIEWS = 3 * OldCertificates.VIEWS;
+  private static final int VIEWS = 3 * ObsoleteCertificateFilter.VIEWS;
 
   private static final int MESSAGES_PER_VIEW = 4;
 
@@ -66,11 +66,11 @@ class SparedReplicaTest {
                 GENESIS, Ruleset.of(GENESIS.committee()).thresholds(), RandomHistory.CREDULOUS),
             (header, payload) -> true);
 
-    private final Optional<OldCertificates> old;
+    private final Optional<ObsoleteCertificateFilter> old;
     private int spared;
 
     Node(boolean spared) {
-      old = spared ? Optional.of(new OldCertificates()) : Optional.empty();
+      old = spared ? Optional.of(new ObsoleteCertificateFilter()) : Optional.empty();
       replica.step(0, new Input.Started());
     }
 
@@ -131,7 +131,8 @@ class SparedReplicaTest {
       }
       assertEquals(told.replica.status(), spared.replica.status(), where);
     }
-    assertTrue(spared.replica.status().decided().height().value() > OldCertificates.VIEWS / 2);
+    assertTrue(
+        spared.replica.status().decided().height().value() > ObsoleteCertificateFilter.VIEWS / 2);
     assertTrue(spared.spared > VIEWS, "It was spared " + spared.spared);
   }
 

@@ -98,7 +98,7 @@ public final class TimedSockets extends SocketFactory {
     private void writeInTime(OutputStream out, byte[] bytes, int offset, int length)
         throws IOException {
       long millis = getSoTimeout() == 0 ? Integer.MAX_VALUE : getSoTimeout();
-      Future<?> expiry = Watchdog.after(millis, this::expire);
+      Future<?> expiry = ConnectionWatchdog.after(millis, this::expire);
       try {
         out.write(bytes, offset, length);
       } catch (IOException e) {

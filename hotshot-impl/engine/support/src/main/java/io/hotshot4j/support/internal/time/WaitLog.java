@@ -1,6 +1,6 @@
 package io.hotshot4j.support.internal.time;
 
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -46,7 +46,7 @@ public final class WaitLog {
     boolean lasts = now - sinceNanos >= expected.toNanos();
     if (logged == null
         || lasts != hasWarned
-        || now - loggedNanos >= PAUSE.toNanos() && !Problems.isSame(cause, logged)) {
+        || now - loggedNanos >= PAUSE.toNanos() && !FailureText.isSame(cause, logged)) {
       logged = cause;
       loggedNanos = now;
       hasWarned = lasts;

@@ -3,7 +3,7 @@ package io.hotshot4j.ethereum.internal.http;
 import io.hotshot4j.ethereum.internal.http.RpcException.Kind;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.ProtocolException;
@@ -225,7 +225,7 @@ public final class Http implements AutoCloseable {
       return new RpcException("the response is not HTTP", Kind.NOT_HTTP);
     }
     // The JDK quotes an invalid response header, which may repeat the URL.
-    String text = new UrlSecrets(url).hide(Problems.describe(failure));
+    String text = new UrlSecrets(url).hide(FailureText.describe(failure));
     return new RpcException("the connection failed: " + Json.excerpt(text), Kind.LOST);
   }
 

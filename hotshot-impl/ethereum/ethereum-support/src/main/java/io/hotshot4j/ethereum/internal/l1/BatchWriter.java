@@ -8,7 +8,7 @@ import io.hotshot4j.ethereum.internal.l1.Destination.Urgency;
 import io.hotshot4j.ethereum.internal.l1.L1Fault.Kind;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -213,7 +213,7 @@ public final class BatchWriter implements AutoCloseable {
       Kind kind = kindOf(e, Kind.POST);
       boolean isPaused = kind == Kind.OVER_BUDGET;
       posting.raise(
-          kind, (isPaused ? "batches paused: " : "no batch was written: ") + Problems.text(e));
+          kind, (isPaused ? "batches paused: " : "no batch was written: ") + FailureText.text(e));
       if (!(e instanceof RpcException)) {
         confirm(); // An earlier state may be enough, if members have stopped signing.
       }
@@ -252,7 +252,7 @@ public final class BatchWriter implements AutoCloseable {
       sender.readBalance();
       gasPrice = l1.call("eth_gasPrice").quantity();
     } catch (IOException e) {
-      LOG.debug("cannot read the payer's balance: {}", Problems.text(e));
+      LOG.debug("cannot read the payer's balance: {}", FailureText.text(e));
     }
   }
 
@@ -262,7 +262,7 @@ public final class BatchWriter implements AutoCloseable {
         "writing a batch failed; the writer continues. Please report this bug with the"
             + " stack trace",
         defect);
-    posting.raise(Kind.POST, "no batch was written: " + Problems.text(defect));
+    posting.raise(Kind.POST, "no batch was written: " + FailureText.text(defect));
     return Duration.ofSeconds(10);
   }
 
@@ -404,7 +404,8 @@ public final class BatchWriter implements AutoCloseable {
       confirming.end();
     } catch (IOException | IllegalArgumentException e) {
       confirming.raise(
-          kindOf(e, Kind.CONFIRM), "cannot confirm the inbox " + inbox + ": " + Problems.text(e));
+          kindOf(e, Kind.CONFIRM),
+          "cannot confirm the inbox " + inbox + ": " + FailureText.text(e));
     }
   }
 
@@ -462,7 +463,7 @@ public final class BatchWriter implements AutoCloseable {
       if (worker.isClosed()) {
         return;
       }
-      if (failure.filter(old -> Problems.isSame(now, old.getMessage())).isEmpty()) {
+      if (failure.filter(old -> FailureText.isSame(now, old.getMessage())).isEmpty()) {
         LOG.warn("{}. {}", now, advice(kind));
       }
       failure = Optional.of(new L1Fault(kind, now));

@@ -3,7 +3,7 @@ package io.hotshot4j.ethereum.internal.l1;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.net.URI;
@@ -92,7 +92,7 @@ final class Endpoint {
   private void awaitTurn(long deadline) throws RpcException {
     for (Pause now = pause; now != null && now.untilNanos() - time.nanoTime() > 0; now = pause) {
       if (now.untilNanos() - deadline > 0) {
-        throw now.cause().withMessage(Problems.text(now.cause()));
+        throw now.cause().withMessage(FailureText.text(now.cause()));
       }
       sleep(
           Duration.ofNanos(now.untilNanos() - time.nanoTime())

@@ -2,7 +2,7 @@ package io.hotshot4j.ethereum.internal.l1;
 
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.http.RpcException;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -134,14 +134,14 @@ public final class FinalityPoller implements AutoCloseable {
     } catch (RpcException | Contract.Refused e) {
       throw e; // These name the provider.
     } catch (IOException e) {
-      throw new L1Fault(L1Fault.of(e).kind(), provider + ": " + Problems.text(e));
+      throw new L1Fault(L1Fault.of(e).kind(), provider + ": " + FailureText.text(e));
     }
   }
 
   private void fail(IOException failure) {
     if (!worker.isClosed()) {
-      String now = "cannot read the finalized L1 block: " + Problems.text(failure);
-      if (!Problems.isSame(now, problem())) {
+      String now = "cannot read the finalized L1 block: " + FailureText.text(failure);
+      if (!FailureText.isSame(now, problem())) {
         LOG.warn(
             "{}. The rollup's finalized block does not advance meanwhile; check that the"
                 + " provider ({}) is reachable and has finished syncing",

@@ -1,7 +1,7 @@
 package io.hotshot4j.ethereum.internal.l1;
 
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -134,7 +134,7 @@ final class GasBudget {
         "cannot keep the count of daily gas in {}: {}. The writer continues and replaces a"
             + " damaged file, but may spend the daily limit again after a restart; check the disk",
         file,
-        Problems.text(cause));
+        FailureText.text(cause));
   }
 
   private long counted(long nonce) {

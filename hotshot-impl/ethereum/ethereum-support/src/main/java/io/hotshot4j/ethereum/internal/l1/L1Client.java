@@ -8,7 +8,7 @@ import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.net.URI;
@@ -305,7 +305,7 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
           T result = read.from(one);
           failures.values().stream()
               .findFirst()
-              .ifPresent(first -> providers.use(provider, Problems.text(first)));
+              .ifPresent(first -> providers.use(provider, FailureText.text(first)));
           return result;
         } catch (IOException e) {
           if (Thread.currentThread().isInterrupted() || isAnswer.test(e)) {
@@ -337,7 +337,7 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
       }
     }
     return ((RpcException) failures.get(0))
-        .withMessage(failures.stream().map(Problems::text).collect(Collectors.joining("; ")));
+        .withMessage(failures.stream().map(FailureText::text).collect(Collectors.joining("; ")));
   }
 
   private Endpoint inUse() {

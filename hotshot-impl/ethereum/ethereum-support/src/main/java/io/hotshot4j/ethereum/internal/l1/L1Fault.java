@@ -1,6 +1,6 @@
 package io.hotshot4j.ethereum.internal.l1;
 
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 
 /**
@@ -57,7 +57,8 @@ public class L1Fault extends IOException {
     return failure instanceof L1Fault typed
         ? typed
         : new L1Fault(
-            failure instanceof IOException ? Kind.PROVIDER : Kind.DEFECT, Problems.text(failure));
+            failure instanceof IOException ? Kind.PROVIDER : Kind.DEFECT,
+            FailureText.text(failure));
   }
 
   /** Returns where the cause lies. */

@@ -6,7 +6,7 @@ import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 
 /** The fields of an L1 block that readers need. */
@@ -48,7 +48,7 @@ public record L1Header(long number, Hash hash, long timeSeconds) {
           block.field("hash").hash(),
           block.field("timestamp").counter());
     } catch (JsonException e) {
-      throw Contract.malformed(provider.server(), "block " + tag, Problems.text(e));
+      throw Contract.malformed(provider.server(), "block " + tag, FailureText.text(e));
     }
   }
 

@@ -5,7 +5,7 @@ import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.util.Map;
 
@@ -59,7 +59,7 @@ public final class ParentChain {
     try {
       L1Header.read(l1, L1Header.FINALIZED);
     } catch (RpcException e) {
-      throw unconfirmed("a finalized block", Problems.text(e));
+      throw unconfirmed("a finalized block", FailureText.text(e));
     }
   }
 
@@ -69,7 +69,7 @@ public final class ParentChain {
     try {
       words = l1.call("eth_call", Map.of("data", PROBE), block).bytes();
     } catch (RpcErrorException e) {
-      throw unconfirmed(need, Problems.text(e));
+      throw unconfirmed(need, FailureText.text(e));
     }
     if (words.length() != 96 || !words.slice(64, 32).equals(EMPTY_SHA_256)) {
       throw unconfirmed(need, l1.server() + " returned a wrong result for a test program");

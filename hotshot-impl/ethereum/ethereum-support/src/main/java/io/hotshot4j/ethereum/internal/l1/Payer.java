@@ -6,7 +6,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.Mnemonic;
 import io.hotshot4j.ethereum.internal.types.MnemonicWords;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -87,7 +87,7 @@ public final class Payer {
       if (unchecked.isEmpty()) {
         throw e;
       }
-      return new Payer(unchecked, Optional.empty(), Problems.text(e));
+      return new Payer(unchecked, Optional.empty(), FailureText.text(e));
     }
   }
 

@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -81,7 +81,7 @@ public final class Payment {
       if (e instanceof InterruptedException) {
         throw (InterruptedException) new InterruptedException("interrupted" + sent).initCause(e);
       }
-      throw new IOException(Problems.text(e) + sent, e);
+      throw new IOException(FailureText.text(e) + sent, e);
     }
   }
 

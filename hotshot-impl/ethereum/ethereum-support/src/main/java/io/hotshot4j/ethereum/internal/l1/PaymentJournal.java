@@ -9,7 +9,7 @@ import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.Closeable;
 import java.io.IOException;
@@ -165,7 +165,7 @@ public final class PaymentJournal {
       throw new IOException(
           ("cannot read the journal %s: %s. Remove it only when you have checked the account's"
                   + " pending and latest transactions")
-              .formatted(file, Problems.text(e)),
+              .formatted(file, FailureText.text(e)),
           e);
     }
   }
@@ -259,6 +259,6 @@ public final class PaymentJournal {
 
   private static IOException unwritable(Path path, IOException cause) {
     return new IOException(
-        "cannot write the journal %s: %s".formatted(path, Problems.describe(cause)), cause);
+        "cannot write the journal %s: %s".formatted(path, FailureText.describe(cause)), cause);
   }
 }

@@ -3,7 +3,7 @@ package io.hotshot4j.ethereum.internal.l1;
 import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -132,7 +132,7 @@ final class ProviderChoice {
           throw new JsonException("it differs from the previous one");
         }
       } catch (JsonException e) {
-        throw Contract.malformed(provider.server(), "eth_chainId", Problems.text(e));
+        throw Contract.malformed(provider.server(), "eth_chainId", FailureText.text(e));
       }
       chains.put(provider, own);
     }
@@ -166,7 +166,7 @@ final class ProviderChoice {
           return;
         }
       } catch (JsonException e) {
-        LOG.debug("cannot compare the finalized block: {}", Problems.text(e));
+        LOG.debug("cannot compare the finalized block: {}", FailureText.text(e));
       }
     }
   }
@@ -197,7 +197,7 @@ final class ProviderChoice {
           }
         }
       } catch (JsonException e) {
-        reason = provider.equals(current) ? Problems.text(e) : reason;
+        reason = provider.equals(current) ? FailureText.text(e) : reason;
       }
     }
   }

@@ -3,7 +3,7 @@ package io.hotshot4j.ethereum.internal.l1;
 import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -102,7 +102,7 @@ final class ProviderLagGuard {
     } catch (RpcException e) {
       throw e;
     } catch (IOException e) {
-      throw Contract.malformed(provider.server(), method, Problems.text(e));
+      throw Contract.malformed(provider.server(), method, FailureText.text(e));
     }
   }
 

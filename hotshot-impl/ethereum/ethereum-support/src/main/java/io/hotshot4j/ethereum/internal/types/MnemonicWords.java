@@ -1,6 +1,6 @@
 package io.hotshot4j.ethereum.internal.types;
 
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -68,7 +68,7 @@ public final class MnemonicWords {
   /** The build takes the list from web3j. */
   private static List<String> english() {
     try (InputStream in = MnemonicWords.class.getResourceAsStream("en-mnemonic-word-list.txt")) {
-      return UserText.decode(in.readAllBytes()).lines().toList();
+      return TextFileDecoder.decode(in.readAllBytes()).lines().toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -13,7 +13,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.Mnemonic;
 import io.hotshot4j.ethereum.internal.types.MnemonicWords;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Arrays;
@@ -97,7 +97,7 @@ class PayerTest {
   @CsvSource({"junc,word 12", "test,checksum"})
   void aTypoNamesNoAccountAndNoWord(String last, String expected) {
     Payer payer = Payer.of(WORDS.replace("junk", last));
-    String message = Problems.text(assertThrows(L1Fault.class, () -> payer.key(UNUSED)));
+    String message = FailureText.text(assertThrows(L1Fault.class, () -> payer.key(UNUSED)));
     assertTrue(message.contains(expected), message);
     assertFalse(message.contains("0x") || message.contains(last), message);
     assertThrows(IllegalArgumentException.class, payer::requireKey);

@@ -1,8 +1,8 @@
 package io.hotshot4j.program.internal.cli;
 
 import io.hotshot4j.program.internal.ProgramException;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -100,11 +100,11 @@ public final class ConfigFile {
 
   private static String text(Path file) {
     try {
-      return UserText.read(file, MAX_BYTES);
+      return TextFileDecoder.read(file, MAX_BYTES);
     } catch (NoSuchFileException e) {
       throw new ProgramException("file not found: " + file, e);
     } catch (IOException e) {
-      throw new ProgramException("cannot read " + file + ": " + Problems.describe(e), e);
+      throw new ProgramException("cannot read " + file + ": " + FailureText.describe(e), e);
     }
   }
 

@@ -1,8 +1,8 @@
 package io.hotshot4j.program.internal.cli;
 
 import io.hotshot4j.program.internal.ProgramException;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,10 +50,10 @@ public final class Passwords {
   /** Returns the whole text of a file that holds a secret. */
   public static String text(String what, Path file) {
     try {
-      return UserText.read(existing(what, file), MAX_BYTES);
+      return TextFileDecoder.read(existing(what, file), MAX_BYTES);
     } catch (IOException e) {
       throw new ProgramException(
-          "cannot read the %s file %s: %s".formatted(what, file, Problems.text(e)), e);
+          "cannot read the %s file %s: %s".formatted(what, file, FailureText.text(e)), e);
     }
   }
 

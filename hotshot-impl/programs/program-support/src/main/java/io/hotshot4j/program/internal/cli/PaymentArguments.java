@@ -6,7 +6,7 @@ import io.hotshot4j.ethereum.internal.l1.PaymentJournal;
 import io.hotshot4j.ethereum.internal.l1.WalletSettings;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,7 +101,7 @@ public final class PaymentArguments {
         return;
       }
     } catch (IOException e) {
-      problem = Problems.describe(e);
+      problem = FailureText.describe(e);
     }
     throw new ProgramException(
         "cannot write the journal of payments in %s (%s); give --journal another directory"

@@ -4,7 +4,7 @@ import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.file.FileFaults;
 import io.hotshot4j.program.internal.text.Urls;
 import io.hotshot4j.server.internal.log.LogOutput;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.thread.Futures;
@@ -105,7 +105,7 @@ public final class Programs {
   /** Returns the message to show for a failure. */
   public static String message(Throwable failure) {
     Throwable told = Futures.cause(failure);
-    return Problems.message(told);
+    return FailureText.message(told);
   }
 
   /** Returns the default parent of data directories. */

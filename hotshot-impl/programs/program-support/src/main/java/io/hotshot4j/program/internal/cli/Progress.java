@@ -1,7 +1,7 @@
 package io.hotshot4j.program.internal.cli;
 
 import io.hotshot4j.program.internal.ProgramException;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,11 +47,12 @@ public final class Progress {
         long now = time.nanoTime();
         if (now - start >= limit.toNanos()) {
           throw new ProgramException(
-              "timed out while waiting for %s: %s. %s".formatted(what, Problems.text(e), next), e);
+              "timed out while waiting for %s: %s. %s".formatted(what, FailureText.text(e), next),
+              e);
         }
         if (now - told >= QUIET.toNanos()) {
           told = now;
-          out.accept("waiting for %s: %s".formatted(what, Problems.text(e)));
+          out.accept("waiting for %s: %s".formatted(what, FailureText.text(e)));
         }
         long waitedMillis = Duration.ofNanos(now - begin).toMillis();
         time.sleep(

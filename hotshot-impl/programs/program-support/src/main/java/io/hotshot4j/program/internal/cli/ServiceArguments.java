@@ -3,7 +3,7 @@ package io.hotshot4j.program.internal.cli;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.server.internal.log.LogFile;
 import io.hotshot4j.server.internal.log.LogOutput;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -106,7 +106,7 @@ public final class ServiceArguments {
           Optional.ofNullable(logFile).map(path -> new LogFile(path, logFileSize, logFiles)));
     } catch (IOException | IllegalArgumentException e) {
       throw new ProgramException(
-          "--log-file " + logFile + " cannot be written: " + Problems.describe(e), e);
+          "--log-file " + logFile + " cannot be written: " + FailureText.describe(e), e);
     }
     LogOutput.reopenOnHangup();
     CommandSpec spec = Objects.requireNonNull(program);

@@ -5,7 +5,7 @@ import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.file.Directories;
 import io.hotshot4j.support.internal.file.FileTrees;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,8 +25,7 @@ public final class SqliteLibrary {
   private SqliteLibrary() {}
 
   /**
-   * Loads the library, from the data directory if the temporary directory does not allow
-   * execution.
+   * Loads the library, from the data directory if the temporary directory does not allow execution.
    *
    * @throws ProgramException if no directory allows it
    */
@@ -92,7 +91,7 @@ public final class SqliteLibrary {
       return directory;
     } catch (IOException e) {
       throw new ProgramException(
-          "cannot use the data directory " + storage + ": " + Problems.describe(e), e);
+          "cannot use the data directory " + storage + ": " + FailureText.describe(e), e);
     }
   }
 

@@ -2,7 +2,7 @@ package io.hotshot4j.program.internal.commands;
 
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
-import io.hotshot4j.support.internal.chain.HomeNames;
+import io.hotshot4j.support.internal.chain.HomeFileNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,7 +54,7 @@ public final class BackupProgram extends ChainProgram {
     if (!unknown.isEmpty()) {
       say("the backup omits files that the node has not written: " + String.join(", ", unknown));
     }
-    if (Stream.of(HomeNames.LIGHT_CLIENTS, HomeNames.SIGNED_STATES)
+    if (Stream.of(HomeFileNames.LIGHT_CLIENTS, HomeFileNames.SIGNED_STATES)
         .anyMatch(mark -> Files.exists(from.resolve(mark)))) {
       say(
           "this backup cannot restart the chain once L1 has a newer state: a chain that settles"

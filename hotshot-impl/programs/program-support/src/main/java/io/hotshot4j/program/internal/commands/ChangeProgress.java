@@ -9,7 +9,7 @@ import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.program.internal.members.ChangeText;
 import io.hotshot4j.program.internal.members.MembersStatus;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +90,7 @@ public final class ChangeProgress {
     if (!held.understood()) {
       return waiting(
           "asking whether a quorum runs a release with epochs; no answer yet from "
-              + UserText.some(notUpgraded)
+              + TextFileDecoder.some(notUpgraded)
               + ". If this lasts, upgrade or start them");
     }
     return waiting(
@@ -98,7 +98,7 @@ public final class ChangeProgress {
             + (notUpgraded.isEmpty()
                 ? ""
                 : "; these members have not announced a release with epochs, and cannot follow without one: "
-                    + UserText.some(notUpgraded)
+                    + TextFileDecoder.some(notUpgraded)
                     + ". A member that has just restarted may not have announced it yet"));
   }
 
@@ -111,7 +111,7 @@ public final class ChangeProgress {
     return awaited.isEmpty()
         ? "the change is due; waiting for the last block of the epoch"
         : "the change is due; waiting for these members to be ready: "
-            + UserText.some(awaited)
+            + TextFileDecoder.some(awaited)
             + (ends == null ? "" : "; a quorum is enough from " + ChangeText.time(ends))
             + ". If this lasts, check that a node runs with each key, and its /readyz";
   }
@@ -140,7 +140,7 @@ public final class ChangeProgress {
                 next,
                 height,
                 roster.committee(),
-                left.isEmpty() ? "" : advice + UserText.some(left)));
+                left.isEmpty() ? "" : advice + TextFileDecoder.some(left)));
   }
 
   private static Step waiting(String text) {

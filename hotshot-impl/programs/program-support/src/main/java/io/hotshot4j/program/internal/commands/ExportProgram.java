@@ -4,7 +4,7 @@ import io.hotshot4j.node.chain.ChainReport;
 import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Converters;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ public final class ExportProgram extends ChainProgram {
     try {
       return tools(directory).export(standardOutput, optional(from), optional(to));
     } catch (IOException e) {
-      throw new ProgramException("cannot write to standard output: " + Problems.describe(e), e);
+      throw new ProgramException("cannot write to standard output: " + FailureText.describe(e), e);
     }
   }
 

@@ -6,7 +6,7 @@ import io.hotshot4j.node.chain.ChainTools;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.program.internal.options.NodeConverters;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -83,7 +83,7 @@ public final class ImportProgram extends ChainProgram {
     try (InputStream in = streams ? standardInput : Files.newInputStream(source)) {
       return tools.importChain(in, streams ? "standard input" : source.toString());
     } catch (IOException e) {
-      throw new ProgramException("cannot read " + source + ": " + Problems.describe(e), e);
+      throw new ProgramException("cannot read " + source + ": " + FailureText.describe(e), e);
     }
   }
 }

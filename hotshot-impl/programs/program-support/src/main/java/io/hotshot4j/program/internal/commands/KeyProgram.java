@@ -12,7 +12,7 @@ import io.hotshot4j.program.internal.cli.Program;
 import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.program.internal.file.Directories;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,7 +92,7 @@ public final class KeyProgram extends Program {
       }
     } catch (IOException e) {
       throw new ProgramException(
-          "cannot create the directory of " + target + ": " + Problems.describe(e), e);
+          "cannot create the directory of " + target + ": " + FailureText.describe(e), e);
     }
     KeyFiles.write(target, pair, password);
     return pair;

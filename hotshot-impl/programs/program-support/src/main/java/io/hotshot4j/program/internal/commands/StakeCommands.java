@@ -8,7 +8,7 @@ import io.hotshot4j.program.internal.cli.Durations;
 import io.hotshot4j.program.internal.cli.ProgramNames;
 import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.settlement.StakeTerms;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
@@ -230,7 +230,7 @@ final class StakeCommands {
         } catch (IOException e) {
           tell(
               "'%s list' shows when it can be claimed; this command cannot: %s"
-                  .formatted(names().stakes(), Problems.text(e)));
+                  .formatted(names().stakes(), FailureText.text(e)));
         }
         tell(
             "Keep the node running, and keep its key, until "

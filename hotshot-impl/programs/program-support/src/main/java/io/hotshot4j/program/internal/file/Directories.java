@@ -1,8 +1,8 @@
 package io.hotshot4j.program.internal.file;
 
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.file.Mounts;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.file.UnmountedDiskDetector;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ public final class Directories {
   /** Creates a data directory, but not in place of one on a disk that is not mounted. */
   public static void createForState(Path directory) throws IOException {
     if (!holdsState(directory)) {
-      Mounts.SYSTEM.requireMounted(directory);
+      UnmountedDiskDetector.SYSTEM.requireMounted(directory);
     }
     create(directory);
   }
@@ -36,7 +36,8 @@ public final class Directories {
       createForState(file.resolveSibling(""));
       DurableFiles.write(file, (line + "\n").getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw new IllegalArgumentException("cannot write " + file + ": " + Problems.describe(e), e);
+      throw new IllegalArgumentException(
+          "cannot write " + file + ": " + FailureText.describe(e), e);
     }
   }
 

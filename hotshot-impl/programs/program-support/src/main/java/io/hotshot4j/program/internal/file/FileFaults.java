@@ -1,7 +1,7 @@
 package io.hotshot4j.program.internal.file;
 
 import com.google.common.base.Throwables;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.nio.file.FileSystemException;
 
 /** Finds the cause of a file error, for which Java often reports only a class name and a path. */
@@ -10,11 +10,11 @@ public final class FileFaults {
 
   /** Returns the message of a failure, with the cause of any file error behind it in words. */
   public static String explain(Throwable failure) {
-    String message = Problems.message(failure);
+    String message = FailureText.message(failure);
     return Throwables.getCausalChain(failure).stream()
         .filter(FileSystemException.class::isInstance)
         .findFirst()
-        .map(Problems::describe)
+        .map(FailureText::describe)
         .filter(why -> !isSaid(why, message))
         .map(why -> message + " (" + why + ")")
         .orElse(message);

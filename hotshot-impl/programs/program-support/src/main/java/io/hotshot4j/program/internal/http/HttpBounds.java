@@ -1,6 +1,6 @@
 package io.hotshot4j.program.internal.http;
 
-import io.hotshot4j.support.internal.file.OpenFiles;
+import io.hotshot4j.support.internal.file.FileDescriptorBudget;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -78,7 +78,7 @@ public final class HttpBounds {
   }
 
   /** Reduces a limit on connections to what the limit on open files allows. */
-  static Quota within(OpenFiles files, Quota wanted) {
+  static Quota within(FileDescriptorBudget files, Quota wanted) {
     int total = files.forServer() - ACCEPTING;
     if (total >= wanted.total()) {
       return wanted;
@@ -166,7 +166,7 @@ public final class HttpBounds {
     return new LifeCycle.Listener() {
       @Override
       public void lifeCycleStarting(LifeCycle starting) {
-        OpenFiles files = OpenFiles.ofProcess();
+        FileDescriptorBudget files = FileDescriptorBudget.ofProcess();
         ConnectionBounds bounds = new ConnectionBounds(within(files, connections), proxies);
         jetty.insertHandler(new RequestBounds(posts, READS, bounds, proxies));
         for (Connector connector : jetty.getConnectors()) {

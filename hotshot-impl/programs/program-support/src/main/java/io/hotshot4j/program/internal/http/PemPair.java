@@ -1,6 +1,6 @@
 package io.hotshot4j.program.internal.http;
 
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -123,7 +123,7 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
           "a certificate in --tls-certificate "
               + files.certificate()
               + " is damaged: "
-              + Problems.describe(e),
+              + FailureText.describe(e),
           e);
     }
   }
@@ -152,7 +152,7 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
       }
     } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          foreign(files, owner) + " (" + Problems.message(e) + ")", e);
+          foreign(files, owner) + " (" + FailureText.message(e) + ")", e);
     }
     throw new IllegalArgumentException(foreign(files, owner));
   }
@@ -183,7 +183,8 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
       store.setKeyEntry("api", key, password.toCharArray(), chain.toArray(new X509Certificate[0]));
       return store;
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalArgumentException("cannot use the certificate: " + Problems.describe(e), e);
+      throw new IllegalArgumentException(
+          "cannot use the certificate: " + FailureText.describe(e), e);
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.hotshot4j.program.internal.http;
 
 import io.hotshot4j.program.internal.ProgramException;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Instant;
@@ -61,7 +61,8 @@ public final class TlsConnector implements AutoCloseable {
       // Those who are connected stay so.
       tls.reload(factory -> factory.setKeyStore(store));
     } catch (Exception e) {
-      throw new IllegalArgumentException("cannot use the certificate: " + Problems.describe(e), e);
+      throw new IllegalArgumentException(
+          "cannot use the certificate: " + FailureText.describe(e), e);
     }
     warnings = new ExpiryWarnings(own.getNotBefore().toInstant(), own.getNotAfter().toInstant());
     LOG.info(

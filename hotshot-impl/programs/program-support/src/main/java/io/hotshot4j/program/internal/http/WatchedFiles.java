@@ -1,8 +1,8 @@
 package io.hotshot4j.program.internal.http;
 
 import io.hotshot4j.program.internal.ProgramException;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -102,11 +102,12 @@ final class WatchedFiles implements AutoCloseable {
     List<String> contents = new ArrayList<>();
     for (Path file : files) {
       try {
-        contents.add(UserText.read(file, MAX_BYTES));
+        contents.add(TextFileDecoder.read(file, MAX_BYTES));
       } catch (NoSuchFileException e) {
         throw new IllegalArgumentException(file + " does not exist", e);
       } catch (IOException e) {
-        throw new IllegalArgumentException("cannot read " + file + ": " + Problems.describe(e), e);
+        throw new IllegalArgumentException(
+            "cannot read " + file + ": " + FailureText.describe(e), e);
       }
     }
     return contents;

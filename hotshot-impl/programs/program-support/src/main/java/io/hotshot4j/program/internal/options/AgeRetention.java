@@ -9,8 +9,8 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
-import io.hotshot4j.support.internal.chain.BlockAge;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.chain.RetentionAgeSearch;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.Optional;
@@ -41,7 +41,7 @@ public final class AgeRetention implements NodeExtension {
   }
 
   private boolean mayCover(Block block, Block latest) {
-    return BlockAge.mayCover(
+    return RetentionAgeSearch.mayCover(
         age,
         latest.height().value() - block.height().value(),
         Duration.ofMillis(latest.header().timestampMillis() - block.header().timestampMillis()));
@@ -80,7 +80,7 @@ public final class AgeRetention implements NodeExtension {
               LOG.warn(
                   "cannot apply the retention; trying again: {}. Old blocks may not be"
                       + " pruned meanwhile; check the disk",
-                  Problems.describe(e));
+                  FailureText.describe(e));
             }
           }
         };
@@ -89,6 +89,6 @@ public final class AgeRetention implements NodeExtension {
 
   /** Blocks below the log use up no age, so those that the node still fetches are kept. */
   void update(long height, LongFunction<Optional<Long>> timestamps) {
-    keptFrom = BlockAge.cutoff(age, 0, height, it -> timestamps.apply(it).orElse(0L));
+    keptFrom = RetentionAgeSearch.cutoff(age, 0, height, it -> timestamps.apply(it).orElse(0L));
   }
 }

@@ -6,8 +6,8 @@ import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Converters;
 import io.hotshot4j.program.internal.cli.Durations;
 import io.hotshot4j.runtime.NodeBuilder;
-import io.hotshot4j.support.internal.time.ProposeLimit;
-import io.hotshot4j.support.internal.time.SpacedTiming;
+import io.hotshot4j.support.internal.time.BlockSpacingCodec;
+import io.hotshot4j.support.internal.time.ProposeDelayCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -119,12 +119,12 @@ public final class TimingArguments {
     }
     Timing timing =
         new Timing(nextViewTimeout, timeoutRatio, least, most, minTransactions, roundStartDelay);
-    Timing spaced = minProposeTime == null ? SpacedTiming.of(timing, spacing) : timing;
+    Timing spaced = minProposeTime == null ? BlockSpacingCodec.of(timing, spacing) : timing;
     // Logs only what the node or server cannot detect, because it does not know which options were
     // set.
-    ProposeLimit.warning(
+    ProposeDelayCheck.warning(
             timing, blockSpacing == null ? Duration.ZERO : spacing, maxProposeTime == null)
-        .filter(warning -> !ProposeLimit.warning(spaced).equals(Optional.of(warning)))
+        .filter(warning -> !ProposeDelayCheck.warning(spaced).equals(Optional.of(warning)))
         .ifPresent(LoggerFactory.getLogger(TimingArguments.class)::warn);
     return spaced;
   }

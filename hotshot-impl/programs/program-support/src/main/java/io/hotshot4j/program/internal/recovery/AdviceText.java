@@ -2,7 +2,7 @@ package io.hotshot4j.program.internal.recovery;
 
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.program.internal.recovery.NodeReport.Plan;
-import io.hotshot4j.support.internal.chain.HomeNames;
+import io.hotshot4j.support.internal.chain.HomeFileNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -226,14 +226,15 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalS
   private String release(List<String> held) {
     List<NodeReport> marked =
         facts.nodes().stream()
-            .filter(it -> held.contains(it.key()) && it.detail().contains(HomeNames.SIGNED_STATES))
+            .filter(
+                it -> held.contains(it.key()) && it.detail().contains(HomeFileNames.SIGNED_STATES))
             .toList();
     Optional<NodeReport> own = marked.stream().filter(facts::isOwn).findFirst();
     if (own.isPresent()) {
       return "this node has signed a state, which anyone can request. If any contract has this chain's states,"
           + " restart the node with --l1-provider and --light-client, or a bridge may pay twice."
           + " Only if none has, stop the node, move its file signed-states aside, and start it:"
-          + steps.hide(HomeNames.SIGNED_STATES).stripTrailing()
+          + steps.hide(HomeFileNames.SIGNED_STATES).stripTrailing()
           + steps.start(Optional.ofNullable(own.get().plan()).map(Steps::options).orElse(""))
           + AGAIN;
     }

@@ -15,7 +15,7 @@ import io.hotshot4j.program.internal.recovery.NodeReport.Safety;
 import io.hotshot4j.program.internal.recovery.NodeReport.State;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.Setting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -72,7 +72,7 @@ record Directory(
       }
       return readStorage(home, condition, tools.epochs().latest(), keys);
     } catch (NodeException | IOException | UncheckedIOException | DecodeException e) {
-      String problem = Problems.message(e);
+      String problem = FailureText.message(e);
       // The storage has one type of exception, and names both ways to rejoin only for its record.
       boolean isRecord = problem.contains(Setting.FORCE_REJOIN.toString());
       return unusable(isRecord ? Condition.DAMAGED_RECORD : Condition.DAMAGED, problem);

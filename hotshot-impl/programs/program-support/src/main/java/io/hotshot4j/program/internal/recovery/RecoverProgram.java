@@ -16,7 +16,7 @@ import io.hotshot4j.program.internal.commands.ChainProgram;
 import io.hotshot4j.program.internal.commands.MemberKey;
 import io.hotshot4j.program.internal.commands.NodeUrl;
 import io.hotshot4j.program.internal.options.Arguments;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -128,7 +128,7 @@ public final class RecoverProgram extends ChainProgram {
                     + " belongs to another network than the directory or the URLs before it");
           }
         } catch (IOException e) {
-          failures.add(Http.origin(url) + ": " + Problems.message(e).replaceAll("\\p{Cc}", " "));
+          failures.add(Http.origin(url) + ": " + FailureText.message(e).replaceAll("\\p{Cc}", " "));
         }
       }
     }

@@ -1,6 +1,6 @@
 package io.hotshot4j.program.internal.seats;
 
-import io.hotshot4j.support.internal.transport.Interfaces;
+import io.hotshot4j.support.internal.transport.LocalAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -27,7 +27,7 @@ public enum Reach {
 
     /** Returns the addresses of this machine. */
     default List<InetAddress> own() {
-      return Interfaces.all();
+      return LocalAddresses.all();
     }
   }
 
@@ -52,7 +52,8 @@ public enum Reach {
       if (!Arrays.stream(addresses).allMatch(it -> allows(it, resolver))) {
         throw new IOException("--stake-urls " + this + " does not allow its address");
       }
-      String host = url.getScheme().equals("http") ? Interfaces.text(addresses[0]) : url.getHost();
+      String host =
+          url.getScheme().equals("http") ? LocalAddresses.text(addresses[0]) : url.getHost();
       return new URI(url.getScheme(), null, host, url.getPort(), url.getPath(), null, null);
     } catch (URISyntaxException e) {
       throw new IOException("it is not a URL", e);
@@ -62,7 +63,7 @@ public enum Reach {
   }
 
   private boolean allows(InetAddress address, Resolver resolver) {
-    return Interfaces.mayDial(address, this == LOOPBACK)
+    return LocalAddresses.mayDial(address, this == LOOPBACK)
         && (this != PUBLIC
             || (isPublic(address.getAddress()) && !resolver.own().contains(address)));
   }

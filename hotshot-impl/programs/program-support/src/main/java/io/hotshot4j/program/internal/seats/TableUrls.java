@@ -4,7 +4,7 @@ import io.hotshot4j.ethereum.internal.http.ClientThreads;
 import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.ethereum.internal.l1.L1Setting;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -71,7 +71,7 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
               return interval;
             },
             defect -> {
-              report(Problems.describe(defect));
+              report(FailureText.describe(defect));
               return interval;
             });
   }
@@ -97,7 +97,7 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
       registered = source.read();
       problem = "";
     } catch (IOException e) {
-      report(Problems.text(e));
+      report(FailureText.text(e));
     }
     // A lookup cannot be interrupted, so an unfinished probe is kept instead of repeated.
     probes.entrySet().removeIf(it -> it.getValue().isDone() || !registered.contains(it.getKey()));
@@ -112,7 +112,7 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
                 .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
       } catch (ExecutionException | TimeoutException e) {
         String why =
-            e.getCause() instanceof IOException cause ? Problems.text(cause) : "no response";
+            e.getCause() instanceof IOException cause ? FailureText.text(cause) : "no response";
         example = "; not " + Json.excerpt(url) + ": " + why;
       }
     }
@@ -136,7 +136,7 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
   }
 
   private synchronized void report(String now) {
-    if (!Problems.isSame(now, problem) && !worker.isClosed()) {
+    if (!FailureText.isSame(now, problem) && !worker.isClosed()) {
       LOG.warn(
           "cannot read the URLs in the stake table: {}. The earlier URLs stay in use; check"
               + " {} and {}",

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.support.internal.file.OpenFiles;
+import io.hotshot4j.support.internal.file.FileDescriptorBudget;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -33,8 +33,8 @@ class ConnectionBoundsTest {
   @Test
   void aLowLimitOnOpenFilesReducesTheTotalAndEachClientsShare() {
     var wanted = new Quota(4_036, 1_924);
-    assertEquals(new Quota(337, 160), HttpBounds.within(new OpenFiles(1_024), wanted));
-    assertEquals(wanted, HttpBounds.within(new OpenFiles(16_384), wanted));
+    assertEquals(new Quota(337, 160), HttpBounds.within(new FileDescriptorBudget(1_024), wanted));
+    assertEquals(wanted, HttpBounds.within(new FileDescriptorBudget(16_384), wanted));
   }
 
   @Test

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.hotshot4j.support.internal.time.ProposeLimit;
+import io.hotshot4j.support.internal.time.ProposeDelayCheck;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
@@ -30,7 +30,8 @@ class TimingArgumentsTest {
     logger.addAppender(log);
     try {
       var arguments = CommandLine.populateCommand(new TimingArguments(), options.split(" "));
-      ProposeLimit.warning(arguments.get()).ifPresent(logger::warn); // As a node or server does.
+      ProposeDelayCheck.warning(arguments.get())
+          .ifPresent(logger::warn); // As a node or server does.
     } finally {
       logger.detachAppender(log);
     }

@@ -9,7 +9,7 @@ import io.hotshot4j.program.internal.commands.StateProgram;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.state.machine.StateMachine;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -71,7 +71,7 @@ final class GenesisProgram extends StateProgram {
           file
               + " already exists, and a network has only one genesis: for another network, use --out");
     } catch (IOException e) {
-      throw new ProgramException("cannot write " + file + ": " + Problems.describe(e), e);
+      throw new ProgramException("cannot write " + file + ": " + FailureText.describe(e), e);
     }
     if (new Roster(seats).toleratedFaults() == 0) {
       tell("warning: this network tolerates no fault; four members with equal stakes tolerate one");

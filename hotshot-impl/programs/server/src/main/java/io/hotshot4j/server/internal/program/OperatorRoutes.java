@@ -28,7 +28,7 @@ import io.hotshot4j.program.internal.members.MemberRoutes;
 import io.hotshot4j.program.internal.members.MembersStatus;
 import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.settlement.EthereumStatus;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -117,7 +117,7 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
     try {
       consent.giveAt(rollup.state(), number);
     } catch (IllegalArgumentException | IllegalStateException e) {
-      throw ApiError.of(409, "refused", Problems.message(e));
+      throw ApiError.of(409, "refused", FailureText.message(e));
     }
     Json.write(context, Map.of());
   }

@@ -14,7 +14,7 @@ import io.hotshot4j.server.internal.api.RollupApi;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateRules;
-import io.hotshot4j.support.internal.warmup.Workload;
+import io.hotshot4j.support.internal.warmup.WarmUpWorkload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Warms up a rollup node through its HTTP API, with wallets' requests and reads of a table. */
-final class RollupWorkload implements Workload, NodeExtension {
+final class RollupWorkload implements WarmUpWorkload, NodeExtension {
   @Override
   public Client start(Network network) throws IOException, InterruptedException {
     Genesis genesis = StateRules.third(network.genesis(), 1);
@@ -57,7 +57,7 @@ final class RollupWorkload implements Workload, NodeExtension {
       client.await("/readyz");
     }
     return number -> {
-      LoopbackClient client = Workload.choose(clients, number);
+      LoopbackClient client = WarmUpWorkload.choose(clients, number);
       client
           .post("/v0/requests", SampleMachine.request(genesis, number).encoded().toByteArray())
           .orElseThrow(() -> new IOException("a request has failed"));

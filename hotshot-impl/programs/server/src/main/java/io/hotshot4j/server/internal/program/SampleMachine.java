@@ -10,7 +10,7 @@ import io.hotshot4j.state.typed.Account;
 import io.hotshot4j.state.typed.Codec;
 import io.hotshot4j.state.typed.Counters;
 import io.hotshot4j.state.typed.TypedMachine;
-import io.hotshot4j.support.internal.warmup.Workload;
+import io.hotshot4j.support.internal.warmup.WarmUpWorkload;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 
@@ -39,6 +39,6 @@ final class SampleMachine implements TypedMachine<SampleMachine.Call, String> {
     Bytes secret = Bytes.wrap(ByteBuffer.allocate(32).putInt(1 + number % WALLETS).array());
     String call = Codec.of(Call.class).encode(new Call(number % ROWS, number)).utf8();
     return Request.signEthereum(
-        network, secret, number, Instant.now().plus(Workload.TIMEOUT), call);
+        network, secret, number, Instant.now().plus(WarmUpWorkload.TIMEOUT), call);
   }
 }

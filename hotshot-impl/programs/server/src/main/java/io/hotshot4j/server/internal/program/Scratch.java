@@ -3,7 +3,7 @@ package io.hotshot4j.server.internal.program;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.hotshot4j.program.internal.ProgramException;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,8 @@ record Scratch(Path path) implements AutoCloseable {
     try {
       return new Scratch(Files.createTempDirectory("rollup"));
     } catch (IOException e) {
-      throw new ProgramException("cannot create a temporary directory: " + Problems.describe(e), e);
+      throw new ProgramException(
+          "cannot create a temporary directory: " + FailureText.describe(e), e);
     }
   }
 

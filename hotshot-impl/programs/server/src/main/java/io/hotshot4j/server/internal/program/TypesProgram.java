@@ -4,7 +4,7 @@ import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Subcommand;
 import io.hotshot4j.server.internal.api.MachineTypes;
 import io.hotshot4j.server.internal.web.TypeScript;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ final class TypesProgram extends Subcommand {
     try {
       Files.writeString(file, TypeScript.of(types.schemas()));
     } catch (IOException e) {
-      throw new ProgramException("cannot write " + file + ": " + Problems.describe(e), e);
+      throw new ProgramException("cannot write " + file + ": " + FailureText.describe(e), e);
     }
     say("wrote " + file);
   }

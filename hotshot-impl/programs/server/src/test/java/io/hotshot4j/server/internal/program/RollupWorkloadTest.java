@@ -19,7 +19,7 @@ import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.storage.StorageView;
-import io.hotshot4j.support.internal.warmup.Workload;
+import io.hotshot4j.support.internal.warmup.WarmUpWorkload;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class RollupWorkloadTest {
     var owned = new ArrayDeque<AutoCloseable>();
     Genesis genesis = Genesis.of(Committee.ofEqualStake(List.of(NodeHome.of(home).publicKey())));
     try {
-      Workload.Client client =
+      WarmUpWorkload.Client client =
           new RollupWorkload().start(new OneMember(List.of(home), genesis, owned));
       RollupApi api =
           (RollupApi) owned.stream().filter(RollupApi.class::isInstance).findAny().orElseThrow();
@@ -60,7 +60,7 @@ class RollupWorkloadTest {
   }
 
   private record OneMember(List<Path> homes, Genesis genesis, Deque<AutoCloseable> owned)
-      implements Workload.Network {
+      implements WarmUpWorkload.Network {
     @Override
     public Transport connect(LocalNode member) {
       return MemoryNetwork.create().endpoint(member.id());

@@ -14,20 +14,22 @@ import java.util.Optional;
  */
 record Backend(
     String place,
-    AtOnce atOnce,
+    SerialTransactions atOnce,
     PayloadStore payloads,
     Optional<DatabaseFile> file,
     Optional<Runnable> server) {
 
   static Backend inMemory() {
-    AtOnce atOnce = new AtOnce(DatabaseFile.inMemory(), new SqliteDialect(Optional.empty()));
+    SerialTransactions atOnce =
+        new SerialTransactions(DatabaseFile.inMemory(), new SqliteDialect(Optional.empty()));
     return new Backend(
         "memory", atOnce, PayloadStore.inTables(), Optional.empty(), Optional.empty());
   }
 
   static Backend inDirectory(Path directory, Optional<PayloadLog> log, FileIndex.Tuning tuning) {
     DatabaseFile pool = DatabaseFile.inDirectory(directory);
-    AtOnce atOnce = new AtOnce(pool, new SqliteDialect(Optional.of(pool.damage)));
+    SerialTransactions atOnce =
+        new SerialTransactions(pool, new SqliteDialect(Optional.of(pool.damage)));
     try {
       return new Backend(
           directory.toString(),
@@ -45,7 +47,7 @@ record Backend(
     Dialect dialect = new PostgresDialect(address.toString());
     return new Backend(
         address.toString(),
-        new AtOnce(Pool.of(DatabaseServer.pool(address)), dialect),
+        new SerialTransactions(Pool.of(DatabaseServer.pool(address)), dialect),
         PayloadStore.inTables(),
         Optional.empty(),
         Optional.of(() -> DatabaseServer.prepare(address, dialect)));

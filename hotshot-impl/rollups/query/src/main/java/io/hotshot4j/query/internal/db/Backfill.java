@@ -159,7 +159,7 @@ public final class Backfill {
     return database.housekeeping().read(State::read);
   }
 
-  private <T> T change(AtOnce.Changes<T> changes) {
+  private <T> T change(SerialTransactions.Changes<T> changes) {
     return database
         .housekeeping()
         .onWriter(() -> database.change("cannot restore blocks to the query database", changes));

@@ -10,7 +10,7 @@ import io.hotshot4j.query.ArchiveWriter;
 import io.hotshot4j.query.DecidedLog;
 import io.hotshot4j.query.DecidedLog.Entry;
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.thread.Futures;
 import java.io.UncheckedIOException;
@@ -325,7 +325,7 @@ public final class Backlog implements ArchiveWriter {
       retries.note(
           cause instanceof QueryException
               ? String.valueOf(cause.getMessage())
-              : "cannot fill the query database from the log: " + Problems.describe(cause));
+              : "cannot fill the query database from the log: " + FailureText.describe(cause));
       return false;
     }
   }

@@ -1,6 +1,6 @@
 package io.hotshot4j.query.internal.db;
 
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -115,7 +115,7 @@ final class Checkpoints implements AutoCloseable {
           : Optional.empty();
     } catch (IOException e) {
       return Optional.of(
-          directory.resolve(PageSums.DATABASE) + " cannot be verified: " + Problems.describe(e));
+          directory.resolve(PageSums.DATABASE) + " cannot be verified: " + FailureText.describe(e));
     }
   }
 

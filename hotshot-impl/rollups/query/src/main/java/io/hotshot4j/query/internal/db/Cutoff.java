@@ -1,7 +1,7 @@
 package io.hotshot4j.query.internal.db;
 
 import io.hotshot4j.query.Retention;
-import io.hotshot4j.support.internal.chain.BlockAge;
+import io.hotshot4j.support.internal.chain.RetentionAgeSearch;
 import java.util.function.LongUnaryOperator;
 
 /** Finds the oldest block that a retention covers. */
@@ -15,6 +15,8 @@ final class Cutoff {
    */
   static long of(Retention kept, long oldest, long height, LongUnaryOperator timestampMillis) {
     long from = kept.blocks() > height ? oldest : Math.max(oldest, height - kept.blocks() + 1);
-    return kept.isByAge() ? BlockAge.cutoff(kept.age(), from, height, timestampMillis) : from;
+    return kept.isByAge()
+        ? RetentionAgeSearch.cutoff(kept.age(), from, height, timestampMillis)
+        : from;
   }
 }

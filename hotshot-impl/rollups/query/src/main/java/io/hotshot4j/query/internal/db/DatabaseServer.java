@@ -6,7 +6,7 @@ import com.zaxxer.hikari.HikariPoolMXBean;
 import com.zaxxer.hikari.SQLExceptionOverride;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.support.internal.jdbc.DatabaseAddress;
-import io.hotshot4j.support.internal.jdbc.ServerErrors;
+import io.hotshot4j.support.internal.jdbc.PostgresErrors;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -132,7 +132,7 @@ final class DatabaseServer {
       implements SQLExceptionOverride {
     @java.lang.Override
     public Override adjudicate(SQLException failure) {
-      if (!ServerErrors.isPrimaryLost(failure)) {
+      if (!PostgresErrors.isPrimaryLost(failure)) {
         return Override.CONTINUE_EVICT;
       }
       Optional.ofNullable(connections.get()).ifPresent(HikariPoolMXBean::softEvictConnections);

@@ -7,7 +7,7 @@ import io.hotshot4j.query.TransactionPlace;
 import io.hotshot4j.query.internal.index.DamagedIndexException;
 import io.hotshot4j.query.internal.index.HashIndex;
 import io.hotshot4j.query.internal.index.Manifest;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,12 +48,12 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
   private final Tuning tuning;
   private final String journal;
   private final String append;
-  private final AtOnce database;
+  private final SerialTransactions database;
   private volatile HashIndex index;
   private HashIndex.@Nullable Batch batch;
 
   /** Opens the index of this name, or creates it. */
-  FileIndex(Path directory, String name, AtOnce database, Tuning tuning) {
+  FileIndex(Path directory, String name, SerialTransactions database, Tuning tuning) {
     this.directory = directory;
     this.name = name;
     this.tuning = tuning;
@@ -158,7 +158,7 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
       // The JVM's report of a mapped page that is unreadable or cut off.
       throw database
           .dialect()
-          .damaged("an index file in " + directory + " cannot be read: " + Problems.describe(e));
+          .damaged("an index file in " + directory + " cannot be read: " + FailureText.describe(e));
     }
   }
 
@@ -219,7 +219,7 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
 
   @Override
   public void save(Manifest next, long journalEnd, boolean isSynced) {
-    AtOnce.Changes<Manifest> changes =
+    SerialTransactions.Changes<Manifest> changes =
         connection -> {
           store(connection, next);
           Sql.update(connection, "DELETE FROM " + journal + " WHERE id <= ?", journalEnd);
@@ -241,7 +241,7 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
           "cannot write an index file in {}; trying again: {}. Check the disk, or queries"
               + " fall behind after about 120,000 more transactions",
           directory,
-          Problems.describe(cause));
+          FailureText.describe(cause));
     }
   }
 

@@ -1,6 +1,6 @@
 package io.hotshot4j.query.internal.db;
 
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ final class FormerDatabase {
           LOG.warn(
               "cannot delete the obsolete file {}: {}. Delete it by hand",
               name,
-              Problems.describe(e));
+              FailureText.describe(e));
         }
       }
       LOG.info("rebuilt the query database in {} and deleted the old one", directory);

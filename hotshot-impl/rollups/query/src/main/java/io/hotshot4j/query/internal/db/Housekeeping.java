@@ -187,7 +187,7 @@ public final class Housekeeping implements Pruner {
   }
 
   /** Reads outside a transaction, on the caller's thread. */
-  <T> T read(AtOnce.Changes<T> query) {
+  <T> T read(SerialTransactions.Changes<T> query) {
     try (Connection connection = database.pool.getConnection()) {
       return query.make(connection);
     } catch (SQLException e) {

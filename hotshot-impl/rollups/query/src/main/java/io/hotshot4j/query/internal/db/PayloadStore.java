@@ -61,7 +61,10 @@ final class PayloadStore {
 
   /** Keeps the indexes in files beside an SQLite database. */
   static PayloadStore inFiles(
-      Path directory, AtOnce database, Optional<PayloadLog> log, FileIndex.Tuning tuning) {
+      Path directory,
+      SerialTransactions database,
+      Optional<PayloadLog> log,
+      FileIndex.Tuning tuning) {
     FileIndex byHash = new FileIndex(directory, FileIndex.NAMES.get(0), database, tuning);
     try {
       byHash.migrate();
@@ -141,7 +144,7 @@ final class PayloadStore {
     bySecondHash.clear(connection);
   }
 
-  void commit(Connection connection, AtOnce.Commit commit) throws SQLException {
+  void commit(Connection connection, SerialTransactions.Commit commit) throws SQLException {
     byHash.commit(connection, () -> bySecondHash.commit(connection, () -> commit.run(connection)));
   }
 

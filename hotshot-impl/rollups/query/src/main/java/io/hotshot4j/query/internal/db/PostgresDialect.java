@@ -1,7 +1,7 @@
 package io.hotshot4j.query.internal.db;
 
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.support.internal.jdbc.ServerSession;
+import io.hotshot4j.support.internal.jdbc.PostgresSession;
 import io.hotshot4j.support.internal.text.Setting;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -39,7 +39,7 @@ final class PostgresDialect implements Dialect {
    * @param scope SESSION, or LOCAL for one transaction
    */
   static String limits(String scope) {
-    return ServerSession.limits(scope, STATEMENT_SECONDS, IDLE_SECONDS);
+    return PostgresSession.limits(scope, STATEMENT_SECONDS, IDLE_SECONDS);
   }
 
   @Override

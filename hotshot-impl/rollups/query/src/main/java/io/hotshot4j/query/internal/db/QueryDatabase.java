@@ -46,7 +46,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   final Optional<Scrubber> scrubber;
   private final Coverage coverage = new Coverage(this);
   final PayloadStore payloads;
-  private final AtOnce atOnce;
+  private final SerialTransactions serialTransactions;
   private final ChainChanges chain;
   private final Optional<FormerDatabase> former;
   final WriterThread writer;
@@ -73,8 +73,8 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private QueryDatabase(Backend backend) {
     Dialect dialect = backend.atOnce().dialect();
     this.place = backend.place();
-    this.atOnce = backend.atOnce();
-    this.pool = atOnce.pool();
+    this.serialTransactions = backend.atOnce();
+    this.pool = serialTransactions.pool();
     this.payloads = backend.payloads();
     this.chain = new ChainChanges(place, dialect, payloads);
     this.housekeeping = new Housekeeping(this, dialect);
@@ -94,7 +94,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return new SqlChainReader(
         this::toRead,
         gate,
-        atOnce.dialect(),
+        serialTransactions.dialect(),
         () -> oldest,
         arrivals,
         tables -> Reindexer.keepTables(this, tables),
@@ -448,7 +448,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   }
 
   /** Makes changes that may move the oldest height. On the writer. */
-  <T> T change(String what, AtOnce.Changes<T> changes) {
+  <T> T change(String what, SerialTransactions.Changes<T> changes) {
     T result = atOnce(what, changes);
     oldest = atOnce(what, Extent::read).oldest();
     return result;
@@ -467,9 +467,10 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return "cannot write block " + at + " to the query database";
   }
 
-  private <T> T atOnce(String what, AtOnce.Changes<T> changes) {
+  private <T> T atOnce(String what, SerialTransactions.Changes<T> changes) {
     try {
-      return atOnce.make(what, changes, open -> payloads.commit(open, atOnce.dialect()::commit));
+      return serialTransactions.make(
+          what, changes, open -> payloads.commit(open, serialTransactions.dialect()::commit));
     } finally {
       payloads.rollBack();
     }

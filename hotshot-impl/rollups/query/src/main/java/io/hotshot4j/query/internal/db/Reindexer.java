@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.NamespaceTable;
 import io.hotshot4j.query.NamespaceReader;
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -135,7 +135,7 @@ final class Reindexer implements AutoCloseable {
         LOG.warn(
             "cannot index the blocks of an earlier release until the next restart: {}."
                 + " Check the query database, then restart the node",
-            Problems.describe(e));
+            FailureText.describe(e));
       }
     }
   }
@@ -212,7 +212,7 @@ final class Reindexer implements AutoCloseable {
     }
   }
 
-  private static void write(QueryDatabase database, AtOnce.Changes<?> changes) {
+  private static void write(QueryDatabase database, SerialTransactions.Changes<?> changes) {
     database.housekeeping().onWriter(() -> database.change("cannot index old blocks", changes));
   }
 

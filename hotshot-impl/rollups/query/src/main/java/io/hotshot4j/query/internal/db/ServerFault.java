@@ -1,16 +1,16 @@
 package io.hotshot4j.query.internal.db;
 
-import static io.hotshot4j.support.internal.jdbc.ServerErrors.NO_PRIMARY;
-import static io.hotshot4j.support.internal.jdbc.ServerErrors.NO_SEARCH_PATH;
-import static io.hotshot4j.support.internal.jdbc.ServerErrors.NO_TLS;
-import static io.hotshot4j.support.internal.jdbc.ServerErrors.READ_ONLY;
-import static io.hotshot4j.support.internal.jdbc.ServerErrors.hint;
-import static io.hotshot4j.support.internal.jdbc.ServerErrors.origin;
-import static io.hotshot4j.support.internal.jdbc.ServerErrors.state;
+import static io.hotshot4j.support.internal.jdbc.PostgresErrors.NO_PRIMARY;
+import static io.hotshot4j.support.internal.jdbc.PostgresErrors.NO_SEARCH_PATH;
+import static io.hotshot4j.support.internal.jdbc.PostgresErrors.NO_TLS;
+import static io.hotshot4j.support.internal.jdbc.PostgresErrors.READ_ONLY;
+import static io.hotshot4j.support.internal.jdbc.PostgresErrors.hint;
+import static io.hotshot4j.support.internal.jdbc.PostgresErrors.origin;
+import static io.hotshot4j.support.internal.jdbc.PostgresErrors.state;
 
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.support.internal.jdbc.DatabaseAddress;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.Setting;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -89,7 +89,7 @@ final class ServerFault {
       return "every host is read-only, unreachable or rejects the connection";
     }
     Throwable cause = origin.getCause();
-    return cause == null ? said : said + " (" + Problems.describe(cause) + ")";
+    return cause == null ? said : said + " (" + FailureText.describe(cause) + ")";
   }
 
   /**

@@ -234,11 +234,11 @@ public final class SqlChainReader implements ChainReader {
     return with(connection -> EpochEnds.read(connection, from, limit));
   }
 
-  private <T> T with(AtOnce.Changes<T> query) {
+  private <T> T with(SerialTransactions.Changes<T> query) {
     return gate.pass(() -> connected(query));
   }
 
-  private <T> T connected(AtOnce.Changes<T> query) {
+  private <T> T connected(SerialTransactions.Changes<T> query) {
     try (Connection connection = database.getConnection()) {
       return query.make(connection);
     } catch (SQLException e) {

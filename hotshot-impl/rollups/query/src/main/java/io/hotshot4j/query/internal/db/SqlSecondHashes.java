@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.SecondHashes;
 import io.hotshot4j.query.TransactionPlace;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.sql.Connection;
@@ -142,7 +142,7 @@ public final class SqlSecondHashes implements SecondHashes {
         LOG.warn(
             "cannot index transactions by their second hash; trying again: {}. New"
                 + " transactions cannot be found by that hash meanwhile; check the disk",
-            Problems.describe(e));
+            FailureText.describe(e));
         isFailing = true;
       }
     }
@@ -203,7 +203,7 @@ public final class SqlSecondHashes implements SecondHashes {
     return !readable.isEmpty();
   }
 
-  private void change(AtOnce.Changes<?> changes) {
+  private void change(SerialTransactions.Changes<?> changes) {
     database
         .housekeeping()
         .onWriter(

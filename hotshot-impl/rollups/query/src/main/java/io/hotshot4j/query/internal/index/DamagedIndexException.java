@@ -1,6 +1,6 @@
 package io.hotshot4j.query.internal.index;
 
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 
 /** A part of the index is missing or is not what was written. */
@@ -12,6 +12,6 @@ public final class DamagedIndexException extends IOException {
   }
 
   DamagedIndexException(String what, Throwable cause) {
-    super(what + " cannot be read: " + Problems.describe(cause), cause);
+    super(what + " cannot be read: " + FailureText.describe(cause), cause);
   }
 }

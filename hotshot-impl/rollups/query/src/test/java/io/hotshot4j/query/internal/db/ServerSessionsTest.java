@@ -16,7 +16,7 @@ import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.Relay;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.support.internal.jdbc.DatabaseAddress;
-import io.hotshot4j.support.internal.jdbc.ServerErrors;
+import io.hotshot4j.support.internal.jdbc.PostgresErrors;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -183,7 +183,7 @@ class ServerSessionsTest {
     return CompletableFuture.runAsync(
         () -> {
           SQLException e = assertThrows(SQLException.class, call);
-          assertTrue(ServerErrors.isPrimaryLost(e), e::toString);
+          assertTrue(PostgresErrors.isPrimaryLost(e), e::toString);
           assertTrue(ServerFault.describe(e).contains(operation + " timed out"), e::toString);
         },
         task -> new Thread(task).start());

@@ -10,7 +10,7 @@ import io.hotshot4j.ethereum.internal.l1.Destination;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.settlement.types.FinalizedState;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -210,7 +210,7 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
         }
         return Optional.empty();
       }
-      throw new IOException("cannot prove the bridge's account: " + Problems.text(e), e);
+      throw new IOException("cannot prove the bridge's account: " + FailureText.text(e), e);
     }
   }
 

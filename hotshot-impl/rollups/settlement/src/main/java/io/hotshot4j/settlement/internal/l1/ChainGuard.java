@@ -9,9 +9,9 @@ import io.hotshot4j.ethereum.internal.l1.L1Setting;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.settlement.internal.l1.LightClientContract.Newest;
-import io.hotshot4j.support.internal.chain.HomeNames;
+import io.hotshot4j.support.internal.chain.HomeFileNames;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,9 +53,10 @@ public final class ChainGuard implements SigningHold {
   /** Reads the node's notes, before its engine starts. */
   public void open(NodeRun next) {
     run = Optional.of(next);
-    hasSigned = next.file(HomeNames.SIGNED_STATES).filter(it -> !Files.notExists(it)).isPresent();
+    hasSigned =
+        next.file(HomeFileNames.SIGNED_STATES).filter(it -> !Files.notExists(it)).isPresent();
     try {
-      Optional<Path> file = next.file(HomeNames.LIGHT_CLIENTS);
+      Optional<Path> file = next.file(HomeFileNames.LIGHT_CLIENTS);
       known = file.isPresent() ? new KnownLightClients(file.get()) : known;
     } catch (IOException e) {
       throw unusable(e);
@@ -83,7 +84,7 @@ public final class ChainGuard implements SigningHold {
    * Durably records that a light client may have this chain's states, without this node knowing it.
    */
   public synchronized void recordSignedState() throws IOException {
-    Optional<Path> file = run.flatMap(it -> it.file(HomeNames.SIGNED_STATES));
+    Optional<Path> file = run.flatMap(it -> it.file(HomeFileNames.SIGNED_STATES));
     if (!hasSigned && file.isPresent()) {
       DurableFiles.rewrite(file.get(), out -> {});
       hasSigned = true;
@@ -93,7 +94,7 @@ public final class ChainGuard implements SigningHold {
   /** Returns why a hold cannot end without a light client, if it cannot. */
   Optional<String> needForLightClient() {
     return run.filter(any -> hasSigned)
-        .flatMap(it -> it.file(HomeNames.SIGNED_STATES))
+        .flatMap(it -> it.file(HomeFileNames.SIGNED_STATES))
         .map(
             file ->
                 ("it has signed states for a writer such as an adaptor, so start it with its L1 options (%s and that writer's light client)."
@@ -104,9 +105,9 @@ public final class ChainGuard implements SigningHold {
   private NodeException unusable(IOException cause) {
     return new NodeException(
         "cannot use "
-            + run.flatMap(it -> it.file(HomeNames.LIGHT_CLIENTS)).orElseThrow()
+            + run.flatMap(it -> it.file(HomeFileNames.LIGHT_CLIENTS)).orElseThrow()
             + ": "
-            + Problems.describe(cause),
+            + FailureText.describe(cause),
         cause);
   }
 
@@ -197,7 +198,7 @@ public final class ChainGuard implements SigningHold {
   }
 
   private static boolean isNew(Optional<String> before, String now) {
-    return before.filter(old -> Problems.isSame(old, now)).isEmpty();
+    return before.filter(old -> FailureText.isSame(old, now)).isEmpty();
   }
 
   /** Restarts an engine that has missed its hold, because only one that starts can be held. */

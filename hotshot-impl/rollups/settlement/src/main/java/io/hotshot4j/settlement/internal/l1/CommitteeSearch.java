@@ -10,7 +10,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumCommittee;
 import io.hotshot4j.ethereum.internal.types.Keccak;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -56,14 +56,14 @@ public record CommitteeSearch(
     try {
       found = found.isPresent() ? found : sealed(hash); // The search for logs may be long.
     } catch (IOException e) {
-      problems.add(Problems.text(e));
+      problems.add(FailureText.text(e));
     }
     try {
       if (found.isEmpty() && newest.height() > 0) {
         found = latestUpdate(head).flatMap(input -> argumentOf(input, hash));
       }
     } catch (IOException e) {
-      problems.add(Problems.text(e));
+      problems.add(FailureText.text(e));
     }
     return found.orElseThrow(
         () ->

@@ -12,7 +12,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.settlement.internal.signing.OwnTree;
-import io.hotshot4j.support.internal.chain.PositionSearch;
+import io.hotshot4j.support.internal.chain.L1PositionSearch;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -148,7 +148,7 @@ public final class Confirmations implements ConfirmCalls {
       lowest = top.height().value() - MAX_SEARCHED;
     }
     long began = scheduler.nanoTime();
-    return PositionSearch.from(reached.orElse(top), block -> verifiedParent(block, began));
+    return L1PositionSearch.from(reached.orElse(top), block -> verifiedParent(block, began));
   }
 
   private Optional<Block> verifiedParent(Block block, long began) throws IOException {

@@ -13,7 +13,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.L1Block;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.settlement.internal.l1.LightClientContract.Newest;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -124,7 +124,7 @@ public final class GuardRounds {
         if (showsMissingBlocks(e) || L1Fault.of(e).kind() == L1Fault.Kind.PENDING) {
           throw e;
         }
-        failures.add(Problems.text(e));
+        failures.add(FailureText.text(e));
       }
     }
     requireHighest();
@@ -297,7 +297,7 @@ public final class GuardRounds {
   }
 
   private static String explain(IOException failure) {
-    return Problems.text(failure)
+    return FailureText.text(failure)
         + switch (L1Fault.of(failure).kind()) {
           case NODE_BEHIND -> MISSING;
           case OTHER_HISTORY -> SECOND_CHAIN;

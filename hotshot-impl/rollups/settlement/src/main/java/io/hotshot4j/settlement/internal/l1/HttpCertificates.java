@@ -16,7 +16,7 @@ import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.settlement.internal.signing.StateCertificate;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -225,7 +225,7 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
             return result.get();
           }
         } catch (IOException | DecodeException | IllegalArgumentException e) {
-          problems.add(Http.origin(node) + ": " + Problems.text(e));
+          problems.add(Http.origin(node) + ": " + FailureText.text(e));
           demote(node);
         }
       }

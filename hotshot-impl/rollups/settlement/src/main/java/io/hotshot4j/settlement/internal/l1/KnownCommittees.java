@@ -6,7 +6,7 @@ import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.ethereum.internal.types.EthereumCommittee;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -39,7 +39,7 @@ public record KnownCommittees(
       try {
         own = Optional.of(HttpCertificates.committeeAt(http, nodes.get(i), epoch)).filter(test);
       } catch (IOException | IllegalArgumentException e) {
-        problems.add(Http.origin(nodes.get(i)) + ": " + Problems.text(e));
+        problems.add(Http.origin(nodes.get(i)) + ": " + FailureText.text(e));
       }
     }
     return own;

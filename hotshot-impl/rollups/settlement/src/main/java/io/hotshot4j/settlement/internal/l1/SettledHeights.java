@@ -7,7 +7,7 @@ import io.hotshot4j.ethereum.internal.l1.FinalizedValue;
 import io.hotshot4j.ethereum.internal.l1.L1Fault;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -76,7 +76,7 @@ public final class SettledHeights implements FinalityPoller.Reader {
     try {
       return source.chain();
     } catch (IOException e) {
-      throw new L1Fault(L1Fault.Kind.NODE_BEHIND, Problems.text(e));
+      throw new L1Fault(L1Fault.Kind.NODE_BEHIND, FailureText.text(e));
     }
   }
 }

@@ -10,7 +10,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.L1Bridge;
 import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.node.members.Members;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -50,7 +50,7 @@ public final class StateKind implements ChainKind {
       }
       return objection;
     } catch (IOException e) {
-      return Optional.of(Problems.text(e));
+      return Optional.of(FailureText.text(e));
     }
   }
 
@@ -94,7 +94,7 @@ public final class StateKind implements ChainKind {
     try {
       return l1.scheduler().await(node.withdrawals(), TIMEOUT);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("this node cannot count its withdrawals: " + Problems.text(e), e);
+      throw new IOException("this node cannot count its withdrawals: " + FailureText.text(e), e);
     }
   }
 

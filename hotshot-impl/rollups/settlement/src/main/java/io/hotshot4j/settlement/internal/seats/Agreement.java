@@ -15,8 +15,8 @@ import io.hotshot4j.node.members.ChangeException;
 import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -157,7 +157,7 @@ public final class Agreement {
       detail = "the members are those of seal " + number;
     }
     if (!notReady.isEmpty()) {
-      detail += "; not ready: " + UserText.some(notReady);
+      detail += "; not ready: " + TextFileDecoder.some(notReady);
     }
     wasMember |= in.committee().indexOf(self).isPresent();
     if (wasMember && sealed.filter(it -> !it.keys().contains(self)).isPresent()) {
@@ -220,7 +220,7 @@ public final class Agreement {
           .get(SIGNER_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw new IllegalStateException(
-          "the signer has failed or has not answered: " + Problems.describe(e), e);
+          "the signer has failed or has not answered: " + FailureText.describe(e), e);
     }
   }
 
@@ -274,7 +274,7 @@ public final class Agreement {
       Change best = approvals.best();
       if (!Approvals.hasQuorum(best)) {
         return "change %d lacks the approvals of %s"
-            .formatted(best.number(), UserText.some(best.notApproving()));
+            .formatted(best.number(), TextFileDecoder.some(best.notApproving()));
       }
       try {
         host.submit(best);

@@ -12,7 +12,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.settlement.internal.l1.Seal;
 import io.hotshot4j.settlement.internal.l1.StakeTableContract;
 import io.hotshot4j.settlement.internal.l1.StakedSeat;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
@@ -168,7 +168,7 @@ public final class TableReader {
                 return new Result(read(source, terms, position.get().block()), Optional.empty());
               });
     } catch (IOException e) {
-      fail(Problems.text(e));
+      fail(FailureText.text(e));
     }
   }
 

@@ -10,7 +10,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumSignature;
 import io.hotshot4j.ethereum.internal.types.Keccak;
-import io.hotshot4j.node.internal.CertifiedTree;
+import io.hotshot4j.node.internal.CertifiedSettlementTree;
 import java.util.List;
 import java.util.Optional;
 
@@ -72,7 +72,8 @@ sealed interface Message {
   record Lacking(Epoch epoch, long height) implements Message {}
 
   /** The answer to {@link Lacking} from a node that is past that block and cannot serve it. */
-  record Pruned(Epoch epoch, long height, Optional<CertifiedTree> tree) implements Message {}
+  record Pruned(Epoch epoch, long height, Optional<CertifiedSettlementTree> tree)
+      implements Message {}
 
   default Bytes encoded() {
     CanonicalWriter writer = new CanonicalWriter(128).u8(MARK);
@@ -96,7 +97,7 @@ sealed interface Message {
       writer.u8(10).i64(epoch().value()).i64(request.height());
     } else if (this instanceof Pruned answer) {
       writer.u8(11).i64(epoch().value()).i64(answer.height());
-      answer.tree().map(CertifiedTree::encoded).ifPresent(writer::raw);
+      answer.tree().map(CertifiedSettlementTree::encoded).ifPresent(writer::raw);
     } else {
       writer.u8(this instanceof Fetch ? 2 : 4).i64(epoch().value());
     }
@@ -129,10 +130,11 @@ sealed interface Message {
     return message;
   }
 
-  private static Optional<CertifiedTree> readTree(CanonicalReader reader) throws DecodeException {
+  private static Optional<CertifiedSettlementTree> readTree(CanonicalReader reader)
+      throws DecodeException {
     return reader.remaining() == 0
         ? Optional.empty()
-        : Optional.of(CertifiedTree.decode(reader.raw(reader.remaining())));
+        : Optional.of(CertifiedSettlementTree.decode(reader.raw(reader.remaining())));
   }
 
   static Epoch readEpoch(CanonicalReader reader) throws DecodeException {

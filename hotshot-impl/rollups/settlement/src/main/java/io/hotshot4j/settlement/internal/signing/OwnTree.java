@@ -8,8 +8,8 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.light.PayloadVerifier;
-import io.hotshot4j.node.internal.CertifiedTree;
-import io.hotshot4j.node.internal.TreeFiles;
+import io.hotshot4j.node.internal.CertifiedSettlementTree;
+import io.hotshot4j.node.internal.SettlementTreeFiles;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
@@ -39,15 +39,15 @@ public final class OwnTree {
 
   final Log log;
   private final EpochHistory epochs;
-  private final TreeFiles files;
+  private final SettlementTreeFiles files;
   private final TreeCertifier certifier = new TreeCertifier();
   private boolean isClosed;
   private volatile OptionalLong start = OptionalLong.empty();
 
-  private volatile Optional<CertifiedTree> certified = Optional.empty();
+  private volatile Optional<CertifiedSettlementTree> certified = Optional.empty();
 
   /** Creates the tree from its files. */
-  public OwnTree(TreeFiles files, EpochHistory epochs, Log log) {
+  public OwnTree(SettlementTreeFiles files, EpochHistory epochs, Log log) {
     this.files = files;
     this.epochs = epochs;
     this.log = log;
@@ -109,7 +109,7 @@ public final class OwnTree {
               ? Optional.of(epochs.latest().genesis().block())
               : readable(log::settled, height);
       if (next.isEmpty()) {
-        Optional<CertifiedTree> later =
+        Optional<CertifiedSettlementTree> later =
             certified.filter(it -> it.height() >= height && isPruned(height));
         later.ifPresent(this::adopt);
         return later.isPresent();
@@ -198,17 +198,17 @@ public final class OwnTree {
     return certified.map(it -> OptionalLong.of(it.height())).orElseGet(this::start);
   }
 
-  Optional<CertifiedTree> certified() {
+  Optional<CertifiedSettlementTree> certified() {
     return certified;
   }
 
   /** Keeps a verified tree, to continue from it if the log lacks the blocks below. */
-  public synchronized void remember(CertifiedTree tree) {
+  public synchronized void remember(CertifiedSettlementTree tree) {
     certified = certified.filter(it -> it.height() > tree.height()).or(() -> Optional.of(tree));
   }
 
   /** Continues from a verified tree unless this one contains it, and allows pruning below it. */
-  public synchronized void adopt(CertifiedTree tree) {
+  public synchronized void adopt(CertifiedSettlementTree tree) {
     long height = tree.height();
     Hash entry = tree.certificate().leaf();
     Optional<Hash> root = files.below(height + 1).map(BlockTree::root);

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
-import io.hotshot4j.node.internal.CertifiedTree;
+import io.hotshot4j.node.internal.CertifiedSettlementTree;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,7 +43,7 @@ final class PrunedVerdicts {
   private final Random random;
 
   /** The current members that cannot serve the awaited block, with their unverified trees. */
-  private final Map<Member, Optional<CertifiedTree>> answers = new LinkedHashMap<>();
+  private final Map<Member, Optional<CertifiedSettlementTree>> answers = new LinkedHashMap<>();
 
   private long awaited;
   private long ticks;
@@ -100,11 +100,11 @@ final class PrunedVerdicts {
         || (stake + ownStake < committee.quorum() && ticks < LONG_TIMEOUT_TICKS)) {
       return;
     }
-    Optional<CertifiedTree> best =
+    Optional<CertifiedSettlementTree> best =
         answers.values().stream()
             .flatMap(Optional::stream)
             .filter(it -> it.height() >= awaited)
-            .sorted(Comparator.comparingLong(CertifiedTree::height).reversed())
+            .sorted(Comparator.comparingLong(CertifiedSettlementTree::height).reversed())
             .filter(this::isValid)
             .findFirst();
     if (best.isPresent()) {
@@ -116,7 +116,7 @@ final class PrunedVerdicts {
     }
   }
 
-  private boolean isValid(CertifiedTree offered) {
+  private boolean isValid(CertifiedSettlementTree offered) {
     Optional<Block> block = OwnTree.readable(chain.blocks(), offered.height());
     try {
       if (block.isPresent()) {

@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.types.EthereumSignature;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -112,7 +112,7 @@ public final class SignatureFile {
             "cannot store the signatures for contracts in {}: {}. Leaving members wait"
                 + " until the file can be written; check the disk",
             file.get(),
-            Problems.describe(e));
+            FailureText.describe(e));
       }
       failing = true;
     }

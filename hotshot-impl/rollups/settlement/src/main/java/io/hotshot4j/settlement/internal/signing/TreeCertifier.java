@@ -4,8 +4,8 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.TreeCertificate;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.node.internal.CertifiedTree;
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.node.internal.CertifiedSettlementTree;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class TreeCertifier {
   /** The members of an epoch that has ended may be gone, so a round must end too. */
   private static final int MAX_TICKS = 240;
 
-  private record Request(long height, CompletableFuture<CertifiedTree> result) {}
+  private record Request(long height, CompletableFuture<CertifiedSettlementTree> result) {}
 
   private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
   private volatile long every = Long.MAX_VALUE;
@@ -41,7 +41,7 @@ public final class TreeCertifier {
   }
 
   /** Returns the tree up to a decided height, once this node and a quorum have all verdicts. */
-  public CompletionStage<CertifiedTree> certify(long height) {
+  public CompletionStage<CertifiedSettlementTree> certify(long height) {
     Request request = new Request(height, new CompletableFuture<>());
     requests.add(request);
     return request.result();
@@ -72,7 +72,7 @@ public final class TreeCertifier {
       BlockTree below =
           tree.below(height)
               .orElseThrow(() -> new IOException("this node has skipped block " + height));
-      CertifiedTree certified = new CertifiedTree(below, found.get());
+      CertifiedSettlementTree certified = new CertifiedSettlementTree(below, found.get());
       tree.adopt(certified);
       request.result().complete(certified);
     } catch (IOException | UncheckedIOException e) {
@@ -87,7 +87,7 @@ public final class TreeCertifier {
       LOG.warn(
           "pruning waits for a certified settlement tree: {}. Check that a quorum runs with"
               + " settlement, Ethereum addresses and retrieval",
-          Problems.describe(failure));
+          FailureText.describe(failure));
     }
   }
 }

@@ -14,7 +14,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.members.Change;
 import io.hotshot4j.node.members.Roster;
-import io.hotshot4j.support.internal.text.UserText;
+import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Comparator;
@@ -277,7 +277,8 @@ class AgreementTest {
     net.start(0, 8);
     List.of(0, 1).forEach(index -> net.node(index).problem = Optional.of("an open table"));
     net.run(15);
-    assertReports(2, "change 1 lacks the approvals of " + UserText.some(List.of(key(0), key(1))));
+    assertReports(
+        2, "change 1 lacks the approvals of " + TextFileDecoder.some(List.of(key(0), key(1))));
     net.now += SampleSeats.DELAY.toMillis();
     net.run(3);
     assertReports(2, "would have expired");

@@ -19,7 +19,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumSignature;
 import io.hotshot4j.ethereum.internal.types.Keccak;
 import io.hotshot4j.ethereum.internal.types.MemberAddress;
 import io.hotshot4j.settlement.types.FinalizedState;
-import io.hotshot4j.support.internal.genesis.GenesisRules;
+import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -95,7 +95,8 @@ class FinalizedStateTest {
         Optional.of(committee()), EthereumCommittee.of(genesis.withApplication(application)));
     assertEquals(
         Optional.of(committee()),
-        EthereumCommittee.of(new GenesisRules(2, 1).applyTo(genesis.withApplication(application))));
+        EthereumCommittee.of(
+            new GenesisStateVersions(2, 1).applyTo(genesis.withApplication(application))));
     DecodeException cut =
         assertThrows(
             DecodeException.class,

@@ -15,7 +15,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.EthereumSignature;
 import io.hotshot4j.ethereum.internal.types.TreeCertificate;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.node.internal.CertifiedTree;
+import io.hotshot4j.node.internal.CertifiedSettlementTree;
 import io.hotshot4j.query.SampleChain;
 import io.hotshot4j.settlement.internal.l1.Comparison;
 import io.hotshot4j.settlement.internal.l1.KnownLightClients;
@@ -80,7 +80,7 @@ class SettlementTreeTest {
   @Test
   void pruningWaitsForAQuorumAndReadersForAThird() throws DecodeException {
     others.subList(1, 3).forEach(site -> site.lacks = height -> height == 4);
-    CompletableFuture<CertifiedTree> tree = own.certify(9);
+    CompletableFuture<CertifiedSettlementTree> tree = own.certify(9);
     network.tick(1);
     TreeCertificate weak = TreeCertificate.decode(result(own.clients.certificate(9)));
     assertEquals(network.root(0, 10), weak.blocks());
@@ -114,15 +114,16 @@ class SettlementTreeTest {
   void noByteOfASnapshotsTreeCanBeChanged() throws DecodeException {
     Block at = network.blocks.get(9);
     Bytes snapshot = result(own.certify(9)).appendedTo(Bytes.ofLong(7));
-    assertEquals(Bytes.ofLong(7), CertifiedTree.split(at, snapshot, epochs).own());
+    assertEquals(Bytes.ofLong(7), CertifiedSettlementTree.split(at, snapshot, epochs).own());
     assertThrows(
-        DecodeException.class, () -> CertifiedTree.split(network.blocks.get(8), snapshot, epochs));
+        DecodeException.class,
+        () -> CertifiedSettlementTree.split(network.blocks.get(8), snapshot, epochs));
     for (int i = Long.BYTES; i < snapshot.length(); i++) {
       byte[] changed = snapshot.toByteArray();
       changed[i] ^= 1;
       assertThrows(
           DecodeException.class,
-          () -> CertifiedTree.split(at, Bytes.wrap(changed), epochs),
+          () -> CertifiedSettlementTree.split(at, Bytes.wrap(changed), epochs),
           "byte " + i);
     }
   }
@@ -130,12 +131,13 @@ class SettlementTreeTest {
   @Test
   void aNodeSkipsOnlyWhatAnHonestMemberHasPrunedAndOnlyToACertifiedTree() {
     own.lacks = height -> height == 4;
-    CertifiedTree real = result(others.get(0).certify(7));
+    CertifiedSettlementTree real = result(others.get(0).certify(7));
     others.get(0).prunedBelow = 7;
     network.tick(LONG_WAIT);
     assertEquals(4, own.tree.size());
 
-    CertifiedTree forged = new CertifiedTree(real.below().append(Hash.ZERO), real.certificate());
+    CertifiedSettlementTree forged =
+        new CertifiedSettlementTree(real.below().append(Hash.ZERO), real.certificate());
     others.get(1).prunedBelow = 7;
     others.get(1).forgery = any -> new Message.Pruned(Epoch.FIRST, 4, Optional.of(forged));
     network.tick(2 * PrunedVerdicts.REPEAT_TICKS);

@@ -11,8 +11,8 @@ import io.hotshot4j.ethereum.internal.types.EthereumCommittee;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.PayloadVerifier;
-import io.hotshot4j.node.internal.CertifiedTree;
-import io.hotshot4j.node.internal.TreeFiles;
+import io.hotshot4j.node.internal.CertifiedSettlementTree;
+import io.hotshot4j.node.internal.SettlementTreeFiles;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.query.SampleChain;
@@ -95,7 +95,7 @@ final class TreeNetwork {
 
   final class Site implements OwnTree.Log, Peers {
     final PeerId id;
-    final TreeFiles files = new TreeFiles(Optional.empty());
+    final SettlementTreeFiles files = new SettlementTreeFiles(Optional.empty());
     final OwnTree tree = new OwnTree(files, sample.epochs(), this);
     final OwnChain chain =
         new OwnChain(
@@ -129,7 +129,7 @@ final class TreeNetwork {
       clients = new ClientCertificates(chain, () -> Optional.of(key), this);
     }
 
-    CompletableFuture<CertifiedTree> certify(long height) {
+    CompletableFuture<CertifiedSettlementTree> certify(long height) {
       return tree.certifier().certify(height).toCompletableFuture();
     }
 

@@ -6,8 +6,8 @@ import static io.hotshot4j.fuzz.Laws.require;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.fuzz.Samples;
-import io.hotshot4j.transport.nats.internal.Envelope.Header;
-import io.hotshot4j.transport.nats.internal.Envelope.Kind;
+import io.hotshot4j.transport.nats.internal.NatsEnvelope.Header;
+import io.hotshot4j.transport.nats.internal.NatsEnvelope.Kind;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -28,23 +28,24 @@ public final class NatsMessagesFuzz {
     byte[] body = Samples.behindSelector(data);
     switch (data[0] & 0xff) {
       case ENVELOPE ->
-          canonical(body, 4, input -> Envelope.decode(body, MAX_FRAME), NatsMessagesFuzz::written)
+          canonical(
+                  body, 4, input -> NatsEnvelope.decode(body, MAX_FRAME), NatsMessagesFuzz::written)
               .ifPresent(NatsMessagesFuzz::check);
-      case GREETING -> canonical(body, 64, Greeting::decode, Greeting::encoded);
+      case GREETING -> canonical(body, 64, HandshakePayload::decode, HandshakePayload::encoded);
       default -> {}
     }
   }
 
   /** Writes header and payload again, and copies the tags and the signature. */
-  private static Bytes written(Envelope envelope) {
-    byte[] message = Envelope.of(envelope.header(), envelope.payload()).message();
-    int end = Envelope.HEADER_LENGTH + envelope.payload().length();
+  private static Bytes written(NatsEnvelope envelope) {
+    byte[] message = NatsEnvelope.of(envelope.header(), envelope.payload()).message();
+    int end = NatsEnvelope.HEADER_LENGTH + envelope.payload().length();
     System.arraycopy(envelope.message(), end, message, end, message.length - end);
     return Bytes.wrap(message);
   }
 
   /** What reassembly and authentication rely on. */
-  private static void check(Envelope envelope) {
+  private static void check(NatsEnvelope envelope) {
     Header header = envelope.header();
     int length = envelope.payload().length();
     require(header.offset() >= 0 && header.sequence() >= 0, "a negative number: " + header);
@@ -53,14 +54,14 @@ public final class NatsMessagesFuzz {
         "a fragment outside its frame, or too long a frame: " + header);
     byte[] digest = envelope.digest("s");
     require(
-        Arrays.equals(digest, Envelope.of(header, envelope.payload()).digest("s")),
+        Arrays.equals(digest, NatsEnvelope.of(header, envelope.payload()).digest("s")),
         "the digest depends on the tags or the signature");
     boolean present = false;
     for (int i = 0; i < header.tags(); i++) {
-      int at = Envelope.HEADER_LENGTH + length + i * Envelope.TAG_LENGTH;
-      byte[] tag = Arrays.copyOfRange(envelope.message(), at, at + Envelope.TAG_LENGTH);
+      int at = NatsEnvelope.HEADER_LENGTH + length + i * NatsEnvelope.TAG_LENGTH;
+      byte[] tag = Arrays.copyOfRange(envelope.message(), at, at + NatsEnvelope.TAG_LENGTH);
       require(envelope.hasTag(tag), "a tag is not found");
-      present |= Arrays.equals(tag, Arrays.copyOf(digest, Envelope.TAG_LENGTH));
+      present |= Arrays.equals(tag, Arrays.copyOf(digest, NatsEnvelope.TAG_LENGTH));
     }
     require(envelope.hasTag(digest) == present, "a tag is found that is not there");
   }
@@ -71,8 +72,8 @@ public final class NatsMessagesFuzz {
     SessionCertificate card =
         new SessionCertificate(
             Samples.KEYS.get(0).publicKey(), key, key, new Signature(Bytes.ofHex("dead")));
-    Bytes greeting = new Greeting(card, 1, 2, 3, 4).encoded();
-    Bytes fragment = Bytes.wrap(new byte[Envelope.MIN_FRAGMENT]);
+    Bytes greeting = new HandshakePayload(card, 1, 2, 3, 4).encoded();
+    Bytes fragment = Bytes.wrap(new byte[NatsEnvelope.MIN_FRAGMENT]);
 
     Map<String, byte[]> seeds = new LinkedHashMap<>();
     seeds.put("greeting", Samples.selected(GREETING, greeting));
@@ -88,7 +89,7 @@ public final class NatsMessagesFuzz {
   private static byte[] envelope(
       Kind kind, int tags, boolean signed, int total, int offset, Bytes payload) {
     Header header = new Header(kind, tags, signed, new SessionId(1, -2), 9, 7, total, offset);
-    Envelope envelope = Envelope.of(header, payload);
+    NatsEnvelope envelope = NatsEnvelope.of(header, payload);
     for (int i = 0; i < tags; i++) {
       envelope.putTag(i, envelope.digest("tag" + i));
     }

@@ -14,7 +14,7 @@ import io.hotshot4j.runtimesim.internal.l1.Ledger;
 import io.hotshot4j.settlement.EthereumStatus.Cause;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.sim.kit.Violation;
-import io.hotshot4j.state.internal.wire.EntryForm;
+import io.hotshot4j.state.internal.wire.L1EntryCodec;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -156,7 +156,7 @@ final class Audit {
 
   private static List<L1Message> messagesOf(DecidedBlock block) {
     try {
-      return EntryForm.entry(block.transactions())
+      return L1EntryCodec.entry(block.transactions())
           .map(it -> it.batch().messages())
           .orElse(List.of());
     } catch (DecodeException e) {

@@ -50,7 +50,7 @@ import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.settlement.internal.signing.Certificates.Signers;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.settlement.types.FinalizedState;
-import io.hotshot4j.state.internal.wire.EntryForm;
+import io.hotshot4j.state.internal.wire.L1EntryCodec;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
@@ -177,7 +177,7 @@ final class ScriptedChain implements BridgeAccess, Certificates, AutoCloseable {
 
   private Transaction entry(List<L1Message> messages) {
     L1Entry entry = new L1Entry(batch(messages), new TreeMap<>());
-    return kind == Kind.EVM ? entry.toTransaction() : EntryForm.encode(entry);
+    return kind == Kind.EVM ? entry.toTransaction() : L1EntryCodec.encode(entry);
   }
 
   private long decide(List<Transaction> content, boolean ends) {
@@ -329,7 +329,7 @@ final class ScriptedChain implements BridgeAccess, Certificates, AutoCloseable {
 
   @Override
   public boolean isIdle(Payload payload) throws DecodeException {
-    return EntryForm.isIdle(payload);
+    return L1EntryCodec.isIdle(payload);
   }
 
   @Override

@@ -25,13 +25,17 @@ final class Handshakes {
   private static final int MAX_CONTACTS = 1_024;
 
   private record Arrival(
-      String subject, Subjects.Route route, Envelope envelope, Greeting greeting, PeerId peer) {}
+      String subject,
+      Subjects.Route route,
+      NatsEnvelope envelope,
+      HandshakePayload greeting,
+      PeerId peer) {}
 
-  private final Identity identity;
+  private final LocalSessionKeys localSessionKeys;
   private final Predicate<SessionCertificate> isGenuine;
-  private final Peers peers;
-  private final Sealer sealer;
-  private final Consumer<Outgoing> out;
+  private final PeerSessionTable peers;
+  private final FragmentAuthenticator authenticator;
+  private final Consumer<OutgoingItem> out;
   private final Runnable onWork;
 
   /**
@@ -43,40 +47,41 @@ final class Handshakes {
   private final Queue<Arrival> fromObservers = new ArrayDeque<>();
 
   // Verified certificates, least recently used first. One that is forgotten is verified again.
-  private final Map<SessionId, Contact> memberContacts = new LinkedHashMap<>(16, 0.75f, true);
-  private final Map<SessionId, Contact> observerContacts = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<SessionId, VerifiedPeer> memberContacts = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<SessionId, VerifiedPeer> observerContacts =
+      new LinkedHashMap<>(16, 0.75f, true);
 
   private int observerCertificates;
 
   Handshakes(
-      Identity identity,
+      LocalSessionKeys localSessionKeys,
       Predicate<SessionCertificate> isGenuine,
-      Peers peers,
-      Sealer sealer,
-      Consumer<Outgoing> out,
+      PeerSessionTable peers,
+      FragmentAuthenticator authenticator,
+      Consumer<OutgoingItem> out,
       Runnable onWork) {
-    this.identity = identity;
+    this.localSessionKeys = localSessionKeys;
     this.isGenuine = isGenuine;
     this.peers = peers;
-    this.sealer = sealer;
+    this.authenticator = authenticator;
     this.out = out;
     this.onWork = onWork;
   }
 
   /** Takes a handshake message, or the heartbeat of a process that has no session. */
-  void receive(String subject, Subjects.Route route, Envelope envelope) throws DecodeException {
-    Greeting greeting = Greeting.decode(envelope.payload());
+  void receive(String subject, Subjects.Route route, NatsEnvelope envelope) throws DecodeException {
+    HandshakePayload greeting = HandshakePayload.decode(envelope.payload());
     SessionCertificate certificate = greeting.certificate();
     PeerId peer = certificate.key().toPeerId();
     if (certificate.session().equals(envelope.header().session())
-        && !certificate.key().equals(identity.certificate().key())
+        && !certificate.key().equals(localSessionKeys.certificate().key())
         && peers.hasRoomFor(peer)) {
       handleOrQueue(new Arrival(subject, route, envelope, greeting, peer));
     }
   }
 
   private synchronized void handleOrQueue(Arrival arrival) {
-    Contact contact = known(arrival);
+    VerifiedPeer contact = known(arrival);
     if (contact != null) {
       handle(arrival, contact);
       return;
@@ -92,13 +97,13 @@ final class Handshakes {
     }
   }
 
-  private synchronized @Nullable Contact known(Arrival arrival) {
+  private synchronized @Nullable VerifiedPeer known(Arrival arrival) {
     SessionId id = arrival.envelope().header().session();
-    Session session = peers.session(id);
+    PeerSession session = peers.session(id);
     return session != null ? session.contact : contacts(arrival.peer()).get(id);
   }
 
-  private Map<SessionId, Contact> contacts(PeerId peer) {
+  private Map<SessionId, VerifiedPeer> contacts(PeerId peer) {
     return peers.isMember(peer) ? memberContacts : observerContacts;
   }
 
@@ -110,7 +115,11 @@ final class Handshakes {
     }
     SessionCertificate certificate = arrival.greeting().certificate();
     Optional.ofNullable(known(arrival))
-        .or(() -> isGenuine.test(certificate) ? identity.contact(certificate) : Optional.empty())
+        .or(
+            () ->
+                isGenuine.test(certificate)
+                    ? localSessionKeys.contact(certificate)
+                    : Optional.empty())
         .ifPresent(contact -> verified(arrival, contact));
     return true;
   }
@@ -131,8 +140,8 @@ final class Handshakes {
     return fromObservers.remove();
   }
 
-  private synchronized void verified(Arrival arrival, Contact contact) {
-    Map<SessionId, Contact> contacts = contacts(contact.peer());
+  private synchronized void verified(Arrival arrival, VerifiedPeer contact) {
+    Map<SessionId, VerifiedPeer> contacts = contacts(contact.peer());
     contacts.put(contact.session(), contact);
     if (contacts.size() > MAX_CONTACTS) {
       contacts.remove(contacts.keySet().iterator().next());
@@ -140,18 +149,18 @@ final class Handshakes {
     handle(arrival, contact);
   }
 
-  private void handle(Arrival arrival, Contact contact) {
+  private void handle(Arrival arrival, VerifiedPeer contact) {
     if (peers.isReplaced(contact) || !peers.hasRoomFor(contact.peer())) {
       return;
     }
     boolean isOpen = peers.session(contact.session()) != null;
-    Envelope envelope = arrival.envelope();
-    if (envelope.header().kind() == Envelope.Kind.HEARTBEAT) {
+    NatsEnvelope envelope = arrival.envelope();
+    if (envelope.header().kind() == NatsEnvelope.Kind.HEARTBEAT) {
       if (!isOpen && contact.mayAsk(peers.now())) {
         greet(contact, peers.stamp(), 0);
       }
     } else if (contact.hasTagged(envelope, envelope.digest(arrival.subject()))) {
-      Greeting greeting = arrival.greeting();
+      HandshakePayload greeting = arrival.greeting();
       boolean opens = !isOpen && peers.isFresh(contact.peer(), greeting.echo());
       // The answer goes first, so that the peer has its session before frames arrive.
       if (contact.mayAnswer(greeting.ask(), peers.now())) {
@@ -163,14 +172,14 @@ final class Handshakes {
     }
   }
 
-  private void greet(Contact contact, long ask, long echo) {
+  private void greet(VerifiedPeer contact, long ask, long echo) {
     out.accept(
-        new Outgoing(
-            Envelope.Kind.HANDSHAKE,
+        new OutgoingItem(
+            NatsEnvelope.Kind.HANDSHAKE,
             contact.destination(),
             contact,
             peers.isMember(contact.peer()),
-            sealer.greeting(ask, echo).encoded()));
+            authenticator.greeting(ask, echo).encoded()));
   }
 
   synchronized void tick() {

@@ -2,7 +2,7 @@ package io.hotshot4j.transport.nats.internal;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.support.internal.transport.DataBudget;
+import io.hotshot4j.support.internal.transport.ControlLaneDataBudget;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
@@ -22,7 +22,7 @@ final class Protocol {
    */
   interface Host {
     /** Queues an item, which is later passed to {@link Protocol#seal}. */
-    SendResult queue(Outgoing item);
+    SendResult queue(OutgoingItem item);
 
     Admission deliver(PeerId from, ByteBuffer frame);
 
@@ -34,37 +34,38 @@ final class Protocol {
 
   private final PeerId self;
   private final SessionId process;
-  private final Peers peers;
+  private final PeerSessionTable peers;
   private final Host host;
-  private final Sealer sealer;
+  private final FragmentAuthenticator authenticator;
   private final Handshakes handshakes;
-  private final Inbound inbound;
+  private final InboundReceiver inbound;
   private final Bytes heartbeat;
-  private final DataBudget budget;
+  private final ControlLaneDataBudget budget;
   private final Set<PeerId> called = ConcurrentHashMap.newKeySet();
 
   Protocol(
-      Identity identity,
+      LocalSessionKeys localSessionKeys,
       Predicate<SessionCertificate> isGenuine,
       Subjects subjects,
-      Peers peers,
+      PeerSessionTable peers,
       int maxFrame,
       Host host) {
-    this.self = identity.certificate().key().toPeerId();
-    this.process = identity.session();
+    this.self = localSessionKeys.certificate().key().toPeerId();
+    this.process = localSessionKeys.session();
     this.peers = peers;
     this.host = host;
-    sealer = new Sealer(identity, subjects, peers);
-    handshakes = new Handshakes(identity, isGenuine, peers, sealer, host::queue, host::wake);
-    inbound = new Inbound(self, maxFrame, peers, handshakes, host::deliver, host::nanos);
-    heartbeat = new Greeting(identity.certificate(), 0, 0, 0, 0).encoded();
-    budget = new DataBudget(host::nanos);
+    authenticator = new FragmentAuthenticator(localSessionKeys, subjects, peers);
+    handshakes =
+        new Handshakes(localSessionKeys, isGenuine, peers, authenticator, host::queue, host::wake);
+    inbound = new InboundReceiver(self, maxFrame, peers, handshakes, host::deliver, host::nanos);
+    heartbeat = new HandshakePayload(localSessionKeys.certificate(), 0, 0, 0, 0).encoded();
+    budget = new ControlLaneDataBudget(host::nanos);
   }
 
   SendResult send(PeerId to, Bytes frame) {
-    Session session = peers.session(to);
+    PeerSession session = peers.session(to);
     if (session != null) {
-      return send(Envelope.Kind.FRAME, session.contact, frame);
+      return send(NatsEnvelope.Kind.FRAME, session.contact, frame);
     }
     // Send a heartbeat to start a handshake: observers do not receive each other's broadcast
     // heartbeats.
@@ -72,24 +73,25 @@ final class Protocol {
         && !to.equals(self)
         && called.size() < MAX_CALLS_PER_TICK
         && called.add(to)) {
-      host.queue(new Outgoing(Envelope.Kind.HEARTBEAT, Subjects.of(to), null, false, heartbeat));
+      host.queue(
+          new OutgoingItem(NatsEnvelope.Kind.HEARTBEAT, Subjects.of(to), null, false, heartbeat));
     }
     return SendResult.UNREACHABLE;
   }
 
-  private SendResult send(Envelope.Kind kind, Contact to, Bytes payload) {
-    return queue(new Outgoing(kind, to.destination(), to, peers.isMember(to.peer()), payload));
+  private SendResult send(NatsEnvelope.Kind kind, VerifiedPeer to, Bytes payload) {
+    return queue(new OutgoingItem(kind, to.destination(), to, peers.isMember(to.peer()), payload));
   }
 
   SendResult broadcast(Topic topic, Bytes frame) {
     return peers.audience().isEmpty()
         ? SendResult.UNREACHABLE
-        : queue(new Outgoing(Envelope.Kind.FRAME, Subjects.of(topic), null, true, frame));
+        : queue(new OutgoingItem(NatsEnvelope.Kind.FRAME, Subjects.of(topic), null, true, frame));
   }
 
-  private SendResult queue(Outgoing item) {
-    if (item.kind == Envelope.Kind.FRAME
-        && item.lane() == Lane.CONTROL
+  private SendResult queue(OutgoingItem item) {
+    if (item.kind == NatsEnvelope.Kind.FRAME
+        && item.lane() == NatsTrafficLane.CONTROL
         && !budget.admits(item.payload.asReadOnlyBuffer())) {
       SendResult result = host.queue(item.asBulk());
       if (result != SendResult.UNREACHABLE) {
@@ -99,8 +101,8 @@ final class Protocol {
     return host.queue(item);
   }
 
-  Sealer.Sealed seal(Outgoing item, long maxPayload) {
-    return sealer.next(item, maxPayload);
+  FragmentAuthenticator.Sealed seal(OutgoingItem item, long maxPayload) {
+    return authenticator.next(item, maxPayload);
   }
 
   void receive(String subject, Subjects.Route route, byte[] message) {
@@ -114,7 +116,8 @@ final class Protocol {
   /** Returns whether a message claims to be from this process or a present one. */
   boolean isFromKnownProcess(byte[] message) {
     try {
-      SessionId sender = Envelope.decode(message, Lane.MAX_CONTROL_FRAME).header().session();
+      SessionId sender =
+          NatsEnvelope.decode(message, NatsTrafficLane.MAX_CONTROL_FRAME).header().session();
       return sender.equals(process) || peers.session(sender) != null;
     } catch (DecodeException e) {
       return false;
@@ -135,17 +138,17 @@ final class Protocol {
   }
 
   void heartbeat() {
-    tellAll(Envelope.Kind.HEARTBEAT, heartbeat);
+    tellAll(NatsEnvelope.Kind.HEARTBEAT, heartbeat);
   }
 
   void goodbye() {
-    tellAll(Envelope.Kind.GOODBYE, Bytes.EMPTY);
+    tellAll(NatsEnvelope.Kind.GOODBYE, Bytes.EMPTY);
   }
 
-  private void tellAll(Envelope.Kind kind, Bytes payload) {
-    host.queue(new Outgoing(kind, Subjects.ALL, null, true, payload));
+  private void tellAll(NatsEnvelope.Kind kind, Bytes payload) {
+    host.queue(new OutgoingItem(kind, Subjects.ALL, null, true, payload));
     if (!peers.isMember(self)) {
-      for (Session session : peers.sessions()) {
+      for (PeerSession session : peers.sessions()) {
         if (!session.claimsMembership) {
           send(kind, session.contact, payload);
         }

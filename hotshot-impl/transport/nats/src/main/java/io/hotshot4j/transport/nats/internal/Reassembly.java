@@ -46,8 +46,8 @@ final class Reassembly {
   }
 
   /** Adds an authenticated fragment, and returns the frame if that completes it. */
-  synchronized @Nullable Bytes add(Envelope fragment, boolean fromMember) {
-    Envelope.Header header = fragment.header();
+  synchronized @Nullable Bytes add(NatsEnvelope fragment, boolean fromMember) {
+    NatsEnvelope.Header header = fragment.header();
     Bytes part = fragment.payload();
     if (closed) {
       return null;

@@ -21,14 +21,14 @@ final class Subjects {
    *
    * @param fromMember whether the publisher claims to be a member, which permissions may restrict
    */
-  record Route(Lane lane, boolean fromMember, boolean isBroadcast) {}
+  record Route(NatsTrafficLane lane, boolean fromMember, boolean isBroadcast) {}
 
   private final String root;
   private final String heartbeats;
 
   Subjects(String prefix, Hash genesis) {
     root = prefix + "." + abbreviated(genesis.toByteArray());
-    heartbeats = name(true, Lane.CONTROL, ALL);
+    heartbeats = name(true, NatsTrafficLane.CONTROL, ALL);
   }
 
   /**
@@ -51,7 +51,7 @@ final class Subjects {
     return HexFormat.of().formatHex(bytes, 0, Math.min(8, bytes.length));
   }
 
-  String name(boolean fromMember, Lane lane, String destination) {
+  String name(boolean fromMember, NatsTrafficLane lane, String destination) {
     return root + (fromMember ? ".member." : ".observer.") + lane + "." + destination;
   }
 
@@ -72,14 +72,16 @@ final class Subjects {
   Map<String, Route> wantedBy(PeerId self, boolean isMember, Set<Topic> topics) {
     Map<String, Route> routes = new HashMap<>();
     for (boolean fromMember : List.of(true, false)) {
-      for (Lane lane : Lane.values()) {
+      for (NatsTrafficLane lane : NatsTrafficLane.values()) {
         routes.put(name(fromMember, lane, of(self)), new Route(lane, fromMember, false));
         for (Topic topic : topics) {
           routes.put(name(fromMember, lane, of(topic)), new Route(lane, fromMember, true));
         }
       }
       if (fromMember || isMember) {
-        routes.put(name(fromMember, Lane.CONTROL, ALL), new Route(Lane.CONTROL, fromMember, true));
+        routes.put(
+            name(fromMember, NatsTrafficLane.CONTROL, ALL),
+            new Route(NatsTrafficLane.CONTROL, fromMember, true));
       }
     }
     return Collections.unmodifiableMap(routes);

@@ -1,6 +1,6 @@
 package io.hotshot4j.transport.nats.internal;
 
-import io.hotshot4j.support.internal.text.Problems;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ public final class Tls {
       return context;
     } catch (IOException e) {
       throw new IllegalArgumentException(
-          "cannot read the NATS CA file " + file + ": " + Problems.kind(e) + " error", e);
+          "cannot read the NATS CA file " + file + ": " + FailureText.kind(e) + " error", e);
     } catch (GeneralSecurityException e) {
       throw new IllegalArgumentException(
           "the NATS CA file " + file + " must hold certificates in PEM format", e);

@@ -23,9 +23,9 @@ final class Broker {
   static final int MAX_FRAME = 64 << 10;
 
   record Message(String subject, byte[] bytes) {
-    Envelope envelope() {
+    NatsEnvelope envelope() {
       try {
-        return Envelope.decode(bytes, MAX_FRAME);
+        return NatsEnvelope.decode(bytes, MAX_FRAME);
       } catch (DecodeException e) {
         throw new AssertionError(e);
       }
@@ -37,19 +37,20 @@ final class Broker {
   /** One process of a node. */
   final class Process implements Protocol.Host {
     final PeerId id;
-    final Identity identity;
-    final Peers peers = new Peers(MAX_FRAME, maxObservers, () -> {});
+    final LocalSessionKeys identity;
+    final PeerSessionTable peers = new PeerSessionTable(MAX_FRAME, maxObservers, () -> {});
     final Protocol protocol;
     final List<Delivery> delivered = new ArrayList<>();
     Admission answer = Admission.ACCEPTED;
-    int maxPayload = Envelope.MIN_MAX_PAYLOAD;
+    int maxPayload = NatsEnvelope.MIN_MAX_PAYLOAD;
     int verified;
     boolean isBulkDown;
 
     Process(int number) {
       CryptoSuite crypto = Nodes.crypto(number);
       id = crypto.signer().publicKey().toPeerId();
-      identity = Identity.create(crypto.signer(), genesis.domain()).toCompletableFuture().join();
+      identity =
+          LocalSessionKeys.create(crypto.signer(), genesis.domain()).toCompletableFuture().join();
       peers.follow(genesis.committee());
       Predicate<SessionCertificate> isGenuine =
           certificate -> {
@@ -65,12 +66,12 @@ final class Broker {
     }
 
     @Override
-    public SendResult queue(Outgoing item) {
-      if (isBulkDown && item.lane() == Lane.BULK) {
+    public SendResult queue(OutgoingItem item) {
+      if (isBulkDown && item.lane() == NatsTrafficLane.BULK) {
         return SendResult.UNREACHABLE;
       }
       while (!item.isDone()) {
-        Sealer.Sealed sealed = protocol.seal(item, maxPayload);
+        FragmentAuthenticator.Sealed sealed = protocol.seal(item, maxPayload);
         assertTrue(sealed.envelope().message().length <= maxPayload);
         pending.add(new Message(sealed.subject(), sealed.envelope().message()));
       }
@@ -123,7 +124,7 @@ final class Broker {
   final List<Process> running = new ArrayList<>();
   final Queue<Message> pending = new ArrayDeque<>();
   final List<Message> history = new ArrayList<>();
-  int maxObservers = Peers.MAX_OBSERVERS;
+  int maxObservers = PeerSessionTable.MAX_OBSERVERS;
   long receptions;
   long nanos;
 

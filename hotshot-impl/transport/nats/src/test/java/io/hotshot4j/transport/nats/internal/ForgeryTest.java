@@ -71,7 +71,7 @@ class ForgeryTest {
 
   @Test
   void messagesToAnEarlierProcessOfTheReceiverAreDroppedEvenIfSigned() {
-    IntStream.rangeClosed(10, 10 + Peers.MAX_TAGGED_OBSERVERS).forEach(broker::start);
+    IntStream.rangeClosed(10, 10 + PeerSessionTable.MAX_TAGGED_OBSERVERS).forEach(broker::start);
     Broker.Process observer = broker.start(7);
     broker.history.clear();
     talk(a, observer);
@@ -88,10 +88,10 @@ class ForgeryTest {
     talk(a, b);
     broker.tick(1);
     broker.running.remove(a);
-    for (int tick = 1; tick <= Peers.FRESH_TICKS + 3; tick++) {
+    for (int tick = 1; tick <= PeerSessionTable.FRESH_TICKS + 3; tick++) {
       broker.tick(1);
       broker.replayAll();
-      assertEquals(tick <= Peers.SILENT_TICKS, b.sees(a), "tick " + tick);
+      assertEquals(tick <= PeerSessionTable.SILENT_TICKS, b.sees(a), "tick " + tick);
       assertEquals(List.of(), b.take());
       b.peers.changes();
     }
@@ -145,11 +145,12 @@ class ForgeryTest {
     Broker.Process observer = broker.start(7);
     for (Broker.Process victim : List.of(b, observer)) {
       victim.peers.changes();
-      for (Envelope.Kind kind : List.of(Envelope.Kind.FRAME, Envelope.Kind.GOODBYE)) {
-        String subject = broker.subjects.name(true, Lane.CONTROL, Subjects.of(Nodes.TOPIC));
-        Envelope forged =
-            Envelope.of(
-                new Envelope.Header(kind, 2, true, a.identity.session(), 1L << 60, 0, 100, 0),
+      for (NatsEnvelope.Kind kind : List.of(NatsEnvelope.Kind.FRAME, NatsEnvelope.Kind.GOODBYE)) {
+        String subject =
+            broker.subjects.name(true, NatsTrafficLane.CONTROL, Subjects.of(Nodes.TOPIC));
+        NatsEnvelope forged =
+            NatsEnvelope.of(
+                new NatsEnvelope.Header(kind, 2, true, a.identity.session(), 1L << 60, 0, 100, 0),
                 SMALL);
         byte[] digest = forged.digest(subject);
         forged.putTag(0, Objects.requireNonNull(c.peers.session(victim.id)).contact.tag(digest));
@@ -177,7 +178,7 @@ class ForgeryTest {
           }
         };
     SessionCertificate certificate =
-        Identity.create(impostor, broker.genesis.domain())
+        LocalSessionKeys.create(impostor, broker.genesis.domain())
             .toCompletableFuture()
             .join()
             .certificate();
@@ -213,27 +214,41 @@ class ForgeryTest {
   @Test
   void anObserversSignedBroadcastsAreRationedAndMembersAreNot() {
     Broker.Process observer = broker.start(7);
-    String subject = broker.subjects.name(false, Lane.CONTROL, Subjects.of(Nodes.TOPIC));
-    for (int i = 0; i < Inbound.SIGNATURES_PER_TICK + 5; i++) {
-      Envelope signed =
-          Envelope.of(
-              new Envelope.Header(
-                  Envelope.Kind.FRAME, 0, true, observer.identity.session(), 100 + i, 0, 100, 0),
+    String subject = broker.subjects.name(false, NatsTrafficLane.CONTROL, Subjects.of(Nodes.TOPIC));
+    for (int i = 0; i < InboundReceiver.SIGNATURES_PER_TICK + 5; i++) {
+      NatsEnvelope signed =
+          NatsEnvelope.of(
+              new NatsEnvelope.Header(
+                  NatsEnvelope.Kind.FRAME,
+                  0,
+                  true,
+                  observer.identity.session(),
+                  100 + i,
+                  0,
+                  100,
+                  0),
               SMALL);
       observer.identity.sign(signed, signed.digest(subject));
       b.receive(new Message(subject, signed.message()));
     }
-    assertEquals(Inbound.SIGNATURES_PER_TICK, b.take().size());
+    assertEquals(InboundReceiver.SIGNATURES_PER_TICK, b.take().size());
     talk(a, b);
   }
 
   private Message heartbeat(SessionCertificate certificate, boolean asMember) {
-    Bytes payload = new Greeting(certificate, 0, 0, 0, 0).encoded();
-    Envelope.Header header =
-        new Envelope.Header(
-            Envelope.Kind.HEARTBEAT, 0, false, certificate.session(), 0, 0, payload.length(), 0);
+    Bytes payload = new HandshakePayload(certificate, 0, 0, 0, 0).encoded();
+    NatsEnvelope.Header header =
+        new NatsEnvelope.Header(
+            NatsEnvelope.Kind.HEARTBEAT,
+            0,
+            false,
+            certificate.session(),
+            0,
+            0,
+            payload.length(),
+            0);
     return new Message(
-        broker.subjects.name(asMember, Lane.CONTROL, Subjects.ALL),
-        Envelope.of(header, payload).message());
+        broker.subjects.name(asMember, NatsTrafficLane.CONTROL, Subjects.ALL),
+        NatsEnvelope.of(header, payload).message());
   }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.support.internal.transport.DataBudget;
+import io.hotshot4j.support.internal.transport.ControlLaneDataBudget;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.nats.Nodes;
 import java.nio.ByteBuffer;
@@ -34,7 +34,7 @@ class LanesTest {
   }
 
   private static boolean isControl(Broker.Message message) {
-    return message.subject().contains("." + Lane.CONTROL + ".");
+    return message.subject().contains("." + NatsTrafficLane.CONTROL + ".");
   }
 
   @Test
@@ -44,7 +44,7 @@ class LanesTest {
 
     sent.stream().filter(LanesTest::isControl).forEach(broker::publish);
     List<Broker.Delivery> first = receiver.take();
-    assertEquals(DataBudget.BURST_BYTES / FORWARD.length() + 1, first.size());
+    assertEquals(ControlLaneDataBudget.BURST_BYTES / FORWARD.length() + 1, first.size());
     assertEquals(VOTE, first.get(first.size() - 1).frame());
 
     sent.stream().filter(message -> !isControl(message)).forEach(broker::publish);

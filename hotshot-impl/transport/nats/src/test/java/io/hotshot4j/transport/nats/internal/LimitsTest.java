@@ -39,20 +39,20 @@ class LimitsTest {
     broker.tick(2);
     assertEquals(9_000, largestMessage());
     broker.running.remove(small);
-    broker.tick(Peers.SILENT_TICKS + 1);
+    broker.tick(PeerSessionTable.SILENT_TICKS + 1);
     assertEquals(LARGE, largestMessage());
   }
 
   @Test
   void anObserverCannotMakeMessagesTiny() {
-    start(7, Envelope.MIN_MAX_PAYLOAD);
-    assertEquals(Peers.OBSERVERS_MIN_MESSAGE, largestMessage());
+    start(7, NatsEnvelope.MIN_MAX_PAYLOAD);
+    assertEquals(PeerSessionTable.OBSERVERS_MIN_MESSAGE, largestMessage());
   }
 
   @Test
   void aPeerOfAnEarlierReleaseSetsNoLimitAndAnAbsurdOneIsRaised() {
-    Session session = sender.peers.session(start(1, LARGE).id);
-    for (long[] pair : new long[][] {{0, LARGE}, {-1, LARGE}, {1, Envelope.MIN_MAX_PAYLOAD}}) {
+    PeerSession session = sender.peers.session(start(1, LARGE).id);
+    for (long[] pair : new long[][] {{0, LARGE}, {-1, LARGE}, {1, NatsEnvelope.MIN_MAX_PAYLOAD}}) {
       sender.peers.limit(Objects.requireNonNull(session), pair[0]);
       assertEquals(pair[1], largestMessage());
     }

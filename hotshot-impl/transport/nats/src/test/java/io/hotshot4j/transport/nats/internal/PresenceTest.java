@@ -9,7 +9,7 @@ import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.nats.Nodes;
 import io.hotshot4j.transport.nats.internal.Broker.Delivery;
-import io.hotshot4j.transport.nats.internal.Peers.Change;
+import io.hotshot4j.transport.nats.internal.PeerSessionTable.Change;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -31,7 +31,7 @@ class PresenceTest {
     b.protocol.goodbye();
     broker.running.removeAll(List.of(b, c));
     broker.settle();
-    broker.tick(Peers.SILENT_TICKS);
+    broker.tick(PeerSessionTable.SILENT_TICKS);
     assertEquals(List.of(new Change(b.id, false)), a.peers.changes());
     broker.tick(1);
     assertEquals(List.of(new Change(c.id, false)), a.peers.changes());
@@ -50,7 +50,7 @@ class PresenceTest {
     assertEquals(List.of(new Change(b.id, false), new Change(b.id, true)), a.peers.changes());
     assertTrue(a.sees(again));
     broker.running.remove(again);
-    broker.tick(Peers.SILENT_TICKS + 1);
+    broker.tick(PeerSessionTable.SILENT_TICKS + 1);
     assertTrue(a.sees(b));
   }
 
@@ -74,7 +74,7 @@ class PresenceTest {
 
   @Test
   void manyObserversCostLinearTrafficAndGetSignedBroadcasts() {
-    int count = Peers.MAX_TAGGED_OBSERVERS + 1;
+    int count = PeerSessionTable.MAX_TAGGED_OBSERVERS + 1;
     List<Broker.Process> observers =
         IntStream.range(10, 10 + count).mapToObj(broker::start).toList();
     broker.receptions = 0;
@@ -82,7 +82,7 @@ class PresenceTest {
     // This broker also returns a member's heartbeat to it.
     assertEquals(2 * (count + 2) + 2 * count, broker.receptions);
     a.protocol.broadcast(Nodes.TOPIC, FRAME);
-    Envelope.Header header = broker.pending.element().envelope().header();
+    NatsEnvelope.Header header = broker.pending.element().envelope().header();
     assertTrue(header.signed() && header.tags() == 1, header.toString());
     broker.settle();
     for (Broker.Process observer : observers) {
@@ -96,7 +96,7 @@ class PresenceTest {
     Broker.Process other = broker.start(8);
     assertEquals(SendResult.UNREACHABLE, one.protocol.send(other.id, FRAME));
     broker.settle();
-    broker.tick(Peers.SILENT_TICKS + 1);
+    broker.tick(PeerSessionTable.SILENT_TICKS + 1);
     assertEquals(SendResult.SENT, one.protocol.send(other.id, FRAME));
     broker.settle();
     assertEquals(List.of(new Delivery(one.id, FRAME)), other.take());
@@ -114,7 +114,7 @@ class PresenceTest {
     broker.tick(1);
     assertTrue(full.sees(observers.get(9)));
     broker.running.retainAll(List.of(full));
-    broker.tick(Peers.FRESH_TICKS);
+    broker.tick(PeerSessionTable.FRESH_TICKS);
     full.peers.changes();
     broker.tick(1);
     assertTrue(full.sees(broker.start(30)));
@@ -129,7 +129,7 @@ class PresenceTest {
     }
     broker.settle();
     assertEquals(List.of(b.id, b.id, observer.id), a.take().stream().map(Delivery::from).toList());
-    broker.nanos += Inbound.PAUSE_NANOS;
+    broker.nanos += InboundReceiver.PAUSE_NANOS;
     a.answer = Admission.BANNED;
     observer.protocol.send(a.id, FRAME);
     observer.protocol.send(a.id, FRAME);

@@ -21,10 +21,17 @@ class RoomTest {
     return new Reassembly(FRAME.length(), shared);
   }
 
-  private static Envelope part(long frame, int offset) {
-    return Envelope.of(
-        new Envelope.Header(
-            Envelope.Kind.FRAME, 0, false, new SessionId(0, 0), 0, frame, FRAME.length(), offset),
+  private static NatsEnvelope part(long frame, int offset) {
+    return NatsEnvelope.of(
+        new NatsEnvelope.Header(
+            NatsEnvelope.Kind.FRAME,
+            0,
+            false,
+            new SessionId(0, 0),
+            0,
+            frame,
+            FRAME.length(),
+            offset),
         FRAME.slice(offset, PART));
   }
 
@@ -63,13 +70,13 @@ class RoomTest {
 
   @Test
   void membersKeepTheirQueueAndObserversGetAFifthOfTheLink() {
-    long cost = PART + Outbox.OVERHEAD;
-    Outbox outbox = new Outbox(8 * cost, 2 * cost);
+    long cost = PART + NatsOutbox.OVERHEAD;
+    NatsOutbox outbox = new NatsOutbox(8 * cost, 2 * cost);
     assertEquals(2, fill(outbox, false));
     assertEquals(8, fill(outbox, true));
     assertEquals(10 * cost, outbox.bytes());
     StringBuilder order = new StringBuilder();
-    for (Outgoing item = outbox.current(); item != null; item = outbox.current()) {
+    for (OutgoingItem item = outbox.current(); item != null; item = outbox.current()) {
       order.append(item.forMember ? 'm' : 'o');
       outbox.done();
     }
@@ -77,11 +84,11 @@ class RoomTest {
     assertEquals(0, outbox.bytes());
   }
 
-  private static int fill(Outbox outbox, boolean forMember) {
+  private static int fill(NatsOutbox outbox, boolean forMember) {
     int added = 0;
     while (added < 100
         && outbox.add(
-            new Outgoing(Envelope.Kind.FRAME, "", null, forMember, FRAME.slice(0, PART)))) {
+            new OutgoingItem(NatsEnvelope.Kind.FRAME, "", null, forMember, FRAME.slice(0, PART)))) {
       added++;
     }
     return added;

@@ -37,7 +37,7 @@ public final class Dialer {
    * bypassing the event loop.
    */
   public Dialer(EventLoop loop, Resolver resolver, String host, int port, int shortcutBytes) {
-    this(loop, resolver, host, port, () -> new SharedSocket(shortcutBytes));
+    this(loop, resolver, host, port, () -> new DirectWriteSocket(shortcutBytes));
   }
 
   /** Creates a dialer that gets its sockets from the given factory. */

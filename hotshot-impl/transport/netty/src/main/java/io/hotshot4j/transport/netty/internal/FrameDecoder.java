@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * connection, which limits how long its memory is held.
  */
 public final class FrameDecoder extends ChannelInboundHandlerAdapter
-    implements UnfinishedFrames.Holder, Portions.Progress {
+    implements PartialFrameLimiter.Holder, FairReadLimiter.Progress {
   /** Size of the big-endian length field that starts a frame and counts the bytes after it. */
   public static final int LENGTH_BYTES = 4;
 
@@ -35,7 +35,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   private static final long WAIT_MILLIS = 10;
 
   private final LongSupplier nanoClock;
-  private volatile FrameRoom nextRoom;
+  private volatile InboundFrameMemory nextRoom;
   private IntSupplier limit;
   private boolean discarding;
   private @Nullable ChannelHandlerContext context;
@@ -44,7 +44,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   private int headerBytes;
   private int length;
   private final List<ByteBuf> parts = new ArrayList<>();
-  private FrameRoom room;
+  private InboundFrameMemory room;
   private int held;
   private int missing;
   private long begun;
@@ -56,7 +56,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   private final Deque<ByteBuf> waiting = new ArrayDeque<>();
 
   /** Accepts length fields of up to {@code untrustedLimit} until {@link #trust} is called. */
-  public FrameDecoder(FrameRoom room, int untrustedLimit, LongSupplier nanoClock) {
+  public FrameDecoder(InboundFrameMemory room, int untrustedLimit, LongSupplier nanoClock) {
     this.limit = () -> untrustedLimit;
     this.nextRoom = room;
     this.room = room;
@@ -69,7 +69,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   }
 
   /** Switches the memory source for frames that begin from now on. Thread-safe. */
-  public void moveTo(FrameRoom other) {
+  public void moveTo(InboundFrameMemory other) {
     nextRoom = other;
   }
 

@@ -43,7 +43,7 @@ public final class SendQueue {
   static final long BURST_NANOS = 20_000;
 
   /** A channel that can be written to without its event loop. */
-  public interface Shortcut {
+  public interface DirectWriter {
 
     /**
      * Lets the consumer write a whole frame into a buffer and sends it, or does neither and returns
@@ -132,13 +132,13 @@ public final class SendQueue {
 
   private boolean writeAlone(Frame frame) {
     ByteBuffer payload = frame.payload();
-    if (!(channel instanceof Shortcut shortcut)
+    if (!(channel instanceof DirectWriter directWriter)
         || payload.remaining() > shortcutPayload
         || unflushed.get() > 0
         || nanoClock.getAsLong() - lastOfferNanos < BURST_NANOS) {
       return false;
     }
-    return shortcut.tryWrite(
+    return directWriter.tryWrite(
         out -> {
           frame.writeHeader(out);
           out.writeBytes(payload);

@@ -20,16 +20,16 @@ class FrameDecoderTest {
 
   private final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(false);
   private long now;
-  private final UnfinishedFrames unfinished = new UnfinishedFrames(1 << 20, 0);
+  private final PartialFrameLimiter unfinished = new PartialFrameLimiter(1 << 20, 0);
   private boolean hasRoom = true;
   private boolean isWaitedFor;
-  private final TimeShare time = new TimeShare(0.5, 0);
+  private final EventLoopTimeLimiter time = new EventLoopTimeLimiter(0.5, 0);
   private final FrameDecoder decoder = decoder();
   private final EmbeddedChannel channel = new EmbeddedChannel(decoder);
 
   private FrameDecoder decoder() {
     return new FrameDecoder(
-        new FrameRoom(
+        new InboundFrameMemory(
             bytes -> hasRoom ? allocator.buffer(bytes, bytes) : null,
             PART,
             unfinished,
@@ -184,7 +184,7 @@ class FrameDecoderTest {
   /** Frames that cost more than their share of the time stay where they are until there is some. */
   @Test
   void aFrameWaitsForItsTurn() {
-    time.take(TimeShare.SAVED_NANOS + 1_000_000);
+    time.take(EventLoopTimeLimiter.SAVED_NANOS + 1_000_000);
     receive((byte) 0, (byte) 0, (byte) 0, (byte) 1, (byte) 7);
     channel.runPendingTasks();
     assertNull(channel.readInbound());

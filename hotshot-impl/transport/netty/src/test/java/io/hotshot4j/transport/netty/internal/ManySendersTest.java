@@ -38,7 +38,7 @@ class ManySendersTest {
   private static final int SENDERS = 3;
   private static final int FRAMES = 5_000;
 
-  private final Loops loops = new Loops(1, "many-senders-test");
+  private final EventLoops loops = new EventLoops(1, "many-senders-test");
   private final ExecutorService threads = Executors.newFixedThreadPool(SENDERS);
 
   /** Few frames are under way, so the queue is often empty and the shortcut open. */
@@ -82,7 +82,7 @@ class ManySendersTest {
   void framesArriveWholeAndInTheOrderOfTheirSender() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Connection connection = dial(server);
-      assertInstanceOf(SendQueue.Shortcut.class, connection.channel);
+      assertInstanceOf(SendQueue.DirectWriter.class, connection.channel);
       List<Future<Boolean>> senders =
           IntStream.range(0, SENDERS)
               .mapToObj(sender -> threads.submit(() -> send(connection, sender)))

@@ -19,7 +19,7 @@ class ShortcutTest {
 
   private static final int VOTE = 150;
 
-  private static final class Socket extends EmbeddedChannel implements SendQueue.Shortcut {
+  private static final class Socket extends EmbeddedChannel implements SendQueue.DirectWriter {
     final ByteBuf sent = Unpooled.buffer();
     boolean isFull;
     int shortcuts;

@@ -18,15 +18,15 @@ import io.hotshot4j.transport.cdn.Defects;
 import io.hotshot4j.transport.cdn.DuplexEmbeddedChannel;
 import io.hotshot4j.transport.cdn.FuzzSettings;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnMessagesFuzz;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
-import io.hotshot4j.transport.cdn.internal.protocol.Lane;
-import io.hotshot4j.transport.cdn.internal.protocol.Messages;
 import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
 import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
-import io.hotshot4j.transport.netty.internal.FrameRoom;
+import io.hotshot4j.transport.netty.internal.InboundFrameMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -53,7 +53,7 @@ public final class CdnClientFuzz {
   private static final class Owner implements ClientLink.Owner {
     int accepted;
     int closed;
-    final KnownEnds ends = new KnownEnds();
+    final KnownEpochEnds ends = new KnownEpochEnds();
 
     Owner() {
       ends.add(END, END.encoded());
@@ -66,22 +66,22 @@ public final class CdnClientFuzz {
 
     @Override
     public int longestFrame() {
-      return Wire.LIMIT_AFTER;
+      return CdnWireFormat.LIMIT_AFTER;
     }
 
     @Override
     public void onFrame(ClientLink link, int type, ByteBuf frame) throws DecodeException {
       require(accepted == 1 && closed == 0, "a frame outside of the connection's life");
       switch (type) {
-        case Wire.PROGRESS -> Messages.Progress.decode(Wire.body(frame));
-        case Wire.START -> Messages.Start.decode(Wire.body(frame));
-        case Wire.RESUME -> EpochMessages.Resume.decode(Wire.body(frame));
-        case Wire.ENDS_REQUEST ->
-            link.send(ends.answer(EpochMessages.EndsRequest.decode(Wire.body(frame))));
-        case Wire.PEERS -> Messages.Peers.decode(Wire.body(frame));
-        case Wire.PEER -> Messages.Peer.decode(Wire.body(frame));
-        case Wire.DIRECT, Wire.BROADCAST -> {
-          RelayHeader header = RelayHeader.of(frame, Wire.MAX_PAYLOAD);
+        case CdnWireFormat.PROGRESS -> ControlMessages.Progress.decode(CdnWireFormat.body(frame));
+        case CdnWireFormat.START -> ControlMessages.Start.decode(CdnWireFormat.body(frame));
+        case CdnWireFormat.RESUME -> EpochMessages.Resume.decode(CdnWireFormat.body(frame));
+        case CdnWireFormat.ENDS_REQUEST ->
+            link.send(ends.answer(EpochMessages.EndsRequest.decode(CdnWireFormat.body(frame))));
+        case CdnWireFormat.PEERS -> ControlMessages.Peers.decode(CdnWireFormat.body(frame));
+        case CdnWireFormat.PEER -> ControlMessages.Peer.decode(CdnWireFormat.body(frame));
+        case CdnWireFormat.DIRECT, CdnWireFormat.BROADCAST -> {
+          RelayHeader header = RelayHeader.of(frame, CdnWireFormat.MAX_PAYLOAD);
           require(header.payloadAt() + header.payloadLength() == frame.writerIndex(), "payload");
           require(header.sender(frame).toByteArray().length > 0, "no sender");
         }
@@ -101,8 +101,9 @@ public final class CdnClientFuzz {
     Owner owner = new Owner();
     DuplexEmbeddedChannel channel = new DuplexEmbeddedChannel();
     FrameDecoder decoder =
-        new FrameDecoder(FrameRoom.of(HEAP, Integer.MAX_VALUE), Wire.LIMIT_BEFORE, () -> 0);
-    ClientLink link = new ClientLink(owner, SETTINGS, Lane.CONTROL, 0, channel, decoder);
+        new FrameDecoder(
+            InboundFrameMemory.of(HEAP, Integer.MAX_VALUE), CdnWireFormat.LIMIT_BEFORE, () -> 0);
+    ClientLink link = new ClientLink(owner, SETTINGS, CdnTrafficLane.CONTROL, 0, channel, decoder);
     channel.pipeline().addLast(decoder, link);
     channel.pipeline().fireChannelActive();
     channel.writeInbound(Unpooled.wrappedBuffer(data));
@@ -116,21 +117,24 @@ public final class CdnClientFuzz {
   public static Map<String, byte[]> seeds() {
     PeerId peer = Samples.KEYS.get(1).publicKey().toPeerId();
     CanonicalWriter stream = new CanonicalWriter(1024);
-    frame(stream, Wire.CHALLENGE, new Messages.Challenge(1, Samples.hash(1)).encoded());
-    frame(stream, Wire.ACCEPTED, new Messages.Accepted(5).encoded());
+    frame(
+        stream,
+        CdnWireFormat.CHALLENGE,
+        new ControlMessages.Challenge(1, Samples.hash(1)).encoded());
+    frame(stream, CdnWireFormat.ACCEPTED, new ControlMessages.Accepted(5).encoded());
     Bytes greeting = stream.toBytes();
     Map<String, byte[]> seeds = new LinkedHashMap<>();
     seeds.put("greeting", greeting.toByteArray());
     CanonicalWriter all = new CanonicalWriter(1024).raw(greeting);
-    frame(all, Wire.PROGRESS, new Messages.Progress(1, 4).encoded());
-    frame(all, Wire.START, CdnMessagesFuzz.start().encoded());
-    frame(all, Wire.PEERS, new Messages.Peers(List.of(peer)).encoded());
-    frame(all, Wire.PEER, new Messages.Peer(peer, false).encoded());
-    frame(all, Wire.RESUME, new EpochMessages.Resume(Timing.defaults()).encoded());
-    frame(all, Wire.ENDS_REQUEST, new EpochMessages.EndsRequest(Epoch.FIRST, 3).encoded());
-    frame(all, Wire.PING, Bytes.EMPTY);
-    frame(all, Wire.DIRECT, Bytes.ofHex("02aabb01cc0102030405"));
-    frame(all, Wire.CLOSE, new Messages.Close(CloseReason.BUSY, "busy").encoded());
+    frame(all, CdnWireFormat.PROGRESS, new ControlMessages.Progress(1, 4).encoded());
+    frame(all, CdnWireFormat.START, CdnMessagesFuzz.start().encoded());
+    frame(all, CdnWireFormat.PEERS, new ControlMessages.Peers(List.of(peer)).encoded());
+    frame(all, CdnWireFormat.PEER, new ControlMessages.Peer(peer, false).encoded());
+    frame(all, CdnWireFormat.RESUME, new EpochMessages.Resume(Timing.defaults()).encoded());
+    frame(all, CdnWireFormat.ENDS_REQUEST, new EpochMessages.EndsRequest(Epoch.FIRST, 3).encoded());
+    frame(all, CdnWireFormat.PING, Bytes.EMPTY);
+    frame(all, CdnWireFormat.DIRECT, Bytes.ofHex("02aabb01cc0102030405"));
+    frame(all, CdnWireFormat.CLOSE, new ControlMessages.Close(CloseReason.BUSY, "busy").encoded());
     seeds.put("everything", all.toBytes().toByteArray());
     return seeds;
   }

@@ -43,46 +43,52 @@ public final class CdnMessagesFuzz {
     }
     byte[] body = Samples.behindSelector(data);
     switch (data[0] & 0xff) {
-      case Wire.CHALLENGE ->
-          canonical(body, 64, Messages.Challenge::decode, Messages.Challenge::encoded);
-      case Wire.HELLO -> canonical(body, 64, Messages.Hello::decode, Messages.Hello::encoded);
-      case Wire.ACCEPTED ->
-          canonical(body, 64, Messages.Accepted::decode, Messages.Accepted::encoded);
-      case Wire.REGISTER ->
-          canonical(body, 64, Messages.Register::decode, Messages.Register::encoded);
-      case Wire.PROGRESS ->
-          canonical(body, 64, Messages.Progress::decode, Messages.Progress::encoded);
-      case Wire.START -> canonical(body, 64, Messages.Start::decode, Messages.Start::encoded);
-      case Wire.SUBSCRIBE ->
-          canonical(body, 256, Messages.Subscribe::decode, Messages.Subscribe::encoded);
-      case Wire.PEERS -> canonical(body, 64, Messages.Peers::decode, Messages.Peers::encoded);
-      case Wire.PEER -> canonical(body, 64, Messages.Peer::decode, Messages.Peer::encoded);
-      case Wire.LATEST ->
+      case CdnWireFormat.CHALLENGE ->
+          canonical(
+              body, 64, ControlMessages.Challenge::decode, ControlMessages.Challenge::encoded);
+      case CdnWireFormat.HELLO ->
+          canonical(body, 64, ControlMessages.Hello::decode, ControlMessages.Hello::encoded);
+      case CdnWireFormat.ACCEPTED ->
+          canonical(body, 64, ControlMessages.Accepted::decode, ControlMessages.Accepted::encoded);
+      case CdnWireFormat.REGISTER ->
+          canonical(body, 64, ControlMessages.Register::decode, ControlMessages.Register::encoded);
+      case CdnWireFormat.PROGRESS ->
+          canonical(body, 64, ControlMessages.Progress::decode, ControlMessages.Progress::encoded);
+      case CdnWireFormat.START ->
+          canonical(body, 64, ControlMessages.Start::decode, ControlMessages.Start::encoded);
+      case CdnWireFormat.SUBSCRIBE ->
+          canonical(
+              body, 256, ControlMessages.Subscribe::decode, ControlMessages.Subscribe::encoded);
+      case CdnWireFormat.PEERS ->
+          canonical(body, 64, ControlMessages.Peers::decode, ControlMessages.Peers::encoded);
+      case CdnWireFormat.PEER ->
+          canonical(body, 64, ControlMessages.Peer::decode, ControlMessages.Peer::encoded);
+      case CdnWireFormat.LATEST ->
           canonical(body, 64, EpochMessages.Latest::decode, EpochMessages.Latest::encoded);
-      case Wire.ENDS_REQUEST ->
+      case CdnWireFormat.ENDS_REQUEST ->
           canonical(
               body, 64, EpochMessages.EndsRequest::decode, EpochMessages.EndsRequest::encoded);
-      case Wire.ENDS ->
+      case CdnWireFormat.ENDS ->
           canonical(body, 64, EpochMessages.Ends::decode, EpochMessages.Ends::encoded);
-      case Wire.RESUME ->
+      case CdnWireFormat.RESUME ->
           canonical(body, 64, EpochMessages.Resume::decode, EpochMessages.Resume::encoded);
-      case Wire.CLOSE ->
-          Laws.stable(body, 64, Messages.Close::decode, Messages.Close::encoded)
+      case CdnWireFormat.CLOSE ->
+          Laws.stable(body, 64, ControlMessages.Close::decode, ControlMessages.Close::encoded)
               .ifPresent(
                   close ->
                       require(
                           close.text().chars().noneMatch(Character::isISOControl),
                           "a control character on its way into a log"));
-      case Wire.DIRECT, Wire.BROADCAST -> relayed(data[0], body);
+      case CdnWireFormat.DIRECT, CdnWireFormat.BROADCAST -> relayed(data[0], body);
       default -> {}
     }
   }
 
   /** What the header says and what it would write are the same bytes. */
   private static void relayed(int type, byte[] body) {
-    ByteBuf frame = Wire.frame(type, Bytes.wrap(body));
+    ByteBuf frame = CdnWireFormat.frame(type, Bytes.wrap(body));
     try {
-      RelayHeader header = RelayHeader.of(frame, Wire.MAX_PAYLOAD);
+      RelayHeader header = RelayHeader.of(frame, CdnWireFormat.MAX_PAYLOAD);
       byte[] sender = header.sender(frame).toByteArray();
       byte[] target = header.target(frame).toByteArray();
       require(header.isFrom(sender, frame), "the sender is somebody else");
@@ -100,36 +106,49 @@ public final class CdnMessagesFuzz {
     PublicKey key = Samples.KEYS.get(0).publicKey();
     PeerId peer = key.toPeerId();
     Map<String, byte[]> seeds = new LinkedHashMap<>();
-    put(seeds, Wire.CHALLENGE, new Messages.Challenge(1, Samples.hash(1)).encoded());
-    put(seeds, Wire.HELLO, hello(key, Lane.CONTROL, 0).encoded());
-    put(seeds, Wire.ACCEPTED, new Messages.Accepted(5).encoded());
     put(
         seeds,
-        Wire.REGISTER,
-        new Messages.Register(Samples.hash(3), true, Optional.of(Samples.GENESIS)).encoded());
-    put(seeds, Wire.PROGRESS, new Messages.Progress(1, 4).encoded());
-    put(seeds, Wire.START, start().encoded());
+        CdnWireFormat.CHALLENGE,
+        new ControlMessages.Challenge(1, Samples.hash(1)).encoded());
+    put(seeds, CdnWireFormat.HELLO, hello(key, CdnTrafficLane.CONTROL, 0).encoded());
+    put(seeds, CdnWireFormat.ACCEPTED, new ControlMessages.Accepted(5).encoded());
     put(
         seeds,
-        Wire.SUBSCRIBE,
-        new Messages.Subscribe(List.of(new Topic("a"), new Topic("b.c-1"))).encoded());
-    put(seeds, Wire.PEERS, new Messages.Peers(List.of(peer, peer)).encoded());
-    put(seeds, Wire.PEER, new Messages.Peer(peer, true).encoded());
-    put(seeds, Wire.CLOSE, new Messages.Close(CloseReason.BUSY, "line\nbreak").encoded());
-    put(seeds, Wire.LATEST, new EpochMessages.Latest(new Epoch(2), Samples.hash(4), 7).encoded());
-    put(seeds, Wire.ENDS_REQUEST, new EpochMessages.EndsRequest(new Epoch(2), 1 << 20).encoded());
+        CdnWireFormat.REGISTER,
+        new ControlMessages.Register(Samples.hash(3), true, Optional.of(Samples.GENESIS))
+            .encoded());
+    put(seeds, CdnWireFormat.PROGRESS, new ControlMessages.Progress(1, 4).encoded());
+    put(seeds, CdnWireFormat.START, start().encoded());
     put(
         seeds,
-        Wire.ENDS,
+        CdnWireFormat.SUBSCRIBE,
+        new ControlMessages.Subscribe(List.of(new Topic("a"), new Topic("b.c-1"))).encoded());
+    put(seeds, CdnWireFormat.PEERS, new ControlMessages.Peers(List.of(peer, peer)).encoded());
+    put(seeds, CdnWireFormat.PEER, new ControlMessages.Peer(peer, true).encoded());
+    put(
+        seeds,
+        CdnWireFormat.CLOSE,
+        new ControlMessages.Close(CloseReason.BUSY, "line\nbreak").encoded());
+    put(
+        seeds,
+        CdnWireFormat.LATEST,
+        new EpochMessages.Latest(new Epoch(2), Samples.hash(4), 7).encoded());
+    put(
+        seeds,
+        CdnWireFormat.ENDS_REQUEST,
+        new EpochMessages.EndsRequest(new Epoch(2), 1 << 20).encoded());
+    put(
+        seeds,
+        CdnWireFormat.ENDS,
         new EpochMessages.Ends(List.of(Bytes.ofHex("01"), Bytes.ofHex("0203")), false).encoded());
-    put(seeds, Wire.RESUME, new EpochMessages.Resume(Timing.defaults()).encoded());
-    put(seeds, Wire.DIRECT, Bytes.ofHex("02aabb01cc0102030405"));
-    put(seeds, Wire.BROADCAST, Bytes.ofHex("02aabb0161"));
+    put(seeds, CdnWireFormat.RESUME, new EpochMessages.Resume(Timing.defaults()).encoded());
+    put(seeds, CdnWireFormat.DIRECT, Bytes.ofHex("02aabb01cc0102030405"));
+    put(seeds, CdnWireFormat.BROADCAST, Bytes.ofHex("02aabb0161"));
     return seeds;
   }
 
-  public static Messages.Start start() {
-    return new Messages.Start(true, Timing.defaults(), Samples.GENESIS);
+  public static ControlMessages.Start start() {
+    return new ControlMessages.Start(true, Timing.defaults(), Samples.GENESIS);
   }
 
   /** Returns an end that names one key, with a signature of one byte from every member. */
@@ -151,9 +170,15 @@ public final class CdnMessagesFuzz {
             child.commitment(), child.view(), of.epoch(), all, Bytes.wrap(new byte[members])));
   }
 
-  public static Messages.Hello hello(PublicKey key, Lane lane, long session) {
-    return new Messages.Hello(
-        Wire.VERSION, 7, key, lane, session, Samples.hash(2), new Signature(Bytes.ofHex("dead")));
+  public static ControlMessages.Hello hello(PublicKey key, CdnTrafficLane lane, long session) {
+    return new ControlMessages.Hello(
+        CdnWireFormat.VERSION,
+        7,
+        key,
+        lane,
+        session,
+        Samples.hash(2),
+        new Signature(Bytes.ofHex("dead")));
   }
 
   private static void put(Map<String, byte[]> seeds, int type, Bytes body) {

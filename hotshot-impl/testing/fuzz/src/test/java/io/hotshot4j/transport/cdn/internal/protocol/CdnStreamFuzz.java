@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.fuzz.Laws;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
-import io.hotshot4j.transport.netty.internal.FrameRoom;
+import io.hotshot4j.transport.netty.internal.InboundFrameMemory;
 import io.hotshot4j.transport.netty.internal.RefusedException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -75,7 +75,8 @@ public final class CdnStreamFuzz {
     int at = 0;
     while (stream.length() - at >= 4) {
       long length = stream.asReadOnlyBuffer().getInt(at) & 0xffffffffL;
-      if (length < 1 || length > (trusted ? Wire.LIMIT_AFTER : Wire.LIMIT_BEFORE)) {
+      if (length < 1
+          || length > (trusted ? CdnWireFormat.LIMIT_AFTER : CdnWireFormat.LIMIT_BEFORE)) {
         return new Outcome(frames, true);
       }
       if (length > stream.length() - at - 4) {
@@ -89,9 +90,10 @@ public final class CdnStreamFuzz {
 
   private static Outcome decode(Bytes stream, Bytes pieces, boolean trusted) {
     FrameDecoder decoder =
-        new FrameDecoder(FrameRoom.of(HEAP, FIRST_ALLOCATION), Wire.LIMIT_BEFORE, () -> 0);
+        new FrameDecoder(
+            InboundFrameMemory.of(HEAP, FIRST_ALLOCATION), CdnWireFormat.LIMIT_BEFORE, () -> 0);
     if (trusted) {
-      decoder.trust(() -> Wire.LIMIT_AFTER);
+      decoder.trust(() -> CdnWireFormat.LIMIT_AFTER);
     }
     Sink sink = new Sink();
     EmbeddedChannel channel = new EmbeddedChannel(decoder, sink);

@@ -25,13 +25,13 @@ import io.hotshot4j.transport.cdn.Defects;
 import io.hotshot4j.transport.cdn.DuplexEmbeddedChannel;
 import io.hotshot4j.transport.cdn.FuzzSettings;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnMessagesFuzz;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
+import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
-import io.hotshot4j.transport.cdn.internal.protocol.Lane;
-import io.hotshot4j.transport.cdn.internal.protocol.Messages;
 import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
-import io.hotshot4j.transport.netty.internal.FrameRoom;
+import io.hotshot4j.transport.netty.internal.InboundFrameMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -79,7 +79,7 @@ public final class CdnServerFuzz {
                     .withMaxTransactions(100)
                     .withQueues(new CdnQueues(1 << 20, 8 << 20))
                     .withConnections(new CdnConnectionLimits(64, 64, 32))),
-            Trust.of(CREDULOUS),
+            ClientVerifiers.of(CREDULOUS),
             MEMORY,
             Runnable::run);
     final List<DuplexEmbeddedChannel> channels = new ArrayList<>();
@@ -90,7 +90,8 @@ public final class CdnServerFuzz {
       for (int i = 0; i < CONNECTIONS; i++) {
         DuplexEmbeddedChannel channel = new DuplexEmbeddedChannel();
         FrameDecoder decoder =
-            new FrameDecoder(FrameRoom.of(HEAP, 64 * 1024), Wire.LIMIT_BEFORE, () -> 0);
+            new FrameDecoder(
+                InboundFrameMemory.of(HEAP, 64 * 1024), CdnWireFormat.LIMIT_BEFORE, () -> 0);
         ServerConnection connection = new ServerConnection(hub, decoder, channel);
         channel.pipeline().addLast(decoder, connection);
         channel.pipeline().fireChannelActive();
@@ -108,13 +109,13 @@ public final class CdnServerFuzz {
       } else if (head >= 128) {
         // What an honest client would say to get its second connection.
         int owner = input.u8() % CONNECTIONS;
-        Messages.Hello hello =
+        ControlMessages.Hello hello =
             CdnMessagesFuzz.hello(
-                Samples.KEYS.get(owner).publicKey(), Lane.BULK, sessions.get(owner));
-        send(to, Wire.frame(Wire.HELLO, hello.encoded()));
+                Samples.KEYS.get(owner).publicKey(), CdnTrafficLane.BULK, sessions.get(owner));
+        send(to, CdnWireFormat.frame(CdnWireFormat.HELLO, hello.encoded()));
       } else if (head >= 64) {
         int type = input.u8();
-        send(to, Wire.frame(type, piece(input)));
+        send(to, CdnWireFormat.frame(type, piece(input)));
       } else {
         send(to, Unpooled.wrappedBuffer(piece(input).toByteArray()));
       }
@@ -148,24 +149,28 @@ public final class CdnServerFuzz {
 
     private void understand(int at, ByteBuf said) throws DecodeException {
       require(said.getInt(said.readerIndex()) == said.readableBytes() - 4, "a length that lies");
-      switch (Wire.type(said)) {
-        case Wire.CHALLENGE -> Messages.Challenge.decode(Wire.body(said));
-        case Wire.ACCEPTED -> sessions.set(at, Messages.Accepted.decode(Wire.body(said)).session());
-        case Wire.PROGRESS -> Messages.Progress.decode(Wire.body(said));
-        case Wire.START -> Messages.Start.decode(Wire.body(said));
-        case Wire.PEERS -> Messages.Peers.decode(Wire.body(said));
-        case Wire.PEER -> Messages.Peer.decode(Wire.body(said));
-        case Wire.ENDS_REQUEST -> EpochMessages.EndsRequest.decode(Wire.body(said));
-        case Wire.RESUME -> EpochMessages.Resume.decode(Wire.body(said));
-        case Wire.CLOSE -> Messages.Close.decode(Wire.body(said));
-        case Wire.DIRECT, Wire.BROADCAST -> {
-          byte[] sender = RelayHeader.of(said, Wire.MAX_PAYLOAD).sender(said).toByteArray();
+      switch (CdnWireFormat.type(said)) {
+        case CdnWireFormat.CHALLENGE -> ControlMessages.Challenge.decode(CdnWireFormat.body(said));
+        case CdnWireFormat.ACCEPTED ->
+            sessions.set(at, ControlMessages.Accepted.decode(CdnWireFormat.body(said)).session());
+        case CdnWireFormat.PROGRESS -> ControlMessages.Progress.decode(CdnWireFormat.body(said));
+        case CdnWireFormat.START -> ControlMessages.Start.decode(CdnWireFormat.body(said));
+        case CdnWireFormat.PEERS -> ControlMessages.Peers.decode(CdnWireFormat.body(said));
+        case CdnWireFormat.PEER -> ControlMessages.Peer.decode(CdnWireFormat.body(said));
+        case CdnWireFormat.ENDS_REQUEST ->
+            EpochMessages.EndsRequest.decode(CdnWireFormat.body(said));
+        case CdnWireFormat.RESUME -> EpochMessages.Resume.decode(CdnWireFormat.body(said));
+        case CdnWireFormat.CLOSE -> ControlMessages.Close.decode(CdnWireFormat.body(said));
+        case CdnWireFormat.DIRECT, CdnWireFormat.BROADCAST -> {
+          byte[] sender =
+              RelayHeader.of(said, CdnWireFormat.MAX_PAYLOAD).sender(said).toByteArray();
           require(
               hub.sessions().stream()
                   .anyMatch(session -> Bytes.wrap(session.key()).equals(Bytes.wrap(sender))),
               "relayed in the name of nobody");
         }
-        default -> throw new AssertionError("the server said a frame of type " + Wire.type(said));
+        default ->
+            throw new AssertionError("the server said a frame of type " + CdnWireFormat.type(said));
       }
     }
 
@@ -221,32 +226,45 @@ public final class CdnServerFuzz {
     CanonicalWriter founding = new CanonicalWriter(1024);
     for (int i = 0; i < 2; i++) {
       PublicKey key = Samples.KEYS.get(i).publicKey();
-      frame(founding, i, Wire.HELLO, CdnMessagesFuzz.hello(key, Lane.CONTROL, 0).encoded());
       frame(
           founding,
           i,
-          Wire.REGISTER,
-          new Messages.Register(Samples.hash(i), false, Optional.empty()).encoded());
-      frame(founding, i, Wire.SUBSCRIBE, new Messages.Subscribe(List.of(new Topic("t"))).encoded());
+          CdnWireFormat.HELLO,
+          CdnMessagesFuzz.hello(key, CdnTrafficLane.CONTROL, 0).encoded());
+      frame(
+          founding,
+          i,
+          CdnWireFormat.REGISTER,
+          new ControlMessages.Register(Samples.hash(i), false, Optional.empty()).encoded());
+      frame(
+          founding,
+          i,
+          CdnWireFormat.SUBSCRIBE,
+          new ControlMessages.Subscribe(List.of(new Topic("t"))).encoded());
     }
     Bytes prefix = founding.toBytes();
     seeds.put("founding", prefix.toByteArray());
     Bytes one = Samples.KEYS.get(0).publicKey().encoded();
     Bytes two = Samples.KEYS.get(1).publicKey().encoded();
     CanonicalWriter talk = new CanonicalWriter(1024).raw(prefix).u8(128 + 1).u8(0);
-    frame(talk, 0, Wire.DIRECT, relayed(one, two, "hello"));
-    frame(talk, 1, Wire.BROADCAST, relayed(two, Bytes.ofUtf8("t"), "to all"));
-    frame(talk, 0, Wire.PING, Bytes.EMPTY);
-    frame(talk, 0, Wire.DIRECT, relayed(two, one, "in another's name"));
+    frame(talk, 0, CdnWireFormat.DIRECT, relayed(one, two, "hello"));
+    frame(talk, 1, CdnWireFormat.BROADCAST, relayed(two, Bytes.ofUtf8("t"), "to all"));
+    frame(talk, 0, CdnWireFormat.PING, Bytes.EMPTY);
+    frame(talk, 0, CdnWireFormat.DIRECT, relayed(two, one, "in another's name"));
     seeds.put("talk", talk.u8(192).toBytes().toByteArray());
     CanonicalWriter known = new CanonicalWriter(1024);
     PublicKey key = Samples.KEYS.get(2).publicKey();
-    frame(known, 2, Wire.HELLO, CdnMessagesFuzz.hello(key, Lane.CONTROL, 0).encoded());
     frame(
         known,
         2,
-        Wire.REGISTER,
-        new Messages.Register(Samples.hash(3), true, Optional.of(Samples.GENESIS)).encoded());
+        CdnWireFormat.HELLO,
+        CdnMessagesFuzz.hello(key, CdnTrafficLane.CONTROL, 0).encoded());
+    frame(
+        known,
+        2,
+        CdnWireFormat.REGISTER,
+        new ControlMessages.Register(Samples.hash(3), true, Optional.of(Samples.GENESIS))
+            .encoded());
     seeds.put("genesis-of-another-size", known.toBytes().toByteArray());
     seeds.put("two-ends-of-one-epoch", twoEnds());
     return seeds;
@@ -261,18 +279,26 @@ public final class CdnServerFuzz {
     for (int i = 1; i <= 2; i++) {
       EpochEnd end = CdnMessagesFuzz.end(Membership.of(genesis), i);
       PublicKey key = Samples.KEYS.get(i).publicKey();
-      frame(seed, i, Wire.HELLO, CdnMessagesFuzz.hello(key, Lane.CONTROL, 0).encoded());
       frame(
           seed,
           i,
-          Wire.LATEST,
+          CdnWireFormat.HELLO,
+          CdnMessagesFuzz.hello(key, CdnTrafficLane.CONTROL, 0).encoded());
+      frame(
+          seed,
+          i,
+          CdnWireFormat.LATEST,
           new EpochMessages.Latest(new Epoch(2), end.block().commitment(), 1).encoded());
       frame(
           seed,
           i,
-          Wire.REGISTER,
-          new Messages.Register(Samples.hash(i), true, Optional.of(genesis)).encoded());
-      frame(seed, i, Wire.ENDS, new EpochMessages.Ends(List.of(end.encoded()), false).encoded());
+          CdnWireFormat.REGISTER,
+          new ControlMessages.Register(Samples.hash(i), true, Optional.of(genesis)).encoded());
+      frame(
+          seed,
+          i,
+          CdnWireFormat.ENDS,
+          new EpochMessages.Ends(List.of(end.encoded()), false).encoded());
     }
     return seed.u8(192 + 1).toBytes().toByteArray();
   }

@@ -14,15 +14,15 @@ import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.tcp.internal.address.AddressFile;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
-import io.hotshot4j.transport.tcp.internal.relay.Addressed;
-import io.hotshot4j.transport.tcp.internal.relay.Certificate;
-import io.hotshot4j.transport.tcp.internal.relay.Envelope;
-import io.hotshot4j.transport.tcp.internal.relay.Report;
+import io.hotshot4j.transport.tcp.internal.relay.DeliveryReport;
+import io.hotshot4j.transport.tcp.internal.relay.ExchangeKeyCertificate;
+import io.hotshot4j.transport.tcp.internal.relay.RelayEnvelope;
+import io.hotshot4j.transport.tcp.internal.relay.RelayFrameBody;
 import io.hotshot4j.transport.tcp.internal.wire.Hello;
-import io.hotshot4j.transport.tcp.internal.wire.Lane;
-import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
-import io.hotshot4j.transport.tcp.internal.wire.Topics;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
+import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
+import io.hotshot4j.transport.tcp.internal.wire.TopicSubscriptionFrame;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
@@ -65,15 +65,19 @@ public final class TcpMessagesFuzz {
     return switch (data[0] & 0xff) {
       // Later versions may append fields to a hello, and topics come in any order.
       case HELLO -> stable(body, 64, Hello::decode, Hello::encoded);
-      case TOPICS -> stable(body, 256, Topics::decode, TcpMessagesFuzz::sorted);
+      case TOPICS -> stable(body, 256, TopicSubscriptionFrame::decode, TcpMessagesFuzz::sorted);
       case RECORD -> canonical(body, 64, AddressRecord::decode, AddressRecord::encoded);
       case FILE -> canonical(body, 64, TcpMessagesFuzz::content, TcpMessagesFuzz::file);
       case MANIFEST ->
-          canonical(body, 64, input -> Manifest.decode(input, LONGEST_FRAME), Manifest::encoded);
+          canonical(
+              body,
+              64,
+              input -> BroadcastManifest.decode(input, LONGEST_FRAME),
+              BroadcastManifest::encoded);
       case PIECE -> canonical(body, 64, Piece::decode, TcpMessagesFuzz::body);
-      case ADDRESSED -> canonical(body, 64, Addressed::decode, TcpMessagesFuzz::body);
-      case ENVELOPE -> canonical(body, 64, Envelope::decode, TcpMessagesFuzz::body);
-      case REPORT -> stable(body, 256, Report::decode, TcpMessagesFuzz::sorted);
+      case ADDRESSED -> canonical(body, 64, RelayFrameBody::decode, TcpMessagesFuzz::body);
+      case ENVELOPE -> canonical(body, 64, RelayEnvelope::decode, TcpMessagesFuzz::body);
+      case REPORT -> stable(body, 256, DeliveryReport::decode, TcpMessagesFuzz::sorted);
       default -> Optional.empty();
     };
   }
@@ -81,29 +85,29 @@ public final class TcpMessagesFuzz {
   private static Bytes sorted(Set<Topic> topics) {
     Set<Topic> sorted = new TreeSet<>(Comparator.comparing(Topic::name));
     sorted.addAll(topics);
-    return Topics.encode(sorted);
+    return TopicSubscriptionFrame.encode(sorted);
   }
 
-  private static Bytes sorted(Report report) {
+  private static Bytes sorted(DeliveryReport report) {
     Bytes encoded = report.encoded();
     Bytes topics = sorted(report.topics());
     Bytes fields = encoded.slice(0, encoded.length() - topics.length());
     return new CanonicalWriter(encoded.length()).raw(fields).raw(topics).toBytes();
   }
 
-  private static Bytes body(Addressed frame) {
+  private static Bytes body(RelayFrameBody frame) {
     return new CanonicalWriter(64)
-        .bytes(Wire.bytesOf(frame.peer()))
+        .bytes(MeshWireFormat.bytesOf(frame.peer()))
         .raw(frame.envelope())
         .toBytes();
   }
 
-  private static Bytes body(Envelope envelope) {
+  private static Bytes body(RelayEnvelope envelope) {
     return new CanonicalWriter(64).raw(envelope.header()).raw(envelope.payload()).toBytes();
   }
 
   private static Bytes body(Piece piece) {
-    Outgoing frame = piece.outgoing();
+    OutgoingFrame frame = piece.outgoing();
     ByteBuffer body = ByteBuffer.allocate(frame.prefix().length() + frame.payload().remaining());
     return Bytes.wrap(body.put(frame.prefix().asReadOnlyBuffer()).put(frame.payload()).array());
   }
@@ -142,22 +146,26 @@ public final class TcpMessagesFuzz {
     PeerId b = Samples.KEYS.get(1).publicKey().toPeerId();
     Signature signature = new Signature(Bytes.ofHex("dead"));
     Endpoint named = new Endpoint("node1.example", 50_100);
-    Hello control = new Hello(Samples.hash(1), a, signature, Lane.CONTROL, Optional.empty());
-    Hello bulk = new Hello(Samples.hash(1), a, signature, Lane.BULK, Optional.of(b));
+    Hello control =
+        new Hello(Samples.hash(1), a, signature, MeshTrafficLane.CONTROL, Optional.empty());
+    Hello bulk = new Hello(Samples.hash(1), a, signature, MeshTrafficLane.BULK, Optional.of(b));
     Set<Topic> topics = Set.of(new Topic("a"), new Topic("b.c-1"));
     AddressRecord record =
         new AddressRecord(a, 7, true, List.of(new Endpoint("::1", 1), named), signature);
     AddressFile.Content content =
         new AddressFile.Content(
             named, List.of(record, new AddressRecord(b, 0, false, List.of(), signature)));
-    Manifest manifest =
-        new Manifest(-3, 1 << 20, List.of(a, b), List.of(Samples.hash(2), Samples.hash(3)));
+    BroadcastManifest manifest =
+        new BroadcastManifest(
+            -3, 1 << 20, List.of(a, b), List.of(Samples.hash(2), Samples.hash(3)));
     Piece piece = new Piece(a, -3, Bytes.ofHex("010203"));
-    Certificate certificate = new Certificate(Samples.hash(4), Bytes.ofHex("3059"), signature);
-    Envelope greeting = new Envelope.Greeting(true, Samples.hash(5), certificate);
-    Envelope sealed = new Envelope.Sealed(Envelope.Kind.BULK, 9, Samples.hash(6), piece.data());
-    Addressed addressed = new Addressed(b, body(sealed));
-    Report report = new Report(true, false, 30, 27, 5, 2, 1, topics);
+    ExchangeKeyCertificate certificate =
+        new ExchangeKeyCertificate(Samples.hash(4), Bytes.ofHex("3059"), signature);
+    RelayEnvelope greeting = new RelayEnvelope.Greeting(true, Samples.hash(5), certificate);
+    RelayEnvelope sealed =
+        new RelayEnvelope.Sealed(RelayEnvelope.Kind.BULK, 9, Samples.hash(6), piece.data());
+    RelayFrameBody relayBody = new RelayFrameBody(b, body(sealed));
+    DeliveryReport report = new DeliveryReport(true, false, 30, 27, 5, 2, 1, topics);
 
     Map<String, byte[]> seeds = new LinkedHashMap<>();
     seeds.put("hello-control", seed(HELLO, control, control.encoded()));
@@ -167,7 +175,7 @@ public final class TcpMessagesFuzz {
     seeds.put("file", seed(FILE, content, file(content)));
     seeds.put("manifest", seed(MANIFEST, manifest, manifest.encoded()));
     seeds.put("piece", seed(PIECE, piece, body(piece)));
-    seeds.put("addressed", seed(ADDRESSED, addressed, body(addressed)));
+    seeds.put("addressed", seed(ADDRESSED, relayBody, body(relayBody)));
     seeds.put("greeting", seed(ENVELOPE, greeting, body(greeting)));
     seeds.put("sealed", seed(ENVELOPE, sealed, body(sealed)));
     seeds.put("report", seed(REPORT, report, sorted(report)));

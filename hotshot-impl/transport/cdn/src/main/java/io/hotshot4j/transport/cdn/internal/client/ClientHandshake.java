@@ -2,10 +2,10 @@ package io.hotshot4j.transport.cdn.internal.client;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.transport.cdn.internal.protocol.Lane;
-import io.hotshot4j.transport.cdn.internal.protocol.Messages;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
+import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import java.util.concurrent.CompletionStage;
 
 /** The client's side of the challenge-response handshake that authenticates its key. */
@@ -13,24 +13,27 @@ final class ClientHandshake {
   private ClientHandshake() {}
 
   /** Returns the version that both ends speak. */
-  static int version(Messages.Challenge challenge) {
-    return Math.min(Wire.VERSION, challenge.version());
+  static int version(ControlMessages.Challenge challenge) {
+    return Math.min(CdnWireFormat.VERSION, challenge.version());
   }
 
   /** Signs the answer to a challenge. */
-  static CompletionStage<Messages.Hello> answer(
-      ClientSettings options, Messages.Challenge challenge, Lane lane, long session) {
+  static CompletionStage<ControlMessages.Hello> answer(
+      ClientSettings options,
+      ControlMessages.Challenge challenge,
+      CdnTrafficLane lane,
+      long session) {
     int version = version(challenge);
     PublicKey key = options.signer().publicKey();
     Hash nonce = Nonces.next();
     return options
         .signer()
         .sign(
-            Messages.Hello.statement(
+            ControlMessages.Hello.statement(
                 version, challenge.nonce(), options.chainId(), key, lane, session, nonce))
         .thenApply(
             signature ->
-                new Messages.Hello(
+                new ControlMessages.Hello(
                     version, options.chainId(), key, lane, session, nonce, signature));
   }
 }

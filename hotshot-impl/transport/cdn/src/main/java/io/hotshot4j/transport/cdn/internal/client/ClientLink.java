@@ -2,14 +2,14 @@ package io.hotshot4j.transport.cdn.internal.client;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
-import io.hotshot4j.transport.cdn.internal.protocol.Lane;
-import io.hotshot4j.transport.cdn.internal.protocol.Messages;
 import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
 import io.hotshot4j.transport.netty.internal.RefusedException;
 import io.hotshot4j.transport.netty.internal.SendQueue;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One TCP connection at the client: identifies itself, then hands frames to its owner. */
 final class ClientLink extends ChannelInboundHandlerAdapter {
-  private static final NodeLog LOG = new NodeLog(ClientLink.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(ClientLink.class);
 
   /** Receives the events of a link, on the event loop. */
   interface Owner {
@@ -49,12 +49,12 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
 
   private final Owner owner;
   private final ClientSettings options;
-  private final Lane lane;
+  private final CdnTrafficLane lane;
   private final long session;
   private final Channel channel;
   private final FrameDecoder decoder;
   private final SendQueue queue;
-  private int version = Wire.MIN_VERSION;
+  private int version = CdnWireFormat.MIN_VERSION;
   private @Nullable ChannelFuture lastAnswer;
   private boolean challenged;
   private boolean accepted;
@@ -63,7 +63,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   ClientLink(
       Owner owner,
       ClientSettings options,
-      Lane lane,
+      CdnTrafficLane lane,
       long session,
       Channel channel,
       FrameDecoder decoder) {
@@ -75,12 +75,15 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     this.decoder = decoder;
     this.queue =
         new SendQueue(
-            channel, options.link().queueBytes(lane), Wire.MAX_CONTROL_PAYLOAD, System::nanoTime);
+            channel,
+            options.link().queueBytes(lane),
+            CdnWireFormat.MAX_CONTROL_PAYLOAD,
+            System::nanoTime);
     int ahead = SendQueue.AHEAD_BYTES;
     channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(ahead / 2, ahead));
   }
 
-  Lane lane() {
+  CdnTrafficLane lane() {
     return lane;
   }
 
@@ -98,7 +101,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   }
 
   boolean hasEpochs() {
-    return version >= Wire.EPOCHS_VERSION;
+    return version >= CdnWireFormat.EPOCHS_VERSION;
   }
 
   SendQueue queue() {
@@ -122,7 +125,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf frame = (ByteBuf) message;
     try {
-      receive(Wire.type(frame), frame);
+      receive(CdnWireFormat.type(frame), frame);
     } catch (DecodeException e) {
       close(Refusal.protocol("the server sent a bad frame: " + e.getMessage()));
     } finally {
@@ -131,19 +134,19 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   }
 
   private void receive(int type, ByteBuf frame) throws DecodeException {
-    if (type == Wire.PING || !channel.isActive()) {
+    if (type == CdnWireFormat.PING || !channel.isActive()) {
       return;
     }
-    if (type == Wire.CLOSE) {
-      Messages.Close close = Messages.Close.decode(Wire.body(frame));
+    if (type == CdnWireFormat.CLOSE) {
+      ControlMessages.Close close = ControlMessages.Close.decode(CdnWireFormat.body(frame));
       close(new Refusal(close.reason(), close.text()));
     } else if (accepted) {
       owner.onFrame(this, type, frame);
-    } else if (!challenged && type == Wire.CHALLENGE) {
+    } else if (!challenged && type == CdnWireFormat.CHALLENGE) {
       challenged = true;
-      answer(Messages.Challenge.decode(Wire.body(frame)));
-    } else if (challenged && type == Wire.ACCEPTED) {
-      long given = Messages.Accepted.decode(Wire.body(frame)).session();
+      answer(ControlMessages.Challenge.decode(CdnWireFormat.body(frame)));
+    } else if (challenged && type == CdnWireFormat.ACCEPTED) {
+      long given = ControlMessages.Accepted.decode(CdnWireFormat.body(frame)).session();
       accepted = true;
       decoder.trust(owner::longestFrame);
       owner.onAccepted(this, given);
@@ -152,10 +155,12 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void answer(Messages.Challenge challenge) {
-    if (challenge.version() < Wire.MIN_VERSION) {
+  private void answer(ControlMessages.Challenge challenge) {
+    if (challenge.version() < CdnWireFormat.MIN_VERSION) {
       String text = "the server uses protocol version %s, but this node uses %s";
-      close(new Refusal(CloseReason.VERSION, text.formatted(challenge.version(), Wire.VERSION)));
+      close(
+          new Refusal(
+              CloseReason.VERSION, text.formatted(challenge.version(), CdnWireFormat.VERSION)));
       return;
     }
     version = ClientHandshake.version(challenge);
@@ -163,7 +168,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
         .whenComplete(
             (hello, failure) -> {
               if (failure == null) {
-                send(Wire.HELLO, hello.encoded());
+                send(CdnWireFormat.HELLO, hello.encoded());
               } else {
                 String why = "the signer failed: " + failure.getMessage();
                 channel.eventLoop().execute(() -> close(new Refusal(CloseReason.SHUTDOWN, why)));
@@ -180,7 +185,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
 
   /** Sends a frame of the protocol, from any thread. */
   void send(int type, Bytes body) {
-    channel.writeAndFlush(Wire.frame(type, body), channel.voidPromise());
+    channel.writeAndFlush(CdnWireFormat.frame(type, body), channel.voidPromise());
   }
 
   /**
@@ -191,7 +196,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     if (lastAnswer != null && !lastAnswer.isDone()) {
       throw new DecodeException("a request for ends before the previous one was answered");
     }
-    lastAnswer = channel.writeAndFlush(Wire.frame(Wire.ENDS, ends.encoded()));
+    lastAnswer = channel.writeAndFlush(CdnWireFormat.frame(CdnWireFormat.ENDS, ends.encoded()));
   }
 
   /**
@@ -233,7 +238,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
                   + " Please report this bug with the stack trace",
               lane,
               cause);
-      close(Refusal.protocol("unexpected failure: " + Problems.describe(cause)));
+      close(Refusal.protocol("unexpected failure: " + FailureText.describe(cause)));
     }
   }
 }

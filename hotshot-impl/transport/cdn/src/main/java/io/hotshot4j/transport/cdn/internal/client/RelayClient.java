@@ -11,18 +11,18 @@ import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
-import io.hotshot4j.transport.cdn.internal.protocol.Lane;
-import io.hotshot4j.transport.cdn.internal.protocol.Messages;
 import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
 import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
 import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import io.hotshot4j.transport.netty.internal.Dialer;
+import io.hotshot4j.transport.netty.internal.EventLoops;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
-import io.hotshot4j.transport.netty.internal.FrameRoom;
-import io.hotshot4j.transport.netty.internal.Loops;
+import io.hotshot4j.transport.netty.internal.InboundFrameMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RelayClient implements AutoCloseable {
   private static final long OVERLOAD_PAUSE_MILLIS = 10;
-  private static final int SHORTCUT_BYTES = RelayHeader.MAX_BYTES + Wire.MAX_CONTROL_PAYLOAD;
+  private static final int SHORTCUT_BYTES =
+      RelayHeader.MAX_BYTES + CdnWireFormat.MAX_CONTROL_PAYLOAD;
 
   // Frames are handed to the engine, so each is a heap array of its own.
   private static final UnpooledByteBufAllocator HEAP = new UnpooledByteBufAllocator(false);
@@ -74,7 +75,7 @@ public final class RelayClient implements AutoCloseable {
 
     void onNotice(Notice cause, String text);
 
-    void onStart(Messages.Start start);
+    void onStart(ControlMessages.Start start);
 
     /** The server rejected this node before it started; the client has stopped retrying. */
     void onRefused(String reason);
@@ -84,7 +85,7 @@ public final class RelayClient implements AutoCloseable {
 
   private final ClientSettings options;
   private final Listener listener;
-  private final Loops loops;
+  private final EventLoops loops;
   private final EventLoop loop;
   private final Dialer dialer;
   private final RelayTransport transport;
@@ -103,8 +104,8 @@ public final class RelayClient implements AutoCloseable {
    */
   private final Backoff replacedBackoff = new Backoff(5_000, 300_000);
 
-  private final KnownEnds ends = new KnownEnds();
-  private Messages.@Nullable Subscribe subscribed;
+  private final KnownEpochEnds ends = new KnownEpochEnds();
+  private ControlMessages.@Nullable Subscribe subscribed;
   private Optional<Genesis> genesis;
   private boolean hasRun;
   private boolean started;
@@ -120,11 +121,11 @@ public final class RelayClient implements AutoCloseable {
     this.listener = listener;
     this.genesis = options.genesis();
     this.hasRun = options.hasRun();
-    this.loops = new Loops(1, "hotshot-cdn-client");
+    this.loops = new EventLoops(1, "hotshot-cdn-client");
     this.loop = loops.next();
     this.dialer = new Dialer(loop, resolver, options.host(), options.port(), SHORTCUT_BYTES);
     this.transport = new RelayTransport(this, options.signer().publicKey().toPeerId());
-    transport.carry(Wire.maxPayload(Wire.MIN_VERSION, genesis));
+    transport.carry(CdnWireFormat.maxPayload(CdnWireFormat.MIN_VERSION, genesis));
   }
 
   /** Begins to connect in the background. */
@@ -183,13 +184,13 @@ public final class RelayClient implements AutoCloseable {
 
   private void sendSubscription() {
     ClientLink link = control;
-    Messages.Subscribe wanted = transport.subscription();
+    ControlMessages.Subscribe wanted = transport.subscription();
     if (link == null || !registered || !transport.wantsFrames() || wanted.equals(subscribed)) {
       return;
     }
     if (subscribed == null || link.hasEpochs()) {
       subscribed = wanted;
-      link.send(Wire.SUBSCRIBE, wanted.encoded());
+      link.send(CdnWireFormat.SUBSCRIBE, wanted.encoded());
     } else if (!subscribed.topics().containsAll(wanted.topics())) {
       // A server of version 1 takes only the first subscription of a connection.
       link.close(
@@ -201,7 +202,7 @@ public final class RelayClient implements AutoCloseable {
   private void announceEpoch(ClientLink link) {
     Optional<EpochMessages.Latest> latest = ends.latest();
     if (latest.isPresent() && link.hasEpochs()) {
-      link.send(Wire.LATEST, latest.get().encoded());
+      link.send(CdnWireFormat.LATEST, latest.get().encoded());
     } else if (latest.isPresent() && !warnedOfServer) {
       warnedOfServer = true;
       listener.onNotice(
@@ -213,7 +214,7 @@ public final class RelayClient implements AutoCloseable {
   private void connect() {
     if (!closed) {
       dialer.dial(
-          channel -> handlers(channel, Lane.CONTROL, 0),
+          channel -> handlers(channel, CdnTrafficLane.CONTROL, 0),
           failure -> retry(Notice.UNREACHABLE, failure, backoff));
     }
   }
@@ -225,14 +226,14 @@ public final class RelayClient implements AutoCloseable {
       // that address, and a name lookup would delay votes.
       dialer.dial(
           first.address(),
-          channel -> handlers(channel, Lane.BULK, forSession),
+          channel -> handlers(channel, CdnTrafficLane.BULK, forSession),
           failure -> later(bulkBackoff, () -> connectBulk(forSession)));
     }
   }
 
-  private List<ChannelHandler> handlers(Channel channel, Lane lane, long forSession) {
-    FrameRoom room = FrameRoom.of(HEAP, Integer.MAX_VALUE);
-    FrameDecoder decoder = new FrameDecoder(room, Wire.LIMIT_BEFORE, System::nanoTime);
+  private List<ChannelHandler> handlers(Channel channel, CdnTrafficLane lane, long forSession) {
+    InboundFrameMemory room = InboundFrameMemory.of(HEAP, Integer.MAX_VALUE);
+    FrameDecoder decoder = new FrameDecoder(room, CdnWireFormat.LIMIT_BEFORE, System::nanoTime);
     return List.of(
         options.link().newHeartbeat(),
         decoder,
@@ -257,7 +258,7 @@ public final class RelayClient implements AutoCloseable {
   private final class Owner implements ClientLink.Owner {
     @Override
     public void onAccepted(ClientLink link, long given) {
-      if (link.lane() == Lane.CONTROL) {
+      if (link.lane() == CdnTrafficLane.CONTROL) {
         control = link;
         session = given;
         subscribed = null;
@@ -265,21 +266,21 @@ public final class RelayClient implements AutoCloseable {
         carry(link);
         announceEpoch(link);
         if (!options.memberData().isEmpty()) {
-          link.send(Wire.PING, options.memberData());
+          link.send(CdnWireFormat.PING, options.memberData());
         }
-        Messages.Register register = new Messages.Register(instance, hasRun, genesis);
-        link.send(Wire.REGISTER, register.encoded());
+        ControlMessages.Register register = new ControlMessages.Register(instance, hasRun, genesis);
+        link.send(CdnWireFormat.REGISTER, register.encoded());
       } else {
         bulk = link;
         bulkBackoff.reset();
         carry(link);
-        transport.connected(Lane.BULK, link.queue());
+        transport.connected(CdnTrafficLane.BULK, link.queue());
       }
     }
 
     @Override
     public int longestFrame() {
-      return Wire.limitAfter(transport.maxFrameLength());
+      return CdnWireFormat.limitAfter(transport.maxFrameLength());
     }
 
     @Override
@@ -287,7 +288,7 @@ public final class RelayClient implements AutoCloseable {
       if (closed) {
         return;
       }
-      if (type == Wire.DIRECT || type == Wire.BROADCAST) {
+      if (type == CdnWireFormat.DIRECT || type == CdnWireFormat.BROADCAST) {
         deliver(link, frame);
       } else if (link == control) {
         onControl(link, type, frame);
@@ -301,7 +302,7 @@ public final class RelayClient implements AutoCloseable {
       if (closed) {
         return;
       }
-      if (link.lane() == Lane.BULK) {
+      if (link.lane() == CdnTrafficLane.BULK) {
         bulkLost(link);
       } else {
         controlLost(reason);
@@ -311,8 +312,8 @@ public final class RelayClient implements AutoCloseable {
 
   /** Sizes frames and the bulk queue for the network, as far as it is known. */
   private void carry(ClientLink link) {
-    transport.carry(Wire.maxPayload(link.version(), genesis));
-    int blockBytes = Wire.blockBytes(genesis);
+    transport.carry(CdnWireFormat.maxPayload(link.version(), genesis));
+    int blockBytes = CdnWireFormat.blockBytes(genesis);
     if (bulk != null && blockBytes > Genesis.DEFAULT_MAX_BLOCK_BYTES) {
       // Make the queue hold as many blocks as it does with the default block size: a leader may
       // queue a payload and all its shares at once.
@@ -325,7 +326,7 @@ public final class RelayClient implements AutoCloseable {
     Admission admission = transport.deliver(frame, header);
     // A pause delays every sender, so a non-member must not be able to cause one.
     if (admission == Admission.OVERLOADED
-        && link.lane() == Lane.BULK
+        && link.lane() == CdnTrafficLane.BULK
         && isMember(header.sender(frame))) {
       link.pauseReading(OVERLOAD_PAUSE_MILLIS);
     }
@@ -341,28 +342,32 @@ public final class RelayClient implements AutoCloseable {
 
   private void onControl(ClientLink link, int type, ByteBuf frame) throws DecodeException {
     switch (type) {
-      case Wire.PROGRESS -> onProgress(link, Messages.Progress.decode(Wire.body(frame)));
-      case Wire.START -> onStart(link, Messages.Start.decode(Wire.body(frame)));
-      case Wire.RESUME -> onResume(link, EpochMessages.Resume.decode(Wire.body(frame)));
-      case Wire.ENDS_REQUEST ->
-          link.send(ends.answer(EpochMessages.EndsRequest.decode(Wire.body(frame))));
-      case Wire.PEERS -> transport.notePeers(Messages.Peers.decode(Wire.body(frame)).present());
-      case Wire.PEER -> {
-        Messages.Peer peer = Messages.Peer.decode(Wire.body(frame));
+      case CdnWireFormat.PROGRESS ->
+          onProgress(link, ControlMessages.Progress.decode(CdnWireFormat.body(frame)));
+      case CdnWireFormat.START ->
+          onStart(link, ControlMessages.Start.decode(CdnWireFormat.body(frame)));
+      case CdnWireFormat.RESUME ->
+          onResume(link, EpochMessages.Resume.decode(CdnWireFormat.body(frame)));
+      case CdnWireFormat.ENDS_REQUEST ->
+          link.send(ends.answer(EpochMessages.EndsRequest.decode(CdnWireFormat.body(frame))));
+      case CdnWireFormat.PEERS ->
+          transport.notePeers(ControlMessages.Peers.decode(CdnWireFormat.body(frame)).present());
+      case CdnWireFormat.PEER -> {
+        ControlMessages.Peer peer = ControlMessages.Peer.decode(CdnWireFormat.body(frame));
         transport.notePeer(peer.peer(), peer.present());
       }
       default -> throw new DecodeException("unknown frame type " + type);
     }
   }
 
-  private void onProgress(ClientLink link, Messages.Progress progress) {
+  private void onProgress(ClientLink link, ControlMessages.Progress progress) {
     if (!registered) {
       registered = true;
       backoff.reset();
       lastNotice = "";
       // Subscribe first, or the server would drop the answers to what the engine sends next.
       sendSubscription();
-      transport.connected(Lane.CONTROL, link.queue());
+      transport.connected(CdnTrafficLane.CONTROL, link.queue());
       transport.problem(Optional.empty());
       connectBulk(session);
       listener.onConnected();
@@ -376,10 +381,10 @@ public final class RelayClient implements AutoCloseable {
     if (!hasRun || genesis.isEmpty()) {
       throw new DecodeException("a node that has not run cannot resume");
     }
-    onStart(link, new Messages.Start(false, resume.timing(), genesis.get()));
+    onStart(link, new ControlMessages.Start(false, resume.timing(), genesis.get()));
   }
 
-  private void onStart(ClientLink link, Messages.Start start) {
+  private void onStart(ClientLink link, ControlMessages.Start start) {
     Genesis offered = start.genesis();
     if (offered.chainId() != options.chainId()) {
       link.close(Refusal.chainId(options.chainId(), offered.chainId()));
@@ -399,7 +404,7 @@ public final class RelayClient implements AutoCloseable {
   private void bulkLost(ClientLink link) {
     if (bulk == link) {
       bulk = null;
-      transport.disconnected(Lane.BULK);
+      transport.disconnected(CdnTrafficLane.BULK);
     }
     long lost = session;
     if (registered) {
@@ -415,7 +420,7 @@ public final class RelayClient implements AutoCloseable {
       bulk.close(reason);
     }
     transport.problem(Optional.of(reason.text()));
-    transport.disconnected(Lane.CONTROL);
+    transport.disconnected(CdnTrafficLane.CONTROL);
     if (wasRegistered) {
       listener.onDisconnected(reason.text());
     }

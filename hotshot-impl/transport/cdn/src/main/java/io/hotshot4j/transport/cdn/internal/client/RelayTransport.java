@@ -3,7 +3,7 @@ package io.hotshot4j.transport.cdn.internal.client;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.EpochEnd;
-import io.hotshot4j.support.internal.transport.DataBudget;
+import io.hotshot4j.support.internal.transport.ControlLaneDataBudget;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
@@ -11,11 +11,11 @@ import io.hotshot4j.transport.ReportingTransport;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.TransportException;
-import io.hotshot4j.transport.cdn.internal.protocol.Lane;
-import io.hotshot4j.transport.cdn.internal.protocol.Messages;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
+import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
-import io.hotshot4j.transport.netty.internal.Frames;
+import io.hotshot4j.transport.netty.internal.OutboundFrameChecks;
 import io.hotshot4j.transport.netty.internal.SendQueue;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
@@ -56,13 +56,13 @@ final class RelayTransport implements ReportingTransport {
   private final CompletableFuture<Void> subscribed = new CompletableFuture<>();
   private final Set<PeerId> present = ConcurrentHashMap.newKeySet();
   private final Set<PeerId> muted = new LinkedHashSet<>();
-  private final DataBudget budget = new DataBudget(System::nanoTime);
+  private final ControlLaneDataBudget budget = new ControlLaneDataBudget(System::nanoTime);
   private volatile @Nullable InboundHandler handler;
   private volatile List<Topic> topics = List.of();
   private Optional<String> problem = Optional.of("not connected yet"); // Guarded by this.
   private @Nullable Consumer<Optional<String>> reports; // Guarded by this.
-  private volatile int maxPayload = Wire.MAX_PAYLOAD;
-  private volatile int carried = Wire.MAX_PAYLOAD;
+  private volatile int maxPayload = CdnWireFormat.MAX_PAYLOAD;
+  private volatile int carried = CdnWireFormat.MAX_PAYLOAD;
   private volatile boolean closed;
   private volatile @Nullable SendQueue control;
   private volatile @Nullable SendQueue bulk;
@@ -75,7 +75,7 @@ final class RelayTransport implements ReportingTransport {
 
   @Override
   public CompletionStage<Void> start(Set<Topic> wanted, InboundHandler inbound) {
-    if (wanted.size() > Messages.MAX_TOPICS) {
+    if (wanted.size() > ControlMessages.MAX_TOPICS) {
       return CompletableFuture.failedFuture(new TransportException(tooMany(wanted)));
     }
     synchronized (this) {
@@ -93,7 +93,7 @@ final class RelayTransport implements ReportingTransport {
 
   @Override
   public void subscribe(Set<Topic> wanted) {
-    if (wanted.size() > Messages.MAX_TOPICS) {
+    if (wanted.size() > ControlMessages.MAX_TOPICS) {
       throw new IllegalArgumentException(tooMany(wanted));
     }
     topics = sorted(wanted);
@@ -101,7 +101,7 @@ final class RelayTransport implements ReportingTransport {
   }
 
   private static String tooMany(Set<Topic> wanted) {
-    return "at most " + Messages.MAX_TOPICS + " topics are allowed, not " + wanted.size();
+    return "at most " + ControlMessages.MAX_TOPICS + " topics are allowed, not " + wanted.size();
   }
 
   private static List<Topic> sorted(Set<Topic> wanted) {
@@ -120,22 +120,22 @@ final class RelayTransport implements ReportingTransport {
 
   @Override
   public SendResult send(PeerId to, ByteBuffer frame) {
-    Frames.check(frame, maxPayload);
+    OutboundFrameChecks.check(frame, maxPayload);
     if (closed || handler == null) {
       return SendResult.CLOSED;
     }
     return present.contains(to)
-        ? queue(Wire.DIRECT, to.toByteArray(), frame)
+        ? queue(CdnWireFormat.DIRECT, to.toByteArray(), frame)
         : SendResult.UNREACHABLE;
   }
 
   @Override
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
-    Frames.check(frame, maxPayload);
+    OutboundFrameChecks.check(frame, maxPayload);
     if (closed || handler == null) {
       return SendResult.CLOSED;
     }
-    return queue(Wire.BROADCAST, topic.name().getBytes(StandardCharsets.US_ASCII), frame);
+    return queue(CdnWireFormat.BROADCAST, topic.name().getBytes(StandardCharsets.US_ASCII), frame);
   }
 
   private SendResult queue(int type, byte[] target, ByteBuffer frame) {
@@ -149,7 +149,7 @@ final class RelayTransport implements ReportingTransport {
 
   private @Nullable SendQueue queueFor(ByteBuffer frame) {
     SendQueue second = bulk;
-    if (Lane.of(frame.remaining()) == Lane.BULK) {
+    if (CdnTrafficLane.of(frame.remaining()) == CdnTrafficLane.BULK) {
       return second;
     }
     return second == null || budget.admits(frame) ? control : second;
@@ -210,20 +210,20 @@ final class RelayTransport implements ReportingTransport {
     return handler != null;
   }
 
-  Messages.Subscribe subscription() {
-    return new Messages.Subscribe(topics);
+  ControlMessages.Subscribe subscription() {
+    return new ControlMessages.Subscribe(topics);
   }
 
-  void connected(Lane lane, SendQueue queue) {
-    if (lane == Lane.CONTROL) {
+  void connected(CdnTrafficLane lane, SendQueue queue) {
+    if (lane == CdnTrafficLane.CONTROL) {
       control = queue;
     } else {
       bulk = queue;
     }
   }
 
-  void disconnected(Lane lane) {
-    if (lane == Lane.BULK) {
+  void disconnected(CdnTrafficLane lane) {
+    if (lane == CdnTrafficLane.BULK) {
       bulk = null;
       return;
     }
@@ -248,7 +248,7 @@ final class RelayTransport implements ReportingTransport {
   void notePeer(PeerId peer, boolean isPresent) {
     boolean changed =
         isPresent
-            ? !peer.equals(self) && present.size() < Messages.MAX_PEERS && present.add(peer)
+            ? !peer.equals(self) && present.size() < ControlMessages.MAX_PEERS && present.add(peer)
             : present.remove(peer);
     InboundHandler inbound = handler;
     if (changed && inbound != null && !closed) {

@@ -79,7 +79,7 @@ public final class EpochMessages {
 
     public static Ends decode(Bytes body) throws DecodeException {
       CanonicalReader reader = new CanonicalReader(body);
-      boolean cut = Messages.flag(reader, "cut");
+      boolean cut = ControlMessages.flag(reader, "cut");
       int count = reader.count(MAX_PIECES, "ends");
       List<Bytes> pieces = new ArrayList<>();
       int left = MAX_PIECE_BYTES;
@@ -102,12 +102,12 @@ public final class EpochMessages {
   /** Lets a node that has already run start again before the server knows the present members. */
   public record Resume(Timing timing) {
     public Bytes encoded() {
-      return Messages.write(timing, new CanonicalWriter(64)).toBytes();
+      return ControlMessages.write(timing, new CanonicalWriter(64)).toBytes();
     }
 
     public static Resume decode(Bytes body) throws DecodeException {
       CanonicalReader reader = new CanonicalReader(body);
-      Resume resume = new Resume(Messages.timingFrom(reader));
+      Resume resume = new Resume(ControlMessages.timingFrom(reader));
       reader.end();
       return resume;
     }

@@ -7,11 +7,12 @@ import java.time.Duration;
 /** Timeouts and queue sizes of the connections at either end. */
 public record LinkSettings(
     Duration handshake, Duration heartbeat, Duration idle, int controlBytes, int bulkBytes) {
-  public int queueBytes(Lane lane) {
-    return lane == Lane.CONTROL ? controlBytes : bulkBytes;
+  public int queueBytes(CdnTrafficLane lane) {
+    return lane == CdnTrafficLane.CONTROL ? controlBytes : bulkBytes;
   }
 
   public Heartbeat newHeartbeat() {
-    return new Heartbeat(heartbeat, idle, () -> Wire.frame(Wire.PING, Bytes.EMPTY));
+    return new Heartbeat(
+        heartbeat, idle, () -> CdnWireFormat.frame(CdnWireFormat.PING, Bytes.EMPTY));
   }
 }

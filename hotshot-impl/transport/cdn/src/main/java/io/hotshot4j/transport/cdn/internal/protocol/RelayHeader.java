@@ -24,14 +24,14 @@ public record RelayHeader(
     int targetLength,
     int payloadAt,
     int payloadLength) {
-  public static final int MAX_BYTES = Wire.LENGTH_BYTES + 1 + 2 * (1 + PeerId.MAX_LENGTH);
+  public static final int MAX_BYTES = CdnWireFormat.LENGTH_BYTES + 1 + 2 * (1 + PeerId.MAX_LENGTH);
 
   /**
    * Parses the header of a whole frame without moving its reader index. Rejects a payload longer
    * than {@code maxPayload}.
    */
   public static RelayHeader of(ByteBuf frame, int maxPayload) throws DecodeException {
-    int senderAt = frame.readerIndex() + Wire.LENGTH_BYTES + 2;
+    int senderAt = frame.readerIndex() + CdnWireFormat.LENGTH_BYTES + 2;
     int senderLength = part(frame, senderAt - 1);
     int targetAt = senderAt + senderLength + 1;
     int targetLength = part(frame, targetAt - 1);
@@ -76,12 +76,12 @@ public record RelayHeader(
 
   /** Returns the length in bytes of a whole frame with this sender, target and payload length. */
   public static int frameLength(byte[] sender, byte[] target, int payloadLength) {
-    return Wire.LENGTH_BYTES + 1 + 1 + sender.length + 1 + target.length + payloadLength;
+    return CdnWireFormat.LENGTH_BYTES + 1 + 1 + sender.length + 1 + target.length + payloadLength;
   }
 
   /** Appends everything in front of the payload. */
   public static void write(ByteBuf out, int type, byte[] sender, byte[] target, int payloadLength) {
-    out.writeInt(frameLength(sender, target, payloadLength) - Wire.LENGTH_BYTES);
+    out.writeInt(frameLength(sender, target, payloadLength) - CdnWireFormat.LENGTH_BYTES);
     out.writeByte(type);
     out.writeByte(sender.length).writeBytes(sender);
     out.writeByte(target.length).writeBytes(target);

@@ -25,13 +25,14 @@ final class ClientAdmission {
   private static final int MEMBER_BYTES = 256;
 
   private final ServerSettings options;
-  private final Founding founding;
-  private final Map<PublicKey, Session> sessions;
+  private final NetworkBootstrap bootstrap;
+  private final Map<PublicKey, ClientSession> sessions;
 
   /** Reads the hub's sessions, which are in order of registration. */
-  ClientAdmission(ServerSettings options, Founding founding, Map<PublicKey, Session> sessions) {
+  ClientAdmission(
+      ServerSettings options, NetworkBootstrap bootstrap, Map<PublicKey, ClientSession> sessions) {
     this.options = options;
-    this.founding = founding;
+    this.bootstrap = bootstrap;
     this.sessions = sessions;
   }
 
@@ -43,9 +44,9 @@ final class ClientAdmission {
     return MEMBER_BYTES * committee.size();
   }
 
-  Optional<Refusal> objection(Session session) {
+  Optional<Refusal> objection(ClientSession session) {
     Registrant registrant = session.registrant();
-    if (founding.isMember(registrant.key()) || founding.wouldAdopt(registrant)) {
+    if (bootstrap.isMember(registrant.key()) || bootstrap.wouldAdopt(registrant)) {
       return Optional.empty();
     }
     if (!sessions.containsKey(registrant.key()) && !hasCapacityFor(session)) {
@@ -59,18 +60,18 @@ final class ClientAdmission {
   }
 
   private int maxObservers() {
-    return options.maxObservers(founding.expected());
+    return options.maxObservers(bootstrap.expected());
   }
 
   /**
    * Returns whether another observer can be admitted. At the limit, that requires an address with
    * at least two more observers than this client's address, so that one of them can be evicted.
    */
-  private boolean hasCapacityFor(Session session) {
-    if (sessions.size() - founding.connected() < maxObservers()) {
+  private boolean hasCapacityFor(ClientSession session) {
+    if (sessions.size() - bootstrap.connected() < maxObservers()) {
       return true;
     }
-    Map<ByteBuffer, List<Session>> observers = observersByAddress();
+    Map<ByteBuffer, List<ClientSession>> observers = observersByAddress();
     int own = observers.getOrDefault(session.control().network(), List.of()).size();
     return observers.values().stream().anyMatch(others -> others.size() >= own + 2);
   }
@@ -79,11 +80,11 @@ final class ClientAdmission {
    * Returns the observer that has to make room for a client that has just registered. Members that
    * become observers may exceed the limit until the capacity is needed.
    */
-  Optional<Session> displacedBy(Session session) {
+  Optional<ClientSession> displacedBy(ClientSession session) {
     int max =
-        founding.isMember(session.registrant().key())
-            ? maxObservers() + founding.expected()
-            : maxObservers() + founding.connected();
+        bootstrap.isMember(session.registrant().key())
+            ? maxObservers() + bootstrap.expected()
+            : maxObservers() + bootstrap.connected();
     if (sessions.size() <= max) {
       return Optional.empty();
     }
@@ -92,15 +93,15 @@ final class ClientAdmission {
         .flatMap(crowd -> crowd.stream().filter(one -> one != session).reduce((a, newer) -> newer));
   }
 
-  private Map<ByteBuffer, List<Session>> observersByAddress() {
+  private Map<ByteBuffer, List<ClientSession>> observersByAddress() {
     return sessions.values().stream()
-        .filter(one -> !founding.isMember(one.registrant().key()))
+        .filter(one -> !bootstrap.isMember(one.registrant().key()))
         .collect(Collectors.groupingBy(one -> one.control().network()));
   }
 
   /** Limits the size of the geneses that clients present, which are kept until one is adopted. */
   private Optional<Refusal> objectionToWeight(Registrant registrant) {
-    if (founding.genesis().isPresent() || registrant.presented().isEmpty()) {
+    if (bootstrap.genesis().isPresent() || registrant.presented().isEmpty()) {
       return Optional.empty();
     }
     long kept =

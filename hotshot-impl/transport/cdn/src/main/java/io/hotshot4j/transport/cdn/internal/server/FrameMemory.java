@@ -1,9 +1,9 @@
 package io.hotshot4j.transport.cdn.internal.server;
 
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
-import io.hotshot4j.transport.netty.internal.BoundedPool;
-import io.hotshot4j.transport.netty.internal.FrameRoom;
-import io.hotshot4j.transport.netty.internal.TimeShare;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
+import io.hotshot4j.transport.netty.internal.BoundedBufferPool;
+import io.hotshot4j.transport.netty.internal.EventLoopTimeLimiter;
+import io.hotshot4j.transport.netty.internal.InboundFrameMemory;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.Comparator;
 import java.util.List;
@@ -38,8 +38,8 @@ public final class FrameMemory {
    * other traffic cannot use up the memory for a member's handshake. These frames are short, and
    * their number is limited.
    */
-  static final FrameRoom HANDSHAKES =
-      FrameRoom.of(new UnpooledByteBufAllocator(false), Wire.LIMIT_BEFORE);
+  static final InboundFrameMemory HANDSHAKES =
+      InboundFrameMemory.of(new UnpooledByteBufAllocator(false), CdnWireFormat.LIMIT_BEFORE);
 
   /** The share of the threads' time that non-members may use. */
   private static final double OTHERS_TIME = 0.25;
@@ -47,10 +47,10 @@ public final class FrameMemory {
   /** The heap that a queue entry takes, in addition to its frame. */
   private static final int PLACE_BYTES = 256;
 
-  private final BoundedPool memberPool;
-  private final BoundedPool otherPool;
-  private final FrameRoom memberRoom;
-  private final FrameRoom otherRoom;
+  private final BoundedBufferPool memberPool;
+  private final BoundedBufferPool otherPool;
+  private final InboundFrameMemory memberRoom;
+  private final InboundFrameMemory otherRoom;
   private final long maxQueued;
   private final long firstMemberBytes;
   private final long maxMemberBytes;
@@ -60,11 +60,14 @@ public final class FrameMemory {
       long memberBytes, long maxMemberBytes, long otherBytes, long maxQueued, int threads) {
     this.firstMemberBytes = memberBytes;
     this.maxMemberBytes = maxMemberBytes;
-    this.memberPool = new BoundedPool(memberBytes, threads);
-    this.otherPool = new BoundedPool(otherBytes, threads);
-    this.memberRoom = FrameRoom.of(memberPool, LARGEST_PART, GRACE_NANOS, TimeShare.unlimited());
-    TimeShare othersTime = new TimeShare(OTHERS_TIME * threads, System.nanoTime());
-    this.otherRoom = FrameRoom.of(otherPool, LARGEST_PART, 0, othersTime);
+    this.memberPool = new BoundedBufferPool(memberBytes, threads);
+    this.otherPool = new BoundedBufferPool(otherBytes, threads);
+    this.memberRoom =
+        InboundFrameMemory.of(
+            memberPool, LARGEST_PART, GRACE_NANOS, EventLoopTimeLimiter.unlimited());
+    EventLoopTimeLimiter othersTime =
+        new EventLoopTimeLimiter(OTHERS_TIME * threads, System.nanoTime());
+    this.otherRoom = InboundFrameMemory.of(otherPool, LARGEST_PART, 0, othersTime);
     this.maxQueued = maxQueued;
   }
 
@@ -101,12 +104,12 @@ public final class FrameMemory {
   }
 
   /** Returns the pool of Netty's socket buffers for members, or that for other clients. */
-  BoundedPool pool(boolean member) {
+  BoundedBufferPool pool(boolean member) {
     return member ? memberPool : otherPool;
   }
 
   /** Returns the memory for the incoming frames of members, or that for non-members. */
-  FrameRoom room(boolean member) {
+  InboundFrameMemory room(boolean member) {
     return member ? memberRoom : otherRoom;
   }
 
@@ -116,18 +119,18 @@ public final class FrameMemory {
    * Members wait for direct memory, so it may be short for a moment. Call this again soon, because
    * freed memory shows only later.
    */
-  void relieve(List<Session> sessions, long now) {
-    List<Session> members = sessions.stream().filter(Session::isMember).toList();
-    List<Session> others = sessions.stream().filter(one -> !one.isMember()).toList();
+  void relieve(List<ClientSession> sessions, long now) {
+    List<ClientSession> members = sessions.stream().filter(ClientSession::isMember).toList();
+    List<ClientSession> others = sessions.stream().filter(one -> !one.isMember()).toList();
     long excess = memberPool.excess();
     if (excess == 0) {
       shortSince = now;
     }
-    boolean isCrowded = sum(sessions, Session::queuedFrames) > maxQueued;
+    boolean isCrowded = sum(sessions, ClientSession::queuedFrames) > maxQueued;
     // Queued bytes count double: a frame's last buffer may be twice as large as its content.
     boolean isTheirs =
-        excess > 0 && 2 * sum(others, Session::queuedBytes) >= excess
-            || isCrowded && sum(others, Session::queuedFrames) >= maxQueued / 8;
+        excess > 0 && 2 * sum(others, ClientSession::queuedBytes) >= excess
+            || isCrowded && sum(others, ClientSession::queuedFrames) >= maxQueued / 8;
     if (isTheirs || otherPool.excess() > 0) {
       cutOff(others, others.size());
     }
@@ -136,16 +139,16 @@ public final class FrameMemory {
     }
   }
 
-  private static long sum(List<Session> clients, ToLongFunction<Session> value) {
+  private static long sum(List<ClientSession> clients, ToLongFunction<ClientSession> value) {
     return clients.stream().mapToLong(value).sum();
   }
 
   /** Disconnects the clients with the longest queues. A client that reads has a short one. */
-  private static void cutOff(List<Session> clients, int max) {
-    long fullest = clients.stream().mapToLong(Session::queuedBytes).max().orElse(0);
+  private static void cutOff(List<ClientSession> clients, int max) {
+    long fullest = clients.stream().mapToLong(ClientSession::queuedBytes).max().orElse(0);
     clients.stream()
         .filter(client -> client.queuedBytes() > fullest / 2)
-        .sorted(Comparator.comparingLong(Session::queuedBytes).reversed())
+        .sorted(Comparator.comparingLong(ClientSession::queuedBytes).reversed())
         .limit(max)
         .forEach(client -> client.control().cutOff("the server is low on frame memory"));
   }

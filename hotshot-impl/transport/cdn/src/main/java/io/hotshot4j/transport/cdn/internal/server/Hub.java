@@ -4,16 +4,16 @@ import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.Topic;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
-import io.hotshot4j.transport.cdn.internal.protocol.Messages;
 import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
-import io.hotshot4j.transport.netty.internal.Admissions;
+import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
 import io.hotshot4j.transport.netty.internal.LogBudget;
-import io.hotshot4j.transport.netty.internal.UnfinishedFrames;
+import io.hotshot4j.transport.netty.internal.PartialFrameLimiter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.util.internal.PlatformDependent;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * lock serializes all changes, and clients are notified in that order.
  */
 final class Hub {
-  private static final NodeLog LOG = new NodeLog(Hub.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(Hub.class);
 
   /** How long a client may be silent when another process claims its key. */
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(2);
@@ -52,47 +52,47 @@ final class Hub {
   private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(2);
 
   private final ServerSettings options;
-  private final Trust trust;
+  private final ClientVerifiers verifiers;
   private final Executor executor;
   private final ServerCounters counters = new ServerCounters();
-  private final Admissions admissions;
+  private final ConnectionLimiter connectionLimiter;
   private final FrameMemory memory;
-  private final UnfinishedFrames handovers =
-      new UnfinishedFrames(HANDOVER_BYTES, HANDOVER_TIMEOUT.toNanos());
+  private final PartialFrameLimiter handovers =
+      new PartialFrameLimiter(HANDOVER_BYTES, HANDOVER_TIMEOUT.toNanos());
   private final LogBudget strangers = new LogBudget(System::nanoTime);
   private final CompletableFuture<Genesis> startSignal = new CompletableFuture<>();
-  private volatile Routes routes = Routes.NONE;
-  private volatile @Nullable Chain chain;
+  private volatile RoutingTable routingTable = RoutingTable.NONE;
+  private volatile @Nullable EpochChainSummary chain;
   private volatile int members;
   private volatile int genesisPayload;
   private volatile int blockBytes;
 
   // Guarded by this.
-  private final Map<PublicKey, Session> sessions = new LinkedHashMap<>();
-  private final Founding founding;
+  private final Map<PublicKey, ClientSession> sessions = new LinkedHashMap<>();
+  private final NetworkBootstrap bootstrap;
   private final ClientAdmission admission;
-  private final Succession succession;
-  private final Presence presence = new Presence();
+  private final EpochChainSelector chainSelector;
+  private final PresenceNotifier presence = new PresenceNotifier();
   private final Map<Boolean, ByteBuf> startSignals = new HashMap<>();
   private boolean progressed;
   private boolean rerouted;
   private boolean delayOver;
 
   /** Creates a hub. The executor completes the start signal's future outside the lock. */
-  Hub(ServerSettings options, Trust trust, FrameMemory memory, Executor executor) {
+  Hub(ServerSettings options, ClientVerifiers verifiers, FrameMemory memory, Executor executor) {
     this.options = options;
-    this.trust = trust;
+    this.verifiers = verifiers;
     this.memory = memory;
     this.executor = executor;
-    this.admissions = new Admissions(options.connections().apply(options.nodes()));
-    this.founding = new Founding(options, trust);
-    this.admission = new ClientAdmission(options, founding, sessions);
-    this.succession = new Succession(founding, strangers);
+    this.connectionLimiter = new ConnectionLimiter(options.connections().apply(options.nodes()));
+    this.bootstrap = new NetworkBootstrap(options, verifiers);
+    this.admission = new ClientAdmission(options, bootstrap, sessions);
+    this.chainSelector = new EpochChainSelector(bootstrap, strangers);
     assignRoles();
   }
 
   Verifier verifier() {
-    return trust.verifier();
+    return verifiers.verifier();
   }
 
   ServerSettings options() {
@@ -103,8 +103,8 @@ final class Hub {
     return counters;
   }
 
-  Admissions admissions() {
-    return admissions;
+  ConnectionLimiter admissions() {
+    return connectionLimiter;
   }
 
   FrameMemory memory() {
@@ -116,14 +116,14 @@ final class Hub {
     return strangers;
   }
 
-  UnfinishedFrames handovers() {
+  PartialFrameLimiter handovers() {
     return handovers;
   }
 
   /** Returns the longest payload on a connection of this protocol version. */
   int maxPayload(int version) {
-    return version >= Wire.EPOCHS_VERSION
-        ? Wire.maxPayload(blockBytes, Committee.MAX_MEMBERS)
+    return version >= CdnWireFormat.EPOCHS_VERSION
+        ? CdnWireFormat.maxPayload(blockBytes, Committee.MAX_MEMBERS)
         : genesisPayload;
   }
 
@@ -137,8 +137,8 @@ final class Hub {
     return members;
   }
 
-  Routes routes() {
-    return routes;
+  RoutingTable routes() {
+    return routingTable;
   }
 
   CompletableFuture<Genesis> startSignal() {
@@ -147,12 +147,12 @@ final class Hub {
 
   /** Returns the shared instance if a client presents the network's genesis, else the argument. */
   synchronized Genesis known(Genesis presented) {
-    return founding.genesis().filter(presented::equals).orElse(presented);
+    return bootstrap.genesis().filter(presented::equals).orElse(presented);
   }
 
   /** Whether the members are known and this is the key of one. */
   synchronized boolean isMember(PublicKey key) {
-    return founding.isMember(key);
+    return bootstrap.isMember(key);
   }
 
   synchronized void endDelay() {
@@ -161,37 +161,37 @@ final class Hub {
   }
 
   /** Returns the epochs that the server follows, or null while the genesis is unknown. */
-  @Nullable Chain chain() {
+  @Nullable EpochChainSummary chain() {
     return chain;
   }
 
-  Chain firstEpoch(Genesis genesis) {
-    return Chain.of(genesis, trust);
+  EpochChainSummary firstEpoch(Genesis genesis) {
+    return EpochChainSummary.of(genesis, verifiers);
   }
 
   synchronized boolean knows(EpochMessages.Latest latest) {
-    return succession.knows(latest);
+    return chainSelector.knows(latest);
   }
 
   /**
    * Considers a chain of epochs that a client has proved, and follows it if it is chosen. {@code
    * isComplete} is true if the client knows no later epoch.
    */
-  synchronized void offer(Chain offered, boolean isComplete, PublicKey from) {
-    succession.offer(offered, isComplete, from);
-    if (chain == null && succession.change().isPresent()) {
+  synchronized void offer(EpochChainSummary offered, boolean isComplete, PublicKey from) {
+    chainSelector.offer(offered, isComplete, from);
+    if (chain == null && chainSelector.change().isPresent()) {
       noteAdoption(from, offered.genesis());
     }
     followChange();
   }
 
   private void followChange() {
-    Optional<Chain> next = succession.change();
+    Optional<EpochChainSummary> next = chainSelector.change();
     if (next.isPresent()) {
-      Map<PublicKey, Refusal> evicted = founding.follow(next.get());
+      Map<PublicKey, Refusal> evicted = bootstrap.follow(next.get());
       evicted.forEach(this::evict);
       assignRoles();
-      succession.log(next.get());
+      chainSelector.log(next.get());
       startIfTime();
     }
   }
@@ -202,30 +202,32 @@ final class Hub {
    * @param mayWait whether the client is still sending epoch ends, which may prove it a member
    * @return false if the caller must try again after more ends have arrived
    */
-  synchronized boolean register(Session session, boolean mayWait) {
+  synchronized boolean register(ClientSession session, boolean mayWait) {
     Registrant registrant = session.registrant();
     Optional<Refusal> objection =
-        founding
+        bootstrap
             .objection(registrant)
             .or(
                 () ->
-                    succession.names(registrant.key())
+                    chainSelector.names(registrant.key())
                         ? Optional.empty()
                         : admission.objection(session));
     if (objection.isPresent() && mayWait) {
       return false;
     }
-    admissions.registered(session.control());
-    if (session.control().hasEpochs() && founding.mayResume(registrant)) {
-      session.control().post(Wire.RESUME, new EpochMessages.Resume(options.timing()).encoded());
+    connectionLimiter.registered(session.control());
+    if (session.control().hasEpochs() && bootstrap.mayResume(registrant)) {
+      session
+          .control()
+          .post(CdnWireFormat.RESUME, new EpochMessages.Resume(options.timing()).encoded());
     }
     objection.ifPresentOrElse(session.control()::refuse, () -> admit(session));
     return true;
   }
 
-  private void admit(Session session) {
+  private void admit(ClientSession session) {
     Registrant registrant = session.registrant();
-    Session older = sessions.get(registrant.key());
+    ClientSession older = sessions.get(registrant.key());
     if (older != null && older.isOtherProcess(registrant) && older.control().isOpen()) {
       refuseSecond(session, older);
       return;
@@ -235,10 +237,10 @@ final class Hub {
       older.control().close();
     }
     sessions.put(registrant.key(), session);
-    boolean knew = founding.genesis().isPresent();
-    Map<PublicKey, Refusal> evicted = founding.join(registrant);
-    if (!knew && founding.genesis().isPresent()) {
-      noteAdoption(registrant.key(), founding.genesis().get());
+    boolean knew = bootstrap.genesis().isPresent();
+    Map<PublicKey, Refusal> evicted = bootstrap.join(registrant);
+    if (!knew && bootstrap.genesis().isPresent()) {
+      noteAdoption(registrant.key(), bootstrap.genesis().get());
       assignRoles();
     }
     evicted.forEach(this::evict);
@@ -249,8 +251,8 @@ final class Hub {
           .displacedBy(session)
           .ifPresent(one -> evict(one.registrant().key(), admission.full()));
     }
-    session.control().post(Wire.PROGRESS, progress().encoded());
-    if (founding.started()) {
+    session.control().post(CdnWireFormat.PROGRESS, progress().encoded());
+    if (bootstrap.started()) {
       note("{} joined", registrant);
       sendStart(session);
     } else {
@@ -258,8 +260,8 @@ final class Hub {
           .info(
               "{} registered, {}/{} connected",
               describe(registrant),
-              founding.connected(),
-              founding.expected());
+              bootstrap.connected(),
+              bootstrap.expected());
       tellProgress(session);
       startIfTime();
     }
@@ -269,9 +271,9 @@ final class Hub {
    * Refuses a second process that uses a connected key, and probes the first. If the first does not
    * answer, it is disconnected, and the second is admitted when it retries.
    */
-  private void refuseSecond(Session session, Session running) {
+  private void refuseSecond(ClientSession session, ClientSession running) {
     Registrant registrant = session.registrant();
-    if (running.contest() && (founding.isMember(registrant.key()) || strangers.allowsLine())) {
+    if (running.contest() && (bootstrap.isMember(registrant.key()) || strangers.allowsLine())) {
       LOG.get()
           .warn(
               "{} is already connected from {}; rejecting a second process with the same"
@@ -305,7 +307,7 @@ final class Hub {
   }
 
   private void evict(PublicKey key, Refusal refusal) {
-    Session session = sessions.get(key);
+    ClientSession session = sessions.get(key);
     if (session != null) {
       remove(session);
       session.control().refuse(refusal);
@@ -313,29 +315,29 @@ final class Hub {
   }
 
   private void note(String what, Registrant registrant) {
-    if (founding.isMember(registrant.key()) || strangers.allowsLine()) {
+    if (bootstrap.isMember(registrant.key()) || strangers.allowsLine()) {
       LOG.get().info(what, describe(registrant));
     }
   }
 
   private String describe(Registrant registrant) {
     String role =
-        founding.genesis().isEmpty()
+        bootstrap.genesis().isEmpty()
             ? "node "
-            : founding.isMember(registrant.key()) ? "member " : "observer ";
+            : bootstrap.isMember(registrant.key()) ? "member " : "observer ";
     return role + registrant.key();
   }
 
   private void startIfTime() {
-    if (!founding.start(delayOver)) {
+    if (!bootstrap.start(delayOver)) {
       return;
     }
     assignRoles();
-    Genesis genesis = founding.genesis().orElseThrow();
+    Genesis genesis = bootstrap.genesis().orElseThrow();
     LOG.get()
         .info(
             "start signal: {} members, chain {}, genesis {}",
-            founding.expected(),
+            bootstrap.expected(),
             genesis.chainId(),
             genesis.hash());
     sessions.values().forEach(this::sendStart);
@@ -343,23 +345,23 @@ final class Hub {
   }
 
   private void assignRoles() {
-    chain = founding.chain();
-    members = founding.expected();
-    genesisPayload = Wire.maxPayload(Wire.MIN_VERSION, founding.genesis());
-    if (blockBytes != Wire.blockBytes(founding.genesis())) {
-      blockBytes = Wire.blockBytes(founding.genesis());
+    chain = bootstrap.chain();
+    members = bootstrap.expected();
+    genesisPayload = CdnWireFormat.maxPayload(CdnWireFormat.MIN_VERSION, bootstrap.genesis());
+    if (blockBytes != CdnWireFormat.blockBytes(bootstrap.genesis())) {
+      blockBytes = CdnWireFormat.blockBytes(bootstrap.genesis());
       FrameMemory.shortage(PlatformDependent.maxDirectMemory(), blockBytes)
           .ifPresent(LOG.get()::warn);
     }
-    admissions.limit(options.connections().apply(members));
+    connectionLimiter.limit(options.connections().apply(members));
     memory.growBy(members - options.nodes());
     sessions.values().forEach(this::assignRole);
   }
 
-  private void assignRole(Session session) {
-    if (founding.genesis().isPresent()) {
-      boolean member = founding.isMember(session.registrant().key());
-      session.standing(member ? Session.Standing.MEMBER : Session.Standing.OBSERVER);
+  private void assignRole(ClientSession session) {
+    if (bootstrap.genesis().isPresent()) {
+      boolean member = bootstrap.isMember(session.registrant().key());
+      session.keyRole(member ? ClientSession.KeyRole.MEMBER : ClientSession.KeyRole.OBSERVER);
     }
   }
 
@@ -367,28 +369,30 @@ final class Hub {
    * Sends the start signal to a client. The frame is encoded once for the founders and once for all
    * others, because a genesis can be large.
    */
-  private void sendStart(Session session) {
+  private void sendStart(ClientSession session) {
     ByteBuf signal =
         startSignals.computeIfAbsent(
-            founding.isFounder(session.registrant()),
+            bootstrap.isFounder(session.registrant()),
             founder -> {
-              Genesis genesis = founding.genesis().orElseThrow();
-              Messages.Start start = new Messages.Start(founder, options.timing(), genesis);
-              ByteBuf frame = Wire.frame(Wire.START, start.encoded());
+              Genesis genesis = bootstrap.genesis().orElseThrow();
+              ControlMessages.Start start =
+                  new ControlMessages.Start(founder, options.timing(), genesis);
+              ByteBuf frame = CdnWireFormat.frame(CdnWireFormat.START, start.encoded());
               return Unpooled.directBuffer(frame.readableBytes()).writeBytes(frame);
             });
     session.control().post(signal.retainedDuplicate());
   }
 
-  private Messages.Progress progress() {
-    return new Messages.Progress(founding.connected(), founding.expected());
+  private ControlMessages.Progress progress() {
+    return new ControlMessages.Progress(bootstrap.connected(), bootstrap.expected());
   }
 
-  private void tellProgress(@Nullable Session except) {
-    List<Session> others = sessions.values().stream().filter(one -> one != except).toList();
+  private void tellProgress(@Nullable ClientSession except) {
+    List<ClientSession> others = sessions.values().stream().filter(one -> one != except).toList();
     progressed = others.size() > FEW;
     if (!progressed) {
-      Announcement.send(others, Wire.frame(Wire.PROGRESS, progress().encoded()));
+      SharedFrameBroadcast.send(
+          others, CdnWireFormat.frame(CdnWireFormat.PROGRESS, progress().encoded()));
     }
   }
 
@@ -400,7 +404,7 @@ final class Hub {
 
   private void publishPresence() {
     rerouted = false;
-    routes = new Routes(sessions.values());
+    routingTable = new RoutingTable(sessions.values());
     if (presence.hasChanged()) {
       presence.tell(sessions.values());
     }
@@ -413,7 +417,8 @@ final class Hub {
   synchronized void publish() {
     if (progressed) {
       progressed = false;
-      Announcement.send(sessions.values(), Wire.frame(Wire.PROGRESS, progress().encoded()));
+      SharedFrameBroadcast.send(
+          sessions.values(), CdnWireFormat.frame(CdnWireFormat.PROGRESS, progress().encoded()));
     }
     if (rerouted || presence.hasChanged()) {
       publishPresence();
@@ -421,21 +426,21 @@ final class Hub {
   }
 
   /** Removes a session whose control connection has closed. */
-  synchronized void unregister(Session session) {
+  synchronized void unregister(ClientSession session) {
     if (sessions.get(session.registrant().key()) == session) {
       remove(session);
       note("{} left", session.registrant());
       followChange();
-      if (!founding.started()) {
+      if (!bootstrap.started()) {
         tellProgress(null);
         startIfTime();
       }
     }
   }
 
-  private void remove(Session session) {
+  private void remove(ClientSession session) {
     sessions.remove(session.registrant().key());
-    founding.leave(session.registrant().key());
+    bootstrap.leave(session.registrant().key());
     ServerConnection bulk = session.bulk();
     if (bulk != null) {
       bulk.close();
@@ -447,8 +452,8 @@ final class Hub {
   }
 
   /** Ties a bulk connection to its session; null if there is no such session of that key. */
-  synchronized @Nullable Session attach(PublicKey key, long id, ServerConnection bulk) {
-    Session session = sessions.get(key);
+  synchronized @Nullable ClientSession attach(PublicKey key, long id, ServerConnection bulk) {
+    ClientSession session = sessions.get(key);
     if (session == null || session.id() != id) {
       return null;
     }
@@ -460,7 +465,7 @@ final class Hub {
     return session;
   }
 
-  synchronized void detach(Session session, ServerConnection bulk) {
+  synchronized void detach(ClientSession session, ServerConnection bulk) {
     if (session.bulk() == bulk) {
       session.bulk(null);
     }
@@ -470,7 +475,7 @@ final class Hub {
    * Sets a client's topics. Only the first call sends it the list of connected peers and announces
    * it to them: repeated answers would pile up for a client that does not read them.
    */
-  synchronized void subscribe(Session session, List<Topic> topics) {
+  synchronized void subscribe(ClientSession session, List<Topic> topics) {
     if (sessions.get(session.registrant().key()) != session) {
       return;
     }
@@ -488,19 +493,19 @@ final class Hub {
     startSignals.clear();
   }
 
-  synchronized List<Session> sessions() {
+  synchronized List<ClientSession> sessions() {
     return List.copyOf(sessions.values());
   }
 
   synchronized ServerStatus status() {
-    int connected = founding.connected();
+    int connected = bootstrap.connected();
     return new ServerStatus(
-        admissions.present(),
+        connectionLimiter.present(),
         connected,
-        founding.expected(),
+        bootstrap.expected(),
         sessions.size() - connected,
-        founding.started(),
-        founding.genesis(),
+        bootstrap.started(),
+        bootstrap.genesis(),
         counters.relayedFrames.sum(),
         counters.relayedBytes.sum(),
         counters.droppedFrames.sum(),

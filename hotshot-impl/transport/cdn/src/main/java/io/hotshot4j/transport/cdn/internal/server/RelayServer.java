@@ -2,10 +2,10 @@ package io.hotshot4j.transport.cdn.internal.server;
 
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
+import io.hotshot4j.transport.netty.internal.EventLoops;
+import io.hotshot4j.transport.netty.internal.FairReadLimiter;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
-import io.hotshot4j.transport.netty.internal.Loops;
-import io.hotshot4j.transport.netty.internal.Portions;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -30,12 +30,12 @@ public final class RelayServer implements AutoCloseable {
   /** How long close waits for the shutdown notice to be sent to the clients. */
   private static final long GOODBYE_MILLIS = 500;
 
-  private final Loops loops;
+  private final EventLoops loops;
   private final Hub hub;
   private final Channel listener;
   private final ChannelGroup connections;
 
-  private RelayServer(Loops loops, Hub hub, Channel listener, ChannelGroup connections) {
+  private RelayServer(EventLoops loops, Hub hub, Channel listener, ChannelGroup connections) {
     this.loops = loops;
     this.hub = hub;
     this.listener = listener;
@@ -48,16 +48,16 @@ public final class RelayServer implements AutoCloseable {
    * @param frameBytes the memory for the members' frames, as far as the JVM's direct memory allows
    * @throws IOException if the port cannot be bound, with a message for the operator
    */
-  public static RelayServer start(ServerSettings options, Trust trust, long frameBytes)
-      throws IOException {
-    Loops loops = new Loops(options.threads(), "hotshot-cdn-server");
+  public static RelayServer start(
+      ServerSettings options, ClientVerifiers verifiers, long frameBytes) throws IOException {
+    EventLoops loops = new EventLoops(options.threads(), "hotshot-cdn-server");
     FrameMemory memory =
         FrameMemory.within(
             PlatformDependent.maxDirectMemory(),
             Runtime.getRuntime().maxMemory(),
             frameBytes,
             options.threads());
-    Hub hub = new Hub(options, trust, memory, loops);
+    Hub hub = new Hub(options, verifiers, memory, loops);
     ChannelGroup connections = new DefaultChannelGroup(loops.next());
     ChannelFuture bound =
         new ServerBootstrap()
@@ -91,8 +91,8 @@ public final class RelayServer implements AutoCloseable {
       @Override
       protected void initChannel(Channel channel) {
         FrameDecoder decoder =
-            new FrameDecoder(FrameMemory.HANDSHAKES, Wire.LIMIT_BEFORE, System::nanoTime);
-        channel.config().setRecvByteBufAllocator(new Portions(decoder));
+            new FrameDecoder(FrameMemory.HANDSHAKES, CdnWireFormat.LIMIT_BEFORE, System::nanoTime);
+        channel.config().setRecvByteBufAllocator(new FairReadLimiter(decoder));
         channel
             .pipeline()
             .addLast(
@@ -129,7 +129,7 @@ public final class RelayServer implements AutoCloseable {
 
   /** Returns the latest epoch that the server has verified, once the genesis is known. */
   public Optional<Membership> membership() {
-    return Optional.ofNullable(hub.chain()).map(Chain::latest);
+    return Optional.ofNullable(hub.chain()).map(EpochChainSummary::latest);
   }
 
   public CompletionStage<Genesis> started() {

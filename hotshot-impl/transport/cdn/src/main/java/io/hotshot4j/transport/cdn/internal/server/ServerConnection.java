@@ -3,18 +3,18 @@ package io.hotshot4j.transport.cdn.internal.server;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
-import io.hotshot4j.transport.cdn.internal.protocol.Lane;
-import io.hotshot4j.transport.cdn.internal.protocol.Messages;
 import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
 import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
-import io.hotshot4j.transport.netty.internal.Admissions;
+import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
 import io.hotshot4j.transport.netty.internal.Heartbeat;
-import io.hotshot4j.transport.netty.internal.NoRoomException;
+import io.hotshot4j.transport.netty.internal.NoFrameMemoryException;
 import io.hotshot4j.transport.netty.internal.RefusedException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -34,8 +34,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One TCP connection at the server: handshake, then frames to relay. */
-final class ServerConnection extends ChannelInboundHandlerAdapter implements Admissions.Guest {
-  private static final NodeLog LOG = new NodeLog(ServerConnection.class);
+final class ServerConnection extends ChannelInboundHandlerAdapter
+    implements ConnectionLimiter.Connection {
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(ServerConnection.class);
 
   /** How long a refused connection stays open so that the peer can read the reason. */
   private static final long LINGER_MILLIS = 1_000;
@@ -55,43 +56,45 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   private final Hub hub;
   private final FrameDecoder decoder;
   private final Channel channel;
-  private final RelayOutlet outlet;
-  private final Relay relay;
+  private final ClientSendQueue outlet;
+  private final FrameRelay relay;
   private final Hash nonce = Nonces.next();
   private State state = State.HELLO;
-  private Lane lane = Lane.CONTROL;
-  private Messages.@Nullable Hello hello;
+  private CdnTrafficLane lane = CdnTrafficLane.CONTROL;
+  private ControlMessages.@Nullable Hello hello;
   private long sessionId;
   private Bytes memberData = Bytes.EMPTY;
-  private @Nullable Session session;
+  private @Nullable ClientSession session;
   private EpochMessages.@Nullable Latest latest;
-  private @Nullable EndsDownload handover;
+  private @Nullable EpochEndsDownload handover;
 
   // Set before other threads learn of this connection.
-  private int version = Wire.MIN_VERSION;
+  private int version = CdnWireFormat.MIN_VERSION;
   private ByteBuffer network = ByteBuffer.allocate(0);
 
   ServerConnection(Hub hub, FrameDecoder decoder, Channel channel) {
     this.hub = hub;
     this.decoder = decoder;
     this.channel = channel;
-    this.outlet = new RelayOutlet(channel, hub.counters());
-    this.relay = new Relay(hub);
+    this.outlet = new ClientSendQueue(channel, hub.counters());
+    this.relay = new FrameRelay(hub);
   }
 
-  RelayOutlet outlet() {
+  ClientSendQueue outlet() {
     return outlet;
   }
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
     InetAddress from = ((InetSocketAddress) channel.remoteAddress()).getAddress();
-    network = Admissions.network(from);
+    network = ConnectionLimiter.network(from);
     hub.admissions().arrive(this, from);
     if (state == State.CLOSING) {
       return;
     }
-    post(Wire.CHALLENGE, new Messages.Challenge(Wire.VERSION, nonce).encoded());
+    post(
+        CdnWireFormat.CHALLENGE,
+        new ControlMessages.Challenge(CdnWireFormat.VERSION, nonce).encoded());
     long timeout = hub.options().link().handshake().toNanos();
     channel.eventLoop().schedule(this::endHandshake, timeout, TimeUnit.NANOSECONDS);
   }
@@ -124,8 +127,8 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   }
 
   private static ByteBuf closing(Refusal refusal) {
-    Messages.Close close = new Messages.Close(refusal.reason(), refusal.text());
-    return Wire.frame(Wire.CLOSE, close.encoded());
+    ControlMessages.Close close = new ControlMessages.Close(refusal.reason(), refusal.text());
+    return CdnWireFormat.frame(CdnWireFormat.CLOSE, close.encoded());
   }
 
   private void endHandshake() {
@@ -147,22 +150,22 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   }
 
   private void receive(ByteBuf frame) throws DecodeException {
-    int type = Wire.type(frame);
-    if (state == State.REGISTER && type == Wire.PING) {
+    int type = CdnWireFormat.type(frame);
+    if (state == State.REGISTER && type == CdnWireFormat.PING) {
       noteData(frame);
       return;
     }
-    if (state == State.CLOSING || type == Wire.PING) {
+    if (state == State.CLOSING || type == CdnWireFormat.PING) {
       return;
     }
-    if (state == State.HELLO && type == Wire.HELLO) {
-      authenticate(Messages.Hello.decode(Wire.body(frame)));
-    } else if (state == State.REGISTER && type == Wire.REGISTER) {
-      register(Messages.Register.decode(Wire.body(frame)));
-    } else if (type == Wire.LATEST && hasEpochs() && lane == Lane.CONTROL) {
-      onLatest(EpochMessages.Latest.decode(Wire.body(frame)));
-    } else if (type == Wire.ENDS && handover != null) {
-      handover.onEnds(EpochMessages.Ends.decode(Wire.body(frame)));
+    if (state == State.HELLO && type == CdnWireFormat.HELLO) {
+      authenticate(ControlMessages.Hello.decode(CdnWireFormat.body(frame)));
+    } else if (state == State.REGISTER && type == CdnWireFormat.REGISTER) {
+      register(ControlMessages.Register.decode(CdnWireFormat.body(frame)));
+    } else if (type == CdnWireFormat.LATEST && hasEpochs() && lane == CdnTrafficLane.CONTROL) {
+      onLatest(EpochMessages.Latest.decode(CdnWireFormat.body(frame)));
+    } else if (type == CdnWireFormat.ENDS && handover != null) {
+      handover.onEnds(EpochMessages.Ends.decode(CdnWireFormat.body(frame)));
       finishRegistration();
     } else if (state == State.READY && session != null) {
       receiveReady(session, type, frame);
@@ -171,22 +174,23 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     }
   }
 
-  private void receiveReady(Session sender, int type, ByteBuf frame) throws DecodeException {
-    if (type == Wire.DIRECT) {
+  private void receiveReady(ClientSession sender, int type, ByteBuf frame) throws DecodeException {
+    if (type == CdnWireFormat.DIRECT) {
       relay.direct(sender, frame);
-    } else if (type == Wire.BROADCAST) {
+    } else if (type == CdnWireFormat.BROADCAST) {
       relay.broadcast(sender, frame);
-    } else if (type == Wire.SUBSCRIBE && lane == Lane.CONTROL) {
-      hub.subscribe(sender, Messages.Subscribe.decode(Wire.body(frame)).topics());
+    } else if (type == CdnWireFormat.SUBSCRIBE && lane == CdnTrafficLane.CONTROL) {
+      hub.subscribe(sender, ControlMessages.Subscribe.decode(CdnWireFormat.body(frame)).topics());
     } else {
       throw new DecodeException("frame of type " + type + " is not expected now");
     }
   }
 
-  private void authenticate(Messages.Hello claim) {
-    if (claim.version() < Wire.MIN_VERSION || claim.version() > Wire.VERSION) {
+  private void authenticate(ControlMessages.Hello claim) {
+    if (claim.version() < CdnWireFormat.MIN_VERSION || claim.version() > CdnWireFormat.VERSION) {
       String text = "protocol version %s is not supported; this server uses %s";
-      refuse(new Refusal(CloseReason.VERSION, text.formatted(claim.version(), Wire.VERSION)));
+      refuse(
+          new Refusal(CloseReason.VERSION, text.formatted(claim.version(), CdnWireFormat.VERSION)));
       return;
     }
     var verifier = hub.verifier();
@@ -201,30 +205,31 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     lane = claim.lane();
     int queue = hub.options().link().queueBytes(lane);
     channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(queue - queue / 8, queue));
-    if (lane == Lane.BULK) {
+    if (lane == CdnTrafficLane.BULK) {
       attach(claim);
       return;
     }
-    decoder.trust(() -> Wire.limitAfter(maxPayload()));
+    decoder.trust(() -> CdnWireFormat.limitAfter(maxPayload()));
     serve(hub.isMember(claim.key()));
     sessionId = Nonces.next().prefix();
     state = State.REGISTER;
-    post(Wire.ACCEPTED, new Messages.Accepted(sessionId).encoded());
+    post(CdnWireFormat.ACCEPTED, new ControlMessages.Accepted(sessionId).encoded());
   }
 
-  private void attach(Messages.Hello claim) {
-    Session owner = hub.attach(claim.key(), claim.session(), this);
+  private void attach(ControlMessages.Hello claim) {
+    ClientSession owner = hub.attach(claim.key(), claim.session(), this);
     if (owner == null) {
       refuse(Refusal.protocol("no control connection exists for this key and session"));
       return;
     }
-    decoder.trust(() -> Wire.limitAfter(maxPayload()));
+    decoder.trust(() -> CdnWireFormat.limitAfter(maxPayload()));
     session = owner;
     state = State.READY;
     hub.admissions().registered(this);
     // Not posted, because a frame that is relayed to this connection now would overtake it.
-    Bytes accepted = new Messages.Accepted(claim.session()).encoded();
-    channel.writeAndFlush(Wire.frame(Wire.ACCEPTED, accepted), channel.voidPromise());
+    Bytes accepted = new ControlMessages.Accepted(claim.session()).encoded();
+    channel.writeAndFlush(
+        CdnWireFormat.frame(CdnWireFormat.ACCEPTED, accepted), channel.voidPromise());
   }
 
   /**
@@ -232,14 +237,15 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
    * body, so this needs no new protocol version.
    */
   private void noteData(ByteBuf frame) throws DecodeException {
-    if (frame.readableBytes() > Wire.MAX_MEMBER_DATA + Wire.LENGTH_BYTES + 1) {
-      throw new DecodeException("member data may have at most " + Wire.MAX_MEMBER_DATA + " bytes");
+    if (frame.readableBytes() > CdnWireFormat.MAX_MEMBER_DATA + CdnWireFormat.LENGTH_BYTES + 1) {
+      throw new DecodeException(
+          "member data may have at most " + CdnWireFormat.MAX_MEMBER_DATA + " bytes");
     }
-    Bytes data = Wire.body(frame);
+    Bytes data = CdnWireFormat.body(frame);
     memberData = data.isEmpty() ? memberData : data;
   }
 
-  private void register(Messages.Register claim) {
+  private void register(ControlMessages.Register claim) {
     if (hello == null) {
       return;
     }
@@ -252,8 +258,8 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
             claim.genesis().map(hub::known),
             memberData,
             latest == null ? 0 : latest.members());
-    session = new Session(sessionId, registrant, this);
-    handover = new EndsDownload(hub, registrant, this);
+    session = new ClientSession(sessionId, registrant, this);
+    handover = new EpochEndsDownload(hub, registrant, this);
     state = State.PROVING;
     if (latest != null) {
       handover.onLatest(latest);
@@ -279,7 +285,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
 
   /** Returns whether the client's protocol version has epochs. */
   boolean hasEpochs() {
-    return version >= Wire.EPOCHS_VERSION;
+    return version >= CdnWireFormat.EPOCHS_VERSION;
   }
 
   /** Returns the longest payload that the client sends and accepts. */
@@ -310,7 +316,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
 
   /** Sends a frame, after those posted before, from any thread. */
   void post(int type, Bytes body) {
-    post(Wire.frame(type, body));
+    post(CdnWireFormat.frame(type, body));
   }
 
   /**
@@ -333,7 +339,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
     int length = frames.readableBytes();
     try {
       return channel.alloc().directBuffer(length, length).writeBytes(frames);
-    } catch (NoRoomException e) {
+    } catch (NoFrameMemoryException e) {
       // Fall back to the heap. Each connection allocates again when it writes, and is closed if the
       // pool is still full.
       return Unpooled.copiedBuffer(frames);
@@ -436,12 +442,12 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   }
 
   private void leave() {
-    Session left = session;
+    ClientSession left = session;
     session = null;
     if (handover != null) {
       handover.forget();
     }
-    if (left != null && lane == Lane.CONTROL) {
+    if (left != null && lane == CdnTrafficLane.CONTROL) {
       hub.unregister(left);
     } else if (left != null) {
       hub.detach(left, this);
@@ -452,7 +458,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Adm
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof RefusedException refused) {
       refuseNow(Refusal.of(refused));
-    } else if (cause instanceof NoRoomException) {
+    } else if (cause instanceof NoFrameMemoryException) {
       cutOff(String.valueOf(cause.getMessage()));
     } else if (cause instanceof IOException) {
       LOG.get().debug("{}: {}", this, cause.getMessage());

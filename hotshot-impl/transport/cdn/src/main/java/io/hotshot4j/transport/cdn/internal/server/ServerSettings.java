@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.transport.cdn.internal.protocol.LinkSettings;
-import io.hotshot4j.transport.netty.internal.Admissions;
+import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -32,14 +32,14 @@ public record ServerSettings(
     Optional<Genesis> genesis,
     BiFunction<Committee, List<Bytes>, Bytes> application,
     LinkSettings link,
-    IntFunction<Admissions.Limits> connections,
+    IntFunction<ConnectionLimiter.Limits> connections,
     int threads) {
   /**
    * Returns the maximum number of observers for a committee of this size. Every client needs two
    * connections.
    */
   int maxObservers(int members) {
-    Admissions.Limits limits = connections.apply(members);
+    ConnectionLimiter.Limits limits = connections.apply(members);
     return Math.max(0, (limits.total() - limits.handshakes()) / 2 - members);
   }
 }

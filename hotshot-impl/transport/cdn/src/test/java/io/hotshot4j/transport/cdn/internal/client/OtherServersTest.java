@@ -18,10 +18,10 @@ import io.hotshot4j.transport.cdn.Ends;
 import io.hotshot4j.transport.cdn.Inbox;
 import io.hotshot4j.transport.cdn.TestServer;
 import io.hotshot4j.transport.cdn.internal.protocol.Burst;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
-import io.hotshot4j.transport.cdn.internal.protocol.Messages;
+import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import io.netty.buffer.ByteBufUtil;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -66,7 +66,7 @@ class OtherServersTest {
   }
 
   private static void send(Socket socket, int type, Bytes body) throws IOException {
-    socket.getOutputStream().write(ByteBufUtil.getBytes(Wire.frame(type, body)));
+    socket.getOutputStream().write(ByteBufUtil.getBytes(CdnWireFormat.frame(type, body)));
   }
 
   private static Bytes read(Socket socket, int type) throws IOException {
@@ -75,7 +75,7 @@ class OtherServersTest {
       int length = input.readInt();
       int read = input.readUnsignedByte();
       Bytes body = Bytes.wrap(input.readNBytes(length - 1));
-      if (read != Wire.PING) {
+      if (read != CdnWireFormat.PING) {
         assertEquals(type, read);
         return body;
       }
@@ -87,21 +87,21 @@ class OtherServersTest {
     Socket socket = listener.accept();
     socket.setSoTimeout(20_000);
     Hash nonce = Nonces.next();
-    send(socket, Wire.CHALLENGE, new Messages.Challenge(version, nonce).encoded());
-    Messages.Hello hello = Messages.Hello.decode(read(socket, Wire.HELLO));
+    send(socket, CdnWireFormat.CHALLENGE, new ControlMessages.Challenge(version, nonce).encoded());
+    ControlMessages.Hello hello = ControlMessages.Hello.decode(read(socket, CdnWireFormat.HELLO));
     assertEquals(Math.min(2, version), hello.version());
     assertTrue(
         Ed25519.verifier().verify(hello.key(), hello.statement(nonce), hello.signature()),
         "the signature is over the version that is spoken");
-    send(socket, Wire.ACCEPTED, new Messages.Accepted(5).encoded());
+    send(socket, CdnWireFormat.ACCEPTED, new ControlMessages.Accepted(5).encoded());
     return socket;
   }
 
   @Test
   void n13_serverOfAHigherVersionIsSpokenToInTheClients() throws IOException, DecodeException {
     try (Socket control = accept(7)) {
-      Messages.Register.decode(read(control, Wire.REGISTER));
-      send(control, Wire.PROGRESS, new Messages.Progress(1, 4).encoded());
+      ControlMessages.Register.decode(read(control, CdnWireFormat.REGISTER));
+      send(control, CdnWireFormat.PROGRESS, new ControlMessages.Progress(1, 4).encoded());
       accept(7).close();
     }
     assertFalse(client.network().toCompletableFuture().isDone(), "it was refused");
@@ -117,7 +117,7 @@ class OtherServersTest {
     transport.start(Set.of(all), new Inbox());
     try (Socket control = accept(1)) {
       assertEquals(List.of(all), register(control));
-      assertEquals(Wire.MAX_PAYLOAD, transport.maxFrameLength());
+      assertEquals(CdnWireFormat.MAX_PAYLOAD, transport.maxFrameLength());
       assertEquals(1, notices.stream().filter(text -> text.contains("upgrade the CDN")).count());
       Socket bulk = accept(1); // Or it would be taken for the next control connection.
       transport.subscribe(Set.of(all, da));
@@ -131,20 +131,21 @@ class OtherServersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {Wire.MIN_VERSION, Wire.VERSION})
+  @ValueSource(ints = {CdnWireFormat.MIN_VERSION, CdnWireFormat.VERSION})
   void aVotePassesABurstOfSmallForwardsAndNoneIsLost(int version)
       throws IOException, DecodeException {
     client.transport().start(Set.of(TOPIC), new Inbox());
     try (Socket control = accept(version)) {
       register(control);
       try (Socket bulk = accept(version)) {
-        Await.until("the bulk connection", () -> sends(new byte[Wire.MAX_CONTROL_PAYLOAD + 1]));
-        read(bulk, Wire.BROADCAST);
+        Await.until(
+            "the bulk connection", () -> sends(new byte[CdnWireFormat.MAX_CONTROL_PAYLOAD + 1]));
+        read(bulk, CdnWireFormat.BROADCAST);
         long begin = System.nanoTime();
         int ahead = aheadOfAVote(control);
         Burst.assertWithinBudget(ahead, begin);
         for (int i = ahead; i < Burst.FORWARDS; i++) {
-          assertTrue(Burst.isForward(read(bulk, Wire.BROADCAST)));
+          assertTrue(Burst.isForward(read(bulk, CdnWireFormat.BROADCAST)));
         }
       }
     }
@@ -153,10 +154,10 @@ class OtherServersTest {
   @Test
   void smallForwardsAreStillSentWithoutABulkConnection() throws IOException, DecodeException {
     client.transport().start(Set.of(TOPIC), new Inbox());
-    try (Socket control = accept(Wire.VERSION)) {
+    try (Socket control = accept(CdnWireFormat.VERSION)) {
       register(control);
       Await.until("the control connection", () -> sends(Burst.vote()));
-      read(control, Wire.BROADCAST);
+      read(control, CdnWireFormat.BROADCAST);
       assertEquals(Burst.FORWARDS, aheadOfAVote(control));
     }
   }
@@ -172,16 +173,16 @@ class OtherServersTest {
     }
     assertTrue(sends(Burst.vote()));
     int ahead = 0;
-    while (Burst.isForward(read(control, Wire.BROADCAST))) {
+    while (Burst.isForward(read(control, CdnWireFormat.BROADCAST))) {
       ahead++;
     }
     return ahead;
   }
 
   private static List<Topic> register(Socket control) throws IOException, DecodeException {
-    read(control, Wire.REGISTER);
-    send(control, Wire.PROGRESS, new Messages.Progress(1, 4).encoded());
-    return Messages.Subscribe.decode(read(control, Wire.SUBSCRIBE)).topics();
+    read(control, CdnWireFormat.REGISTER);
+    send(control, CdnWireFormat.PROGRESS, new ControlMessages.Progress(1, 4).encoded());
+    return ControlMessages.Subscribe.decode(read(control, CdnWireFormat.SUBSCRIBE)).topics();
   }
 
   /** Servers of the first release end the older connection of a key. */
@@ -191,8 +192,8 @@ class OtherServersTest {
     try (Socket control = accept(1)) {
       send(
           control,
-          Wire.CLOSE,
-          new Messages.Close(CloseReason.REPLACED, "another one has taken over").encoded());
+          CdnWireFormat.CLOSE,
+          new ControlMessages.Close(CloseReason.REPLACED, "another one has taken over").encoded());
     }
     accept(1).close();
     assertFalse(client.network().toCompletableFuture().isDone(), "it was refused");

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.transport.cdn.Await;
 import io.hotshot4j.transport.cdn.TestServer;
-import io.hotshot4j.transport.cdn.internal.protocol.Messages;
+import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.server.RelayServer;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -27,7 +27,7 @@ class ResolvingTest {
     public void onNotice(RelayClient.Notice cause, String text) {}
 
     @Override
-    public void onStart(Messages.Start start) {}
+    public void onStart(ControlMessages.Start start) {}
 
     @Override
     public void onRefused(String reason) {}

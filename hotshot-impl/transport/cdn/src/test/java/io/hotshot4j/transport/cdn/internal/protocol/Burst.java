@@ -3,7 +3,7 @@ package io.hotshot4j.transport.cdn.internal.protocol;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.support.internal.transport.DataBudget;
+import io.hotshot4j.support.internal.transport.ControlLaneDataBudget;
 import java.nio.ByteBuffer;
 
 /** Frames that start like the engine's: many small forwards, and a vote to follow them. */
@@ -31,7 +31,8 @@ public final class Burst {
   public static void assertWithinBudget(int forwards, long sinceNanos) {
     double seconds = (System.nanoTime() - sinceNanos) / 1e9;
     assertTrue(
-        forwards * FORWARD_BYTES <= DataBudget.BURST_BYTES + seconds * DataBudget.BYTES_PER_SECOND,
+        forwards * FORWARD_BYTES
+            <= ControlLaneDataBudget.BURST_BYTES + seconds * ControlLaneDataBudget.BYTES_PER_SECOND,
         forwards + " forwards came before the vote");
   }
 

@@ -36,7 +36,7 @@ public final class RawPeer implements AutoCloseable {
 
   /** Connects and takes the challenge. */
   public RawPeer(int port, int seed) throws IOException, DecodeException {
-    this(port, seed, Wire.VERSION);
+    this(port, seed, CdnWireFormat.VERSION);
   }
 
   /** The same for a client of another version. */
@@ -50,7 +50,8 @@ public final class RawPeer implements AutoCloseable {
     socket = connected;
     socket.setSoTimeout(20_000);
     input = new DataInputStream(new BufferedInputStream(socket.getInputStream(), 1 << 16));
-    Messages.Challenge challenge = Messages.Challenge.decode(next(Wire.CHALLENGE));
+    ControlMessages.Challenge challenge =
+        ControlMessages.Challenge.decode(next(CdnWireFormat.CHALLENGE));
     serverNonce = challenge.nonce();
     spoken = Math.min(version, challenge.version());
   }
@@ -70,7 +71,7 @@ public final class RawPeer implements AutoCloseable {
       int length = input.readInt();
       int type = input.readUnsignedByte();
       Bytes body = Bytes.wrap(input.readNBytes(length - 1));
-      if (type != Wire.PING) {
+      if (type != CdnWireFormat.PING) {
         return new Frame(type, body);
       }
     }
@@ -79,7 +80,7 @@ public final class RawPeer implements AutoCloseable {
   public Bytes next(int type) throws IOException {
     Frame frame = next();
     while (frame.type() != type) {
-      if (frame.type() == Wire.CLOSE) {
+      if (frame.type() == CdnWireFormat.CLOSE) {
         fail("closed: " + frame.body().utf8());
       }
       frame = next();
@@ -88,13 +89,13 @@ public final class RawPeer implements AutoCloseable {
   }
 
   /** The reason the server closes with; nothing comes after it. */
-  public Messages.Close closeReason() throws IOException, DecodeException {
+  public ControlMessages.Close closeReason() throws IOException, DecodeException {
     Frame frame = next();
-    while (frame.type() != Wire.CLOSE) {
+    while (frame.type() != CdnWireFormat.CLOSE) {
       frame = next();
     }
     assertEquals(-1, input.read());
-    return Messages.Close.decode(frame.body());
+    return ControlMessages.Close.decode(frame.body());
   }
 
   public void sendRaw(byte[] bytes) throws IOException {
@@ -106,24 +107,26 @@ public final class RawPeer implements AutoCloseable {
   }
 
   public static void send(Socket socket, int type, Bytes body) throws IOException {
-    socket.getOutputStream().write(ByteBufUtil.getBytes(Wire.frame(type, body)));
+    socket.getOutputStream().write(ByteBufUtil.getBytes(CdnWireFormat.frame(type, body)));
   }
 
-  public Messages.Hello hello(Lane lane, long ofSession) {
+  public ControlMessages.Hello hello(CdnTrafficLane lane, long ofSession) {
     Hash nonce = Sha256.hash(Bytes.ofUtf8("client nonce"));
     Signature signature =
         Ed25519.signer(pair)
             .sign(
-                Messages.Hello.statement(
+                ControlMessages.Hello.statement(
                     spoken, serverNonce, 0, pair.publicKey(), lane, ofSession, nonce))
             .toCompletableFuture()
             .join();
-    return new Messages.Hello(spoken, 0, pair.publicKey(), lane, ofSession, nonce, signature);
+    return new ControlMessages.Hello(
+        spoken, 0, pair.publicKey(), lane, ofSession, nonce, signature);
   }
 
-  public RawPeer authenticate(Lane lane, long ofSession) throws IOException, DecodeException {
-    send(Wire.HELLO, hello(lane, ofSession).encoded());
-    session = Messages.Accepted.decode(next(Wire.ACCEPTED)).session();
+  public RawPeer authenticate(CdnTrafficLane lane, long ofSession)
+      throws IOException, DecodeException {
+    send(CdnWireFormat.HELLO, hello(lane, ofSession).encoded());
+    session = ControlMessages.Accepted.decode(next(CdnWireFormat.ACCEPTED)).session();
     return this;
   }
 
@@ -132,15 +135,19 @@ public final class RawPeer implements AutoCloseable {
   }
 
   public RawPeer register(Optional<Genesis> genesis) throws IOException, DecodeException {
-    authenticate(Lane.CONTROL, 0);
-    send(Wire.REGISTER, new Messages.Register(Hash.ZERO, genesis.isPresent(), genesis).encoded());
-    next(Wire.PROGRESS);
+    authenticate(CdnTrafficLane.CONTROL, 0);
+    send(
+        CdnWireFormat.REGISTER,
+        new ControlMessages.Register(Hash.ZERO, genesis.isPresent(), genesis).encoded());
+    next(CdnWireFormat.PROGRESS);
     return this;
   }
 
   public RawPeer subscribe() throws IOException {
-    send(Wire.SUBSCRIBE, new Messages.Subscribe(List.of(new Topic("all"))).encoded());
-    next(Wire.PEERS);
+    send(
+        CdnWireFormat.SUBSCRIBE,
+        new ControlMessages.Subscribe(List.of(new Topic("all"))).encoded());
+    next(CdnWireFormat.PEERS);
     return this;
   }
 

@@ -12,9 +12,9 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.cdn.Await;
 import io.hotshot4j.transport.cdn.CdnConnectionLimits;
 import io.hotshot4j.transport.cdn.TestServer;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.RawPeer;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
-import io.hotshot4j.transport.netty.internal.Admissions;
+import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
 import io.hotshot4j.transport.netty.internal.RefusedException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -68,7 +68,7 @@ class ConnectionFloodTest {
     // One address alone cannot take all places, so the others are taken without sockets.
     InetAddress elsewhere = InetAddress.getByName("127.0.0.2");
     for (int i = 0; i < 97; i++) {
-      Admissions.Guest guest = new ArrayList<RefusedException>()::add;
+      ConnectionLimiter.Connection guest = new ArrayList<RefusedException>()::add;
       small.hub().admissions().arrive(guest, elsewhere);
       small.hub().admissions().registered(guest);
     }
@@ -102,8 +102,8 @@ class ConnectionFloodTest {
       assertTrue(server.status().connections() <= 12, "registered, handshakes, honest ones");
       if (i % 250 == 0) {
         RawPeer late = peer(server, 10 + i).register();
-        late.relay(Wire.DIRECT, late.peer(), early.peer().toByteArray(), 10);
-        early.next(Wire.DIRECT);
+        late.relay(CdnWireFormat.DIRECT, late.peer(), early.peer().toByteArray(), 10);
+        early.next(CdnWireFormat.DIRECT);
         late.close();
       }
     }

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.transport.cdn.internal.protocol.Lane;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.RawPeer;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ class DirectMemoryTest {
     open.add(server);
     sender = peer(1).register();
     receiver = peer(0).register().subscribe();
-    bulk = peer(0).authenticate(Lane.BULK, receiver.session);
+    bulk = peer(0).authenticate(CdnTrafficLane.BULK, receiver.session);
   }
 
   private RawPeer peer(int seed) throws IOException, DecodeException {
@@ -56,16 +56,16 @@ class DirectMemoryTest {
   @BeforeEach
   void blocksArrive() throws IOException {
     for (int i = 0; i < 10; i++) {
-      sender.relay(Wire.BROADCAST, sender.peer(), TOPIC, Wire.MAX_PAYLOAD);
-      assertTrue(bulk.next(Wire.BROADCAST).length() > Wire.MAX_PAYLOAD);
+      sender.relay(CdnWireFormat.BROADCAST, sender.peer(), TOPIC, CdnWireFormat.MAX_PAYLOAD);
+      assertTrue(bulk.next(CdnWireFormat.BROADCAST).length() > CdnWireFormat.MAX_PAYLOAD);
     }
   }
 
   private void serverIsWell() throws IOException, DecodeException {
     blocksArrive();
     RawPeer newcomer = peer(2).register();
-    newcomer.relay(Wire.BROADCAST, newcomer.peer(), TOPIC, Wire.MAX_PAYLOAD);
-    assertTrue(bulk.next(Wire.BROADCAST).length() > Wire.MAX_PAYLOAD);
+    newcomer.relay(CdnWireFormat.BROADCAST, newcomer.peer(), TOPIC, CdnWireFormat.MAX_PAYLOAD);
+    assertTrue(bulk.next(CdnWireFormat.BROADCAST).length() > CdnWireFormat.MAX_PAYLOAD);
     List<String> complaints =
         server.output().stream()
             .filter(line -> line.contains("Memory") || line.contains("unexpected"))
@@ -102,13 +102,14 @@ class DirectMemoryTest {
       sending.add(
           lines.submit(
               () -> {
-                member.relay(Wire.BROADCAST, member.peer(), TOPIC, Wire.MAX_PAYLOAD);
+                member.relay(
+                    CdnWireFormat.BROADCAST, member.peer(), TOPIC, CdnWireFormat.MAX_PAYLOAD);
                 return null;
               }));
     }
     Set<Bytes> senders = new HashSet<>();
     for (int i = 0; i < members.size(); i++) {
-      senders.add(bulk.next(Wire.BROADCAST).slice(1, 32));
+      senders.add(bulk.next(CdnWireFormat.BROADCAST).slice(1, 32));
     }
     assertEquals(members.size(), senders.size());
     for (Future<?> line : sending) {
@@ -120,13 +121,14 @@ class DirectMemoryTest {
   /** A frame that never ends, from clients that have registered and others that have not. */
   @Test
   void strangersHoldBackTheEndOfTheirFrames() throws IOException, DecodeException {
-    byte[] unfinished = new byte[4 + Wire.LIMIT_AFTER - 1];
-    byte[] length = new CanonicalWriter(4).i32(Wire.LIMIT_AFTER).toBytes().toByteArray();
+    byte[] unfinished = new byte[4 + CdnWireFormat.LIMIT_AFTER - 1];
+    byte[] length = new CanonicalWriter(4).i32(CdnWireFormat.LIMIT_AFTER).toBytes().toByteArray();
     System.arraycopy(length, 0, unfinished, 0, length.length);
     for (int i = 0; i < STRANGERS; i++) {
       RawPeer stranger = peer(100 + i);
       sendIfPossible(
-          i % 2 == 0 ? stranger.authenticate(Lane.CONTROL, 0) : stranger.register(), unfinished);
+          i % 2 == 0 ? stranger.authenticate(CdnTrafficLane.CONTROL, 0) : stranger.register(),
+          unfinished);
     }
     serverIsWell();
   }
@@ -135,9 +137,9 @@ class DirectMemoryTest {
   void observersReadNothing() throws IOException, DecodeException {
     for (int i = 0; i < STRANGERS / 3; i++) {
       RawPeer observer = peer(100 + i).register().subscribe();
-      peer(100 + i).authenticate(Lane.BULK, observer.session);
-      sender.relay(Wire.BROADCAST, sender.peer(), TOPIC, Wire.MAX_PAYLOAD);
-      bulk.next(Wire.BROADCAST);
+      peer(100 + i).authenticate(CdnTrafficLane.BULK, observer.session);
+      sender.relay(CdnWireFormat.BROADCAST, sender.peer(), TOPIC, CdnWireFormat.MAX_PAYLOAD);
+      bulk.next(CdnWireFormat.BROADCAST);
     }
     serverIsWell();
   }

@@ -1,7 +1,7 @@
 package io.hotshot4j.transport.cdn.internal.server;
 
-import static io.hotshot4j.transport.cdn.internal.server.Session.Standing.MEMBER;
-import static io.hotshot4j.transport.cdn.internal.server.Session.Standing.OBSERVER;
+import static io.hotshot4j.transport.cdn.internal.server.ClientSession.KeyRole.MEMBER;
+import static io.hotshot4j.transport.cdn.internal.server.ClientSession.KeyRole.OBSERVER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,8 +10,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.cdn.TestServer;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
-import io.hotshot4j.transport.netty.internal.BoundedPool;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
+import io.hotshot4j.transport.netty.internal.BoundedBufferPool;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -35,10 +35,10 @@ class FrameMemoryTest {
 
   private final FrameMemory memory = FrameMemory.within(1 << 30, 1_024_000, 16 * MEGABYTE, 1);
   private final Hub hub =
-      new Hub(TestServer.settings(), Trust.of(Ed25519.verifier()), memory, Runnable::run);
+      new Hub(TestServer.settings(), ClientVerifiers.of(Ed25519.verifier()), memory, Runnable::run);
   private final List<ByteBuf> frames = new ArrayList<>();
   private final List<EmbeddedChannel> channels = new ArrayList<>();
-  private final List<Session> sessions = new ArrayList<>();
+  private final List<ClientSession> sessions = new ArrayList<>();
 
   /** What waits when a connection is closed fails. */
   private static final class ClosedQuietly extends ChannelInboundHandlerAdapter {
@@ -58,12 +58,13 @@ class FrameMemoryTest {
         };
     channel.config().setWriteBufferHighWaterMark(Integer.MAX_VALUE);
     channels.add(channel);
-    FrameDecoder decoder = new FrameDecoder(memory.room(false), Wire.LIMIT_BEFORE, () -> 0);
+    FrameDecoder decoder =
+        new FrameDecoder(memory.room(false), CdnWireFormat.LIMIT_BEFORE, () -> 0);
     return new ServerConnection(hub, decoder, channel);
   }
 
   /** With frames that wait on its bulk connection. */
-  private void client(Session.Standing standing, ByteBuf... waiting) {
+  private void client(ClientSession.KeyRole keyRole, ByteBuf... waiting) {
     int id = sessions.size();
     Registrant registrant =
         new Registrant(
@@ -74,10 +75,10 @@ class FrameMemoryTest {
             Optional.empty(),
             Bytes.EMPTY,
             0);
-    Session session = new Session(id, registrant, connection());
+    ClientSession session = new ClientSession(id, registrant, connection());
     ServerConnection bulk = connection();
     session.bulk(bulk);
-    session.standing(standing);
+    session.keyRole(keyRole);
     for (ByteBuf frame : waiting) {
       bulk.outlet().write(frame, session, 4);
     }
@@ -87,8 +88,8 @@ class FrameMemoryTest {
 
   /** One that a member has sent. */
   private ByteBuf frame(int megabytes) {
-    FrameDecoder decoder = new FrameDecoder(memory.room(true), Wire.LIMIT_BEFORE, () -> 0);
-    decoder.trust(() -> Wire.LIMIT_AFTER);
+    FrameDecoder decoder = new FrameDecoder(memory.room(true), CdnWireFormat.LIMIT_BEFORE, () -> 0);
+    decoder.trust(() -> CdnWireFormat.LIMIT_AFTER);
     EmbeddedChannel sender = new EmbeddedChannel(decoder);
     int length = megabytes * MEGABYTE;
     sender.writeInbound(Unpooled.buffer().writeInt(length).writeZero(length));
@@ -167,7 +168,7 @@ class FrameMemoryTest {
   /** Whole chunks count, and a new one is taken only if it fits. */
   @Test
   void noMoreIsTakenFromTheJvmThanAllowed() {
-    BoundedPool pool = memory.pool(true);
+    BoundedBufferPool pool = memory.pool(true);
     for (ByteBuf part = pool.part(64 << 10); part != null; part = pool.part(64 << 10)) {
       frames.add(part);
       assertTrue(pool.reserved() <= pool.limit(), pool.reserved() + " bytes");

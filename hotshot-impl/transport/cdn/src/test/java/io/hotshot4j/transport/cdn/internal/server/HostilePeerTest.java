@@ -16,11 +16,11 @@ import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.cdn.TestServer;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
-import io.hotshot4j.transport.cdn.internal.protocol.Lane;
-import io.hotshot4j.transport.cdn.internal.protocol.Messages;
+import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.RawPeer;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +53,7 @@ class HostilePeerTest {
 
   private static void expect(CloseReason reason, String text, RawPeer peer)
       throws IOException, DecodeException {
-    Messages.Close close = peer.closeReason();
+    ControlMessages.Close close = peer.closeReason();
     assertEquals(reason, close.reason());
     assertTrue(close.text().contains(text), close.text());
   }
@@ -61,16 +61,16 @@ class HostilePeerTest {
   @Test
   void wrongSignature() throws IOException, DecodeException {
     try (RawPeer peer = new RawPeer(server.port(), 1)) {
-      Messages.Hello right = peer.hello(Lane.CONTROL, 0);
+      ControlMessages.Hello right = peer.hello(CdnTrafficLane.CONTROL, 0);
       byte[] bytes = right.signature().encoded().toByteArray();
       bytes[5] ^= 1;
       peer.send(
-          Wire.HELLO,
-          new Messages.Hello(
+          CdnWireFormat.HELLO,
+          new ControlMessages.Hello(
                   1,
                   0,
                   right.key(),
-                  Lane.CONTROL,
+                  CdnTrafficLane.CONTROL,
                   0,
                   right.nonce(),
                   new Signature(Bytes.wrap(bytes)))
@@ -83,10 +83,10 @@ class HostilePeerTest {
   void n15_signatureServesOnlyOnItsConnection() throws IOException, DecodeException {
     try (RawPeer first = new RawPeer(server.port(), 1);
         RawPeer replay = new RawPeer(server.port(), 1)) {
-      Messages.Hello captured = first.hello(Lane.CONTROL, 0);
-      first.send(Wire.HELLO, captured.encoded());
-      first.next(Wire.ACCEPTED);
-      replay.send(Wire.HELLO, captured.encoded());
+      ControlMessages.Hello captured = first.hello(CdnTrafficLane.CONTROL, 0);
+      first.send(CdnWireFormat.HELLO, captured.encoded());
+      first.next(CdnWireFormat.ACCEPTED);
+      replay.send(CdnWireFormat.HELLO, captured.encoded());
       expect(CloseReason.AUTHENTICATION, "signature", replay);
     }
   }
@@ -94,11 +94,12 @@ class HostilePeerTest {
   @Test
   void malformedKey() throws IOException, DecodeException {
     try (RawPeer peer = new RawPeer(server.port(), 1)) {
-      Messages.Hello right = peer.hello(Lane.CONTROL, 0);
+      ControlMessages.Hello right = peer.hello(CdnTrafficLane.CONTROL, 0);
       PublicKey zero = new PublicKey(Bytes.copyOf(new byte[32]));
       peer.send(
-          Wire.HELLO,
-          new Messages.Hello(1, 0, zero, Lane.CONTROL, 0, right.nonce(), right.signature())
+          CdnWireFormat.HELLO,
+          new ControlMessages.Hello(
+                  1, 0, zero, CdnTrafficLane.CONTROL, 0, right.nonce(), right.signature())
               .encoded());
       expect(CloseReason.AUTHENTICATION, "0000", peer);
     }
@@ -116,11 +117,17 @@ class HostilePeerTest {
   void n13_versionThatTheServerDoesNotSpeak() throws IOException, DecodeException {
     for (int version : new int[] {0, 3, -1}) {
       try (RawPeer peer = new RawPeer(server.port(), 1)) {
-        Messages.Hello right = peer.hello(Lane.CONTROL, 0);
+        ControlMessages.Hello right = peer.hello(CdnTrafficLane.CONTROL, 0);
         peer.send(
-            Wire.HELLO,
-            new Messages.Hello(
-                    version, 0, right.key(), Lane.CONTROL, 0, right.nonce(), right.signature())
+            CdnWireFormat.HELLO,
+            new ControlMessages.Hello(
+                    version,
+                    0,
+                    right.key(),
+                    CdnTrafficLane.CONTROL,
+                    0,
+                    right.nonce(),
+                    right.signature())
                 .encoded());
         expect(
             CloseReason.VERSION,
@@ -132,7 +139,7 @@ class HostilePeerTest {
 
   @Test
   void r09_lengthIsBoundedBeforeAuthentication() throws IOException, DecodeException {
-    for (int length : new int[] {0, -1, Wire.LIMIT_BEFORE + 1, 512 << 20}) {
+    for (int length : new int[] {0, -1, CdnWireFormat.LIMIT_BEFORE + 1, 512 << 20}) {
       try (RawPeer peer = new RawPeer(server.port(), 1)) {
         peer.sendRaw(new CanonicalWriter(4).i32(length).toBytes().toByteArray());
         expect(CloseReason.PROTOCOL, Integer.toUnsignedString(length) + " bytes", peer);
@@ -157,9 +164,10 @@ class HostilePeerTest {
       for (int i = 0; i < 15; i++) {
         strangers.add(new RawPeer(server.port(), 100 + i).register(Optional.of(genesis)));
       }
-      last.authenticate(Lane.CONTROL, 0);
+      last.authenticate(CdnTrafficLane.CONTROL, 0);
       last.send(
-          Wire.REGISTER, new Messages.Register(Hash.ZERO, true, Optional.of(genesis)).encoded());
+          CdnWireFormat.REGISTER,
+          new ControlMessages.Register(Hash.ZERO, true, Optional.of(genesis)).encoded());
       expect(CloseReason.BUSY, "genesis data from non-members", last);
       member.register(Optional.of(genesis));
     } finally {
@@ -175,7 +183,7 @@ class HostilePeerTest {
       throws IOException, DecodeException {
     try (RawPeer peer = new RawPeer(server.port(), 1, version)) {
       peer.register();
-      int length = Wire.limitAfter(longest) + 1;
+      int length = CdnWireFormat.limitAfter(longest) + 1;
       peer.sendRaw(new CanonicalWriter(4).i32(length).toBytes().toByteArray());
       expect(CloseReason.PROTOCOL, length + " bytes", peer);
     }
@@ -184,8 +192,8 @@ class HostilePeerTest {
   @Test
   void memberDataIsBounded() throws IOException, DecodeException {
     try (RawPeer peer = new RawPeer(server.port(), 1)) {
-      peer.authenticate(Lane.CONTROL, 0);
-      peer.send(Wire.PING, Bytes.wrap(new byte[Wire.MAX_MEMBER_DATA + 1]));
+      peer.authenticate(CdnTrafficLane.CONTROL, 0);
+      peer.send(CdnWireFormat.PING, Bytes.wrap(new byte[CdnWireFormat.MAX_MEMBER_DATA + 1]));
       expect(CloseReason.PROTOCOL, "at most 1024 bytes", peer);
     }
   }
@@ -196,20 +204,29 @@ class HostilePeerTest {
       throws IOException, DecodeException {
     try (RawPeer peer = new RawPeer(server.port(), 1, version)) {
       peer.register();
-      peer.relay(Wire.DIRECT, peer.peer(), new byte[] {1}, longest + 1);
+      peer.relay(CdnWireFormat.DIRECT, peer.peer(), new byte[] {1}, longest + 1);
       expect(CloseReason.PROTOCOL, "payload of", peer);
     }
   }
 
   @Test
   void typesThatAreUnknownOrOutOfTurn() throws IOException, DecodeException {
-    for (int type : new int[] {0, 200, Wire.DIRECT, Wire.REGISTER, Wire.CHALLENGE}) {
+    for (int type :
+        new int[] {0, 200, CdnWireFormat.DIRECT, CdnWireFormat.REGISTER, CdnWireFormat.CHALLENGE}) {
       try (RawPeer peer = new RawPeer(server.port(), 1)) {
         peer.send(type, Bytes.EMPTY);
         expect(CloseReason.PROTOCOL, "type " + type + " is not expected", peer);
       }
     }
-    for (int type : new int[] {0, 200, Wire.HELLO, Wire.REGISTER, Wire.START, Wire.PEERS}) {
+    for (int type :
+        new int[] {
+          0,
+          200,
+          CdnWireFormat.HELLO,
+          CdnWireFormat.REGISTER,
+          CdnWireFormat.START,
+          CdnWireFormat.PEERS
+        }) {
       try (RawPeer peer = new RawPeer(server.port(), 1)) {
         peer.register();
         peer.send(type, Bytes.EMPTY);
@@ -241,22 +258,22 @@ class HostilePeerTest {
   @Test
   void malformedBodies() throws IOException, DecodeException {
     try (RawPeer peer = new RawPeer(server.port(), 1)) {
-      peer.send(Wire.HELLO, Bytes.ofHex("00"));
+      peer.send(CdnWireFormat.HELLO, Bytes.ofHex("00"));
       expect(CloseReason.PROTOCOL, "expected", peer);
     }
     try (RawPeer peer = new RawPeer(server.port(), 1)) {
-      peer.authenticate(Lane.CONTROL, 0);
-      peer.send(Wire.REGISTER, Bytes.ofHex("00"));
+      peer.authenticate(CdnTrafficLane.CONTROL, 0);
+      peer.send(CdnWireFormat.REGISTER, Bytes.ofHex("00"));
       expect(CloseReason.PROTOCOL, "expected", peer);
     }
     try (RawPeer peer = new RawPeer(server.port(), 1)) {
       peer.register();
-      peer.send(Wire.SUBSCRIBE, Bytes.ofHex("0000000100000003414243"));
+      peer.send(CdnWireFormat.SUBSCRIBE, Bytes.ofHex("0000000100000003414243"));
       expect(CloseReason.PROTOCOL, "topic", peer);
     }
     try (RawPeer peer = new RawPeer(server.port(), 1)) {
       peer.register();
-      peer.send(Wire.DIRECT, Bytes.ofHex("ff01"));
+      peer.send(CdnWireFormat.DIRECT, Bytes.ofHex("ff01"));
       expect(CloseReason.PROTOCOL, "malformed header", peer);
     }
   }
@@ -268,12 +285,16 @@ class HostilePeerTest {
         RawPeer other = new RawPeer(server.port(), 2)) {
       peer.register().subscribe();
       for (String topic : new String[] {"all", "other", "all"}) {
-        peer.send(Wire.SUBSCRIBE, new Messages.Subscribe(List.of(new Topic(topic))).encoded());
+        peer.send(
+            CdnWireFormat.SUBSCRIBE,
+            new ControlMessages.Subscribe(List.of(new Topic(topic))).encoded());
       }
       other.register().subscribe();
-      other.relay(Wire.DIRECT, other.peer(), peer.peer().toByteArray(), 10);
-      for (RawPeer.Frame frame = peer.next(); frame.type() != Wire.DIRECT; frame = peer.next()) {
-        assertNotEquals(Wire.PEERS, frame.type());
+      other.relay(CdnWireFormat.DIRECT, other.peer(), peer.peer().toByteArray(), 10);
+      for (RawPeer.Frame frame = peer.next();
+          frame.type() != CdnWireFormat.DIRECT;
+          frame = peer.next()) {
+        assertNotEquals(CdnWireFormat.PEERS, frame.type());
       }
     }
   }
@@ -285,7 +306,7 @@ class HostilePeerTest {
         RawPeer peer = new RawPeer(server.port(), 1)) {
       victim.register().subscribe();
       peer.register();
-      peer.relay(Wire.DIRECT, victim.peer(), victim.peer().toByteArray(), 10);
+      peer.relay(CdnWireFormat.DIRECT, victim.peer(), victim.peer().toByteArray(), 10);
       expect(CloseReason.PROTOCOL, "claims to be from another peer", peer);
     }
   }
@@ -297,11 +318,14 @@ class HostilePeerTest {
         RawPeer wrongSession = new RawPeer(server.port(), 1);
         RawPeer right = new RawPeer(server.port(), 1)) {
       control.register();
-      stranger.send(Wire.HELLO, stranger.hello(Lane.BULK, control.session).encoded());
+      stranger.send(
+          CdnWireFormat.HELLO, stranger.hello(CdnTrafficLane.BULK, control.session).encoded());
       expect(CloseReason.PROTOCOL, "no control connection", stranger);
-      wrongSession.send(Wire.HELLO, wrongSession.hello(Lane.BULK, control.session + 1).encoded());
+      wrongSession.send(
+          CdnWireFormat.HELLO,
+          wrongSession.hello(CdnTrafficLane.BULK, control.session + 1).encoded());
       expect(CloseReason.PROTOCOL, "no control connection", wrongSession);
-      right.authenticate(Lane.BULK, control.session);
+      right.authenticate(CdnTrafficLane.BULK, control.session);
       control.socket.close();
       assertThrows(EOFException.class, right::next);
     }
@@ -359,13 +383,13 @@ class HostilePeerTest {
       int sent = 0;
       while (server.status().slowClients() == 0) {
         assertTrue(System.nanoTime() < deadline, "the slow receiver was never cut off");
-        sender.relay(Wire.BROADCAST, sender.peer(), topic, 16 << 10);
+        sender.relay(CdnWireFormat.BROADCAST, sender.peer(), topic, 16 << 10);
         sent++;
-        assertEquals((16 << 10), payloadOf(brisk.next(Wire.BROADCAST), sender, topic));
+        assertEquals((16 << 10), payloadOf(brisk.next(CdnWireFormat.BROADCAST), sender, topic));
       }
       assertTrue(sent > 64, "cut off after " + sent + " frames");
-      sender.relay(Wire.BROADCAST, sender.peer(), topic, 1);
-      assertEquals(1, payloadOf(brisk.next(Wire.BROADCAST), sender, topic));
+      sender.relay(CdnWireFormat.BROADCAST, sender.peer(), topic, 1);
+      assertEquals(1, payloadOf(brisk.next(CdnWireFormat.BROADCAST), sender, topic));
     }
   }
 
@@ -379,16 +403,16 @@ class HostilePeerTest {
         RawPeer bulk = new RawPeer(server.port(), 1);
         RawPeer sender = new RawPeer(server.port(), 3)) {
       receiver.register().subscribe();
-      bulk.authenticate(Lane.BULK, receiver.session);
+      bulk.authenticate(CdnTrafficLane.BULK, receiver.session);
       sender.register();
       byte[] target = receiver.peer().toByteArray();
       for (int i = 0; i < 6; i++) {
-        sender.relay(Wire.DIRECT, sender.peer(), target, 1 << 20);
+        sender.relay(CdnWireFormat.DIRECT, sender.peer(), target, 1 << 20);
       }
-      sender.relay(Wire.DIRECT, sender.peer(), target, 100);
-      assertEquals(100, payloadOf(receiver.next(Wire.DIRECT), sender, target));
+      sender.relay(CdnWireFormat.DIRECT, sender.peer(), target, 100);
+      assertEquals(100, payloadOf(receiver.next(CdnWireFormat.DIRECT), sender, target));
       for (int i = 0; i < 6; i++) {
-        assertEquals(1 << 20, payloadOf(bulk.next(Wire.DIRECT), sender, target));
+        assertEquals(1 << 20, payloadOf(bulk.next(CdnWireFormat.DIRECT), sender, target));
       }
     }
   }

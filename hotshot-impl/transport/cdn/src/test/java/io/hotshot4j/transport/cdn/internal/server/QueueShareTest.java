@@ -8,10 +8,10 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.cdn.Await;
 import io.hotshot4j.transport.cdn.TestServer;
-import io.hotshot4j.transport.cdn.internal.protocol.Lane;
-import io.hotshot4j.transport.cdn.internal.protocol.Messages;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
+import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.RawPeer;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,17 +49,18 @@ class QueueShareTest {
       flood.register();
       byte[] target = slow.peer().toByteArray();
       while (server.status().droppedFrames() == 0) {
-        flood.relay(Wire.DIRECT, flood.peer(), target, Wire.MAX_CONTROL_PAYLOAD);
+        flood.relay(CdnWireFormat.DIRECT, flood.peer(), target, CdnWireFormat.MAX_CONTROL_PAYLOAD);
       }
       int frames = 5;
       for (int i = 0; i < frames; i++) {
-        member.relay(Wire.DIRECT, member.peer(), target, Wire.MAX_CONTROL_PAYLOAD);
+        member.relay(
+            CdnWireFormat.DIRECT, member.peer(), target, CdnWireFormat.MAX_CONTROL_PAYLOAD);
       }
       member.socket.shutdownOutput();
       // The notice of its leave comes after all that it has sent.
       int received = 0;
       for (RawPeer.Frame next = slow.next(); !isLeave(next); next = slow.next()) {
-        boolean relayed = next.type() == Wire.DIRECT;
+        boolean relayed = next.type() == CdnWireFormat.DIRECT;
         received +=
             relayed && next.body().slice(1, 32).equals(member.pair.publicKey().encoded()) ? 1 : 0;
       }
@@ -81,12 +82,13 @@ class QueueShareTest {
         RawPeer control = new RawPeer(server.port(), seed);
         deaf.add(control);
         control.register().subscribe();
-        deaf.add(new RawPeer(server.port(), seed).authenticate(Lane.BULK, control.session));
+        deaf.add(
+            new RawPeer(server.port(), seed).authenticate(CdnTrafficLane.BULK, control.session));
         ServerStatus before = server.status();
         ServerStatus now = before;
         while (now.droppedFrames() == before.droppedFrames() && now.slowClients() == 0) {
           long relayed = now.relayedFrames();
-          sender.relay(Wire.DIRECT, sender.peer(), control.peer().toByteArray(), 1 << 20);
+          sender.relay(CdnWireFormat.DIRECT, sender.peer(), control.peer().toByteArray(), 1 << 20);
           // One by one: a queue that is found full twice would end its client as well.
           Await.until("the relaying", () -> server.status().relayedFrames() > relayed);
           now = server.status();
@@ -103,6 +105,7 @@ class QueueShareTest {
   }
 
   private static boolean isLeave(RawPeer.Frame frame) throws DecodeException {
-    return frame.type() == Wire.PEER && !Messages.Peer.decode(frame.body()).present();
+    return frame.type() == CdnWireFormat.PEER
+        && !ControlMessages.Peer.decode(frame.body()).present();
   }
 }

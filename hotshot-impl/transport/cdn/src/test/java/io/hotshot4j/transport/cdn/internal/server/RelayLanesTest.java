@@ -9,9 +9,9 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.cdn.TestServer;
 import io.hotshot4j.transport.cdn.internal.protocol.Burst;
-import io.hotshot4j.transport.cdn.internal.protocol.Lane;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
+import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.RawPeer;
-import io.hotshot4j.transport.cdn.internal.protocol.Wire;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,8 @@ class RelayLanesTest {
   }
 
   private RawPeer bulkOf(RawPeer receiver) throws IOException, DecodeException {
-    return new RawPeer(server.port(), 0, receiver.spoken).authenticate(Lane.BULK, receiver.session);
+    return new RawPeer(server.port(), 0, receiver.spoken)
+        .authenticate(CdnTrafficLane.BULK, receiver.session);
   }
 
   /** Sends forwards and a vote, and returns how many came before it on the control connection. */
@@ -52,18 +53,18 @@ class RelayLanesTest {
       throws IOException {
     byte[] target = receiver.peer().toByteArray();
     for (int i = 0; i < forwards; i++) {
-      sender.relay(Wire.DIRECT, sender.peer(), target, Burst.forward());
+      sender.relay(CdnWireFormat.DIRECT, sender.peer(), target, Burst.forward());
     }
-    sender.relay(Wire.DIRECT, sender.peer(), target, Burst.vote());
+    sender.relay(CdnWireFormat.DIRECT, sender.peer(), target, Burst.vote());
     int ahead = 0;
-    while (Burst.isForward(receiver.next(Wire.DIRECT))) {
+    while (Burst.isForward(receiver.next(CdnWireFormat.DIRECT))) {
       ahead++;
     }
     return ahead;
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {Wire.MIN_VERSION, Wire.VERSION})
+  @ValueSource(ints = {CdnWireFormat.MIN_VERSION, CdnWireFormat.VERSION})
   void aVotePassesABurstOfSmallForwardsAndNoneIsLost(int version)
       throws IOException, DecodeException {
     try (RawPeer receiver = connect(0, version);
@@ -73,15 +74,15 @@ class RelayLanesTest {
       int ahead = aheadOfAVote(sender, receiver, Burst.FORWARDS);
       Burst.assertWithinBudget(ahead, begin);
       for (int i = ahead; i < Burst.FORWARDS; i++) {
-        assertTrue(Burst.isForward(bulk.next(Wire.DIRECT)));
+        assertTrue(Burst.isForward(bulk.next(CdnWireFormat.DIRECT)));
       }
     }
   }
 
   @Test
   void smallForwardsStillArriveWithoutABulkConnection() throws IOException, DecodeException {
-    try (RawPeer receiver = connect(0, Wire.VERSION);
-        RawPeer sender = connect(1, Wire.VERSION)) {
+    try (RawPeer receiver = connect(0, CdnWireFormat.VERSION);
+        RawPeer sender = connect(1, CdnWireFormat.VERSION)) {
       // Far over the budget, but within the server's queue, which drops what does not fit.
       int forwards = 50;
       assertEquals(forwards, aheadOfAVote(sender, receiver, forwards));
@@ -90,12 +91,12 @@ class RelayLanesTest {
 
   @Test
   void anObserverDoesNotUseUpTheBudgetOfMembers() throws IOException, DecodeException {
-    try (RawPeer receiver = connect(0, Wire.VERSION);
+    try (RawPeer receiver = connect(0, CdnWireFormat.VERSION);
         RawPeer bulk = bulkOf(receiver);
-        RawPeer member = connect(1, Wire.VERSION);
-        RawPeer observer = connect(9, Wire.VERSION)) {
+        RawPeer member = connect(1, CdnWireFormat.VERSION);
+        RawPeer observer = connect(9, CdnWireFormat.VERSION)) {
       aheadOfAVote(observer, receiver, Burst.FORWARDS);
-      assertTrue(Burst.isForward(bulk.next(Wire.DIRECT)));
+      assertTrue(Burst.isForward(bulk.next(CdnWireFormat.DIRECT)));
       assertEquals(1, aheadOfAVote(member, receiver, 1));
     }
   }

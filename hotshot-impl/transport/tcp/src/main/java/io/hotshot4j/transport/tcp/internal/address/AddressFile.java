@@ -6,8 +6,8 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.text.Problems;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ import java.util.Optional;
  * so a file that cannot be read or written is reported and otherwise ignored.
  */
 public final class AddressFile {
-  private static final NodeLog LOG = new NodeLog(AddressFile.class);
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(AddressFile.class);
 
   private static final String MAGIC = "HS4JPEER";
   private static final int FORMAT = 1;
@@ -48,7 +48,7 @@ public final class AddressFile {
                   + " may listen on another port. Unless it reaches the CDN server or a configured"
                   + " peer, give it a running member's address ({})",
               file,
-              Problems.describe(e),
+              FailureText.describe(e),
               MeshSetting.PEERS);
       return Optional.empty();
     }
@@ -82,7 +82,7 @@ public final class AddressFile {
               "cannot store the peers' addresses in {}: {}. A restart will lose them; check the"
                   + " directory's permissions and free space",
               file,
-              Problems.describe(e));
+              FailureText.describe(e));
     }
   }
 }

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.transport.PeerId;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,7 +43,7 @@ public record AddressRecord(
   }
 
   public Bytes encoded() {
-    CanonicalWriter writer = new CanonicalWriter(192).bytes(Wire.bytesOf(key));
+    CanonicalWriter writer = new CanonicalWriter(192).bytes(MeshWireFormat.bytesOf(key));
     return content(writer, sequence, admitsObservers, endpoints)
         .bytes(signature.encoded())
         .toBytes();
@@ -51,7 +51,7 @@ public record AddressRecord(
 
   public static AddressRecord decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
-    PeerId key = Wire.readPeer(reader);
+    PeerId key = MeshWireFormat.readPeer(reader);
     long sequence = reader.counter("sequence number");
     int admitsObservers = reader.u8();
     if (admitsObservers > 1) {
@@ -61,7 +61,7 @@ public record AddressRecord(
     for (int left = reader.count(MAX_ENDPOINTS, "number of addresses"); left > 0; left--) {
       endpoints.add(Endpoint.read(reader));
     }
-    Signature signature = Wire.readSignature(reader);
+    Signature signature = MeshWireFormat.readSignature(reader);
     reader.end();
     return new AddressRecord(
         key, sequence, admitsObservers == 1, List.copyOf(endpoints), signature);

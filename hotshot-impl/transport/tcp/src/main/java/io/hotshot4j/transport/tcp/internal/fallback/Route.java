@@ -34,8 +34,8 @@ final class Route {
    */
   volatile boolean answersProbes;
 
-  volatile RoundTrips roundTrips;
-  final Duplicates duplicates;
+  volatile RoundTripMonitor roundTrips;
+  final DuplicateFrameFilter duplicates;
 
   private long secondNanos;
   private long periodNanos;
@@ -43,8 +43,8 @@ final class Route {
   private long extraBytes;
 
   Route(AtomicLong freeBytes, long now) {
-    this.roundTrips = new RoundTrips(now);
-    this.duplicates = new Duplicates(freeBytes);
+    this.roundTrips = new RoundTripMonitor(now);
+    this.duplicates = new DuplicateFrameFilter(freeBytes);
     this.secondNanos = now - RECENT_NANOS;
     this.periodNanos = now;
   }

@@ -6,7 +6,7 @@ import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
-import io.hotshot4j.transport.tcp.internal.Directory;
+import io.hotshot4j.transport.tcp.internal.PeerDiscovery;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
@@ -30,10 +30,10 @@ public final class Router {
 
   private final Transport first;
   private final Transport second;
-  private final Directory directory;
+  private final PeerDiscovery discovery;
   private final InboundHandler handler;
   private final LongSupplier nanoTime;
-  private final Greetings greetings;
+  private final AddressAnnouncer announcer;
   private final Map<PeerId, Route> routes = new ConcurrentHashMap<>();
   private final AtomicLong freeBytes = new AtomicLong(DUPLICATE_BYTES);
   private final AtomicInteger secondPeers = new AtomicInteger();
@@ -55,21 +55,21 @@ public final class Router {
   public Router(
       Transport first,
       Transport second,
-      Directory directory,
+      PeerDiscovery discovery,
       InboundHandler handler,
       LongSupplier nanoTime) {
     this.first = first;
     this.second = second;
-    this.directory = directory;
+    this.discovery = discovery;
     this.handler = handler;
     this.nanoTime = nanoTime;
-    this.greetings = new Greetings(directory, second, nanoTime.getAsLong());
+    this.announcer = new AddressAnnouncer(discovery, second, nanoTime.getAsLong());
   }
 
   /** Returns the topics that the second transport needs. */
   public static Set<Topic> withOwn(Set<Topic> topics) {
     Set<Topic> all = new HashSet<>(topics);
-    all.add(Greetings.TOPIC);
+    all.add(AddressAnnouncer.TOPIC);
     return all;
   }
 
@@ -78,13 +78,13 @@ public final class Router {
     return new InboundHandler() {
       @Override
       public Admission onFrame(PeerId from, ByteBuffer frame) {
-        if (!Envelope.isOne(frame)) {
+        if (!FallbackEnvelope.isOne(frame)) {
           return deliver(isFirst, from, frame);
         }
-        if (Envelope.kind(frame) == Envelope.ESCAPED) {
-          return deliver(isFirst, from, Envelope.body(frame));
+        if (FallbackEnvelope.kind(frame) == FallbackEnvelope.ESCAPED) {
+          return deliver(isFirst, from, FallbackEnvelope.body(frame));
         }
-        onOwnFrame(isFirst, from, Envelope.kind(frame), Envelope.body(frame));
+        onOwnFrame(isFirst, from, FallbackEnvelope.kind(frame), FallbackEnvelope.body(frame));
         return Admission.ACCEPTED;
       }
 
@@ -132,18 +132,18 @@ public final class Router {
     boolean wasPresent = route.hasFirst || route.hasSecond;
     int wasIndirect = route.hasSecond && !route.hasFirst ? 1 : 0;
     if (isFirst) {
-      route.roundTrips = new RoundTrips(now);
+      route.roundTrips = new RoundTripMonitor(now);
       route.hasFirst = present;
       direct.compute(peer, (key, any) -> present ? route : null);
     } else if (route.hasSecond != present) {
       route.hasSecond = present;
       if (secondPeers.getAndAdd(present ? 1 : -1) == 0) {
-        greetings.onConnected();
+        announcer.onConnected();
       }
     }
     indirect.addAndGet((route.hasSecond && !route.hasFirst ? 1 : 0) - wasIndirect);
     if (!present) {
-      route.duplicates.expire(now + Duplicates.WINDOW_NANOS);
+      route.duplicates.expire(now + DuplicateFrameFilter.WINDOW_NANOS);
     }
     boolean isPresent = route.hasFirst || route.hasSecond;
     if (!isPresent) {
@@ -185,14 +185,14 @@ public final class Router {
     long now = nanoTime.getAsLong();
     Route route = routes.get(from);
     boolean isClock = isFirst && body.remaining() == Long.BYTES;
-    if (kind == Envelope.GREETING && !isFirst) {
-      greetings.onGreeting(from, body);
-    } else if (kind == Envelope.PROBE
+    if (kind == FallbackEnvelope.GREETING && !isFirst) {
+      announcer.onGreeting(from, body);
+    } else if (kind == FallbackEnvelope.PROBE
         && isClock
         && route != null
         && route.roundTrips.mayAnswer(now)) {
-      first.send(from, Envelope.of(Envelope.ANSWER, body));
-    } else if (kind == Envelope.ANSWER && isClock && route != null) {
+      first.send(from, FallbackEnvelope.of(FallbackEnvelope.ANSWER, body));
+    } else if (kind == FallbackEnvelope.ANSWER && isClock && route != null) {
       route.roundTrips.onAnswer(body.getLong(), now);
     }
     if (route != null) {
@@ -209,12 +209,14 @@ public final class Router {
    */
   public void tick() {
     long now = nanoTime.getAsLong();
-    greetings.tick(now, !direct.isEmpty());
+    announcer.tick(now, !direct.isEmpty());
     direct.forEach(
         (peer, route) -> {
           if (route.hasGreeted && route.roundTrips.isProbeDue(now)) {
             first.send(
-                peer, Envelope.of(Envelope.PROBE, ByteBuffer.allocate(Long.BYTES).putLong(0, now)));
+                peer,
+                FallbackEnvelope.of(
+                    FallbackEnvelope.PROBE, ByteBuffer.allocate(Long.BYTES).putLong(0, now)));
           }
           ReentrantLock lock = lockOf(peer);
           if (lock.tryLock()) {
@@ -228,10 +230,10 @@ public final class Router {
   }
 
   public SendResult send(PeerId to, ByteBuffer frame) {
-    ByteBuffer escaped = Envelope.escape(frame);
+    ByteBuffer escaped = FallbackEnvelope.escape(frame);
     Route route = direct.get(to);
     if (route == null) {
-      return better(send(second, to, escaped), directory.sendToVisitor(to, frame));
+      return better(send(second, to, escaped), discovery.sendToVisitor(to, frame));
     }
     route.roundTrips.onUsed();
     if (!route.needsSecond()) {
@@ -257,7 +259,7 @@ public final class Router {
    * it. Directly reached peers therefore never depend on the second transport for a broadcast.
    */
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
-    ByteBuffer escaped = Envelope.escape(frame);
+    ByteBuffer escaped = FallbackEnvelope.escape(frame);
     SendResult result = broadcast(first, topic, escaped);
     boolean needsSecond = indirect.get() > 0 || result != SendResult.SENT;
     for (Route route : direct.values()) {

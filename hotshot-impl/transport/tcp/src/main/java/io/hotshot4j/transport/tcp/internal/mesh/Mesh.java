@@ -10,23 +10,23 @@ import io.hotshot4j.transport.ReportingTransport;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.TransportException;
-import io.hotshot4j.transport.netty.internal.Frames;
-import io.hotshot4j.transport.netty.internal.Loops;
-import io.hotshot4j.transport.tcp.internal.Directory;
-import io.hotshot4j.transport.tcp.internal.Problem;
+import io.hotshot4j.transport.netty.internal.EventLoops;
+import io.hotshot4j.transport.netty.internal.OutboundFrameChecks;
+import io.hotshot4j.transport.tcp.internal.ConnectionProblem;
+import io.hotshot4j.transport.tcp.internal.PeerDiscovery;
 import io.hotshot4j.transport.tcp.internal.address.AddressFile;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
-import io.hotshot4j.transport.tcp.internal.pieces.Coder;
-import io.hotshot4j.transport.tcp.internal.pieces.Members;
-import io.hotshot4j.transport.tcp.internal.pieces.Splitter;
+import io.hotshot4j.transport.tcp.internal.pieces.AsyncErasureCoder;
+import io.hotshot4j.transport.tcp.internal.pieces.BroadcastSplitter;
+import io.hotshot4j.transport.tcp.internal.pieces.PieceTransport;
 import io.hotshot4j.transport.tcp.internal.relay.ExchangeKey;
 import io.hotshot4j.transport.tcp.internal.tls.CipherWarmUp;
-import io.hotshot4j.transport.tcp.internal.tls.Sockets;
 import io.hotshot4j.transport.tcp.internal.tls.TlsContext;
-import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
-import io.hotshot4j.transport.tcp.internal.wire.Topics;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.tls.TlsSocketFactory;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
+import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
+import io.hotshot4j.transport.tcp.internal.wire.TopicSubscriptionFrame;
 import io.netty.channel.EventLoop;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -55,43 +55,43 @@ import org.jspecify.annotations.Nullable;
  * The mesh transport of one node. Creates its components, and passes calls from other threads on to
  * them.
  */
-public final class Mesh implements ReportingTransport, Directory {
+public final class Mesh implements ReportingTransport, PeerDiscovery {
   /** The components that the event loop uses. */
-  record Parts(
-      Settings settings,
-      Identity identity,
+  record Components(
+      MeshTransportSettings settings,
+      MeshAuthenticator identity,
       EventLoop loop,
       Executor onLoop,
       Executor handshakes,
-      Sockets sockets,
-      Listener listener,
-      Addresses addresses,
+      TlsSocketFactory sockets,
+      SocketListener listener,
+      AddressExchange addresses,
       Map<PeerId, Peer> peers,
-      Outbox outbox,
-      Visits visits,
-      Members members,
-      Coder coder,
-      Splitter splitter,
+      MeshOutbox outbox,
+      EpochSyncConnections epochSyncs,
+      PieceTransport members,
+      AsyncErasureCoder coder,
+      BroadcastSplitter splitter,
       Counters counters,
-      Problem problem,
+      ConnectionProblem problem,
       int longestFrame,
       Predicate<PeerId> hasFallback,
       BooleanSupplier isClosed) {}
 
-  private final Loops io = new Loops(1, "hotshot-mesh");
-  private final Loops handshakes = new Loops(1, "hotshot-mesh-handshakes");
-  private final Loops worker = new Loops(1, "hotshot-mesh-worker");
+  private final EventLoops io = new EventLoops(1, "hotshot-mesh");
+  private final EventLoops handshakes = new EventLoops(1, "hotshot-mesh-handshakes");
+  private final EventLoops worker = new EventLoops(1, "hotshot-mesh-worker");
   private final EventLoop loop = io.next();
   private final CompletableFuture<Void> started = new CompletableFuture<>();
   private final AtomicBoolean isStarting = new AtomicBoolean();
-  private final CompletableFuture<Identity.Keys> keys;
-  private final Parts parts;
+  private final CompletableFuture<MeshAuthenticator.Keys> keys;
+  private final Components components;
   private volatile boolean isClosed;
   private volatile Predicate<PeerId> hasFallback = any -> false;
 
   // Written by the event loop only.
   private volatile @Nullable PeerLinks links;
-  private volatile Roster roster;
+  private volatile MeshMembership meshMembers;
   private volatile long generation;
   private Set<Topic> topics = Set.of();
   private final List<Endpoint> configured = new ArrayList<>();
@@ -101,12 +101,12 @@ public final class Mesh implements ReportingTransport, Directory {
    *
    * @throws TransportException if that is impossible
    */
-  public Mesh(Settings settings) {
-    this.roster = Roster.of(settings.genesis().committee());
+  public Mesh(MeshTransportSettings settings) {
+    this.meshMembers = MeshMembership.of(settings.genesis().committee());
     this.configured.addAll(settings.peers());
     this.keys = CompletableFuture.supplyAsync(Mesh::generateKeys, handshakes);
     try {
-      this.parts = createParts(settings);
+      this.components = createParts(settings);
     } catch (RuntimeException e) {
       stopThreads();
       throw e;
@@ -114,27 +114,27 @@ public final class Mesh implements ReportingTransport, Directory {
     CipherWarmUp.start(handshakes);
   }
 
-  private static Identity.Keys generateKeys() {
+  private static MeshAuthenticator.Keys generateKeys() {
     try {
-      return new Identity.Keys(TlsContext.generate(), ExchangeKey.generate());
+      return new MeshAuthenticator.Keys(TlsContext.generate(), ExchangeKey.generate());
     } catch (GeneralSecurityException e) {
       throw new TransportException("this JVM cannot create a TLS 1.3 key on the curve P-256", e);
     }
   }
 
-  private Parts createParts(Settings settings) {
-    Identity identity = new Identity(settings.genesis(), settings.crypto());
+  private Components createParts(MeshTransportSettings settings) {
+    MeshAuthenticator identity = new MeshAuthenticator(settings.genesis(), settings.crypto());
     Optional<AddressFile.Content> before = settings.addressFile().flatMap(AddressFile::read);
-    Sockets sockets = new Sockets();
-    Listener listener =
-        new Listener(settings, before.map(AddressFile.Content::listened), loop, sockets);
+    TlsSocketFactory sockets = new TlsSocketFactory();
+    SocketListener listener =
+        new SocketListener(settings, before.map(AddressFile.Content::listened), loop, sockets);
     List<AddressRecord> remembered = before.map(AddressFile.Content::records).orElse(List.of());
     Map<PeerId, Peer> peers = new ConcurrentHashMap<>();
     Counters counters = new Counters();
-    Members members = new ConnectedMembers();
+    PieceTransport members = new ConnectedMembers();
     Executor work = task -> execute(worker, task);
-    Coder coder = new Coder(work);
-    return new Parts(
+    AsyncErasureCoder coder = new AsyncErasureCoder(work);
+    return new Components(
         settings,
         identity,
         loop,
@@ -142,16 +142,16 @@ public final class Mesh implements ReportingTransport, Directory {
         task -> execute(handshakes, task),
         sockets,
         listener,
-        new Addresses(settings, identity, listener, remembered, this::onLoop, work),
+        new AddressExchange(settings, identity, listener, remembered, this::onLoop, work),
         peers,
-        new Outbox(peers, counters, System::nanoTime),
-        new Visits(),
+        new MeshOutbox(peers, counters, System::nanoTime),
+        new EpochSyncConnections(),
         members,
         coder,
-        new Splitter(identity.self, members, coder, settings.piecesFrom()),
+        new BroadcastSplitter(identity.self, members, coder, settings.piecesFrom()),
         counters,
-        new Problem(),
-        Wire.maxPayload(settings.genesis()),
+        new ConnectionProblem(),
+        MeshWireFormat.maxPayload(settings.genesis()),
         member -> hasFallback.test(member),
         () -> isClosed);
   }
@@ -177,7 +177,7 @@ public final class Mesh implements ReportingTransport, Directory {
 
   @Override
   public CompletionStage<Void> start(Set<Topic> wanted, InboundHandler handler) {
-    if (wanted.size() > Topics.MAX_TOPICS) {
+    if (wanted.size() > TopicSubscriptionFrame.MAX_TOPICS) {
       return CompletableFuture.failedFuture(new TransportException(tooMany(wanted)));
     }
     if (isClosed || isStarting.getAndSet(true)) {
@@ -187,10 +187,10 @@ public final class Mesh implements ReportingTransport, Directory {
     }
     subscribe(wanted);
     var unused =
-        keys.thenCompose(parts.identity()::certify)
+        keys.thenCompose(components.identity()::certify)
             .thenComposeAsync(
                 credentials ->
-                    parts
+                    components
                         .addresses()
                         .announce()
                         .thenRunAsync(() -> begin(credentials, handler), this::onLoop),
@@ -209,21 +209,26 @@ public final class Mesh implements ReportingTransport, Directory {
     return started.minimalCompletionStage();
   }
 
-  private void begin(Identity.Credentials credentials, InboundHandler handler) {
-    PeerLinks created = new PeerLinks(parts, credentials, roster, topics, handler);
+  private void begin(MeshAuthenticator.Credentials credentials, InboundHandler handler) {
+    PeerLinks created = new PeerLinks(components, credentials, meshMembers, topics, handler);
     configured.forEach(created::dial);
     links = created;
     generation++;
-    parts.listener().follow(() -> parts.addresses().announce().thenRun(() -> generation++));
+    components
+        .listener()
+        .follow(() -> components.addresses().announce().thenRun(() -> generation++));
   }
 
   private static String tooMany(Set<Topic> wanted) {
-    return "at most " + Topics.MAX_TOPICS + " topics are allowed, not " + wanted.size();
+    return "at most "
+        + TopicSubscriptionFrame.MAX_TOPICS
+        + " topics are allowed, not "
+        + wanted.size();
   }
 
   @Override
   public void subscribe(Set<Topic> wanted) {
-    if (wanted.size() > Topics.MAX_TOPICS) {
+    if (wanted.size() > TopicSubscriptionFrame.MAX_TOPICS) {
       throw new IllegalArgumentException(tooMany(wanted));
     }
     Set<Topic> copy = Set.copyOf(wanted);
@@ -246,7 +251,7 @@ public final class Mesh implements ReportingTransport, Directory {
   public void onEpochEnd(ByteBuffer end) {
     try {
       Committee next = EpochEnd.decode(Bytes.wrap(end)).next().committee();
-      boolean isDispersed = parts.settings().genesis().availability().isDispersed();
+      boolean isDispersed = components.settings().genesis().availability().isDispersed();
       changeRoster(before -> before.followedBy(next, isDispersed));
     } catch (DecodeException e) {
       throw new IllegalArgumentException("not the end of an epoch: " + e.getMessage(), e);
@@ -273,16 +278,16 @@ public final class Mesh implements ReportingTransport, Directory {
 
   @Override
   public boolean maySubmit(PeerId observer) {
-    Peer peer = parts.peers().get(observer);
-    return peer != null && peer.maySubmit || parts.outbox().isRelayed(observer);
+    Peer peer = components.peers().get(observer);
+    return peer != null && peer.maySubmit || components.outbox().isRelayed(observer);
   }
 
-  private void changeRoster(UnaryOperator<Roster> change) {
+  private void changeRoster(UnaryOperator<MeshMembership> change) {
     onLoop(
         () -> {
-          Roster next = change.apply(roster);
-          if (!next.equals(roster)) {
-            roster = next;
+          MeshMembership next = change.apply(meshMembers);
+          if (!next.equals(meshMembers)) {
+            meshMembers = next;
             ifStarted(running -> running.setRoster(next));
             generation++;
           }
@@ -291,17 +296,17 @@ public final class Mesh implements ReportingTransport, Directory {
 
   @Override
   public SendResult send(PeerId to, ByteBuffer frame) {
-    Frames.check(frame, parts.longestFrame());
+    OutboundFrameChecks.check(frame, components.longestFrame());
     if (!isRunning()) {
       return SendResult.CLOSED;
     }
-    SendResult result = parts.outbox().send(to, Outgoing.data(frame));
+    SendResult result = components.outbox().send(to, OutgoingFrame.data(frame));
     return result == SendResult.UNREACHABLE ? sendToVisitor(to, frame) : result;
   }
 
   @Override
   public SendResult sendToVisitor(PeerId to, ByteBuffer frame) {
-    return parts.visits().send(to, frame);
+    return components.epochSyncs().send(to, frame);
   }
 
   /**
@@ -315,15 +320,16 @@ public final class Mesh implements ReportingTransport, Directory {
     if (running == null || !running.hasReachedAll) {
       return ChronoUnit.FOREVER.getDuration();
     }
-    boolean isKnown = parts.settings().port() != 0 || !parts.settings().advertised().isEmpty();
-    return isKnown ? Dialing.LONGEST_PAUSE : Duration.ZERO;
+    boolean isKnown =
+        components.settings().port() != 0 || !components.settings().advertised().isEmpty();
+    return isKnown ? PeerDialer.LONGEST_PAUSE : Duration.ZERO;
   }
 
   @Override
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
-    Frames.check(frame, parts.longestFrame());
+    OutboundFrameChecks.check(frame, components.longestFrame());
     return isRunning()
-        ? parts.outbox().broadcast(topic, frame, parts.splitter())
+        ? components.outbox().broadcast(topic, frame, components.splitter())
         : SendResult.CLOSED;
   }
 
@@ -333,10 +339,10 @@ public final class Mesh implements ReportingTransport, Directory {
 
   @Override
   public Bytes announcement() {
-    return parts
+    return components
         .addresses()
         .own()
-        .filter(record -> roster.isMember(record.key()))
+        .filter(record -> meshMembers.isMember(record.key()))
         .map(AddressRecord::encoded)
         .orElse(Bytes.EMPTY);
   }
@@ -345,8 +351,8 @@ public final class Mesh implements ReportingTransport, Directory {
   public void learn(PeerId from, Bytes announcement) {
     try {
       AddressRecord record = AddressRecord.decode(announcement);
-      if (record.key().equals(from) && roster.isMember(from)) {
-        parts.addresses().offer(record);
+      if (record.key().equals(from) && meshMembers.isMember(from)) {
+        components.addresses().offer(record);
       }
     } catch (DecodeException e) {
       // Ignore the announcement: it is empty, or from a later release.
@@ -365,28 +371,28 @@ public final class Mesh implements ReportingTransport, Directory {
 
   @Override
   public int maxFrameLength() {
-    return parts.longestFrame();
+    return components.longestFrame();
   }
 
   @Deprecated
   @Override
   public long unsentBytes() {
-    return parts.outbox().unsentBytes();
+    return components.outbox().unsentBytes();
   }
 
   public Endpoint endpoint() {
-    return parts.listener().endpoint();
+    return components.listener().endpoint();
   }
 
   public Set<PeerId> connected() {
-    return parts.peers().values().stream()
+    return components.peers().values().stream()
         .filter(peer -> peer.isPresent)
         .map(peer -> peer.id)
         .collect(Collectors.toUnmodifiableSet());
   }
 
   public boolean isRelayed(PeerId member) {
-    return parts.outbox().isRelayed(member);
+    return components.outbox().isRelayed(member);
   }
 
   public List<String> failures() {
@@ -395,18 +401,18 @@ public final class Mesh implements ReportingTransport, Directory {
   }
 
   public Counters counters() {
-    return parts.counters();
+    return components.counters();
   }
 
   @Override
   public void reportTo(Consumer<Optional<String>> listener) {
-    parts.problem().reportTo(listener);
+    components.problem().reportTo(listener);
   }
 
   @Override
   public void close() {
     isClosed = true;
-    onLoop(() -> parts.addresses().store());
+    onLoop(() -> components.addresses().store());
     stopThreads();
     started.completeExceptionally(new TransportException("the transport is closed"));
   }
@@ -417,21 +423,21 @@ public final class Mesh implements ReportingTransport, Directory {
     worker.stop();
   }
 
-  private final class ConnectedMembers implements Members {
+  private final class ConnectedMembers implements PieceTransport {
     @Override
     public boolean isConnected(PeerId id) {
-      Peer peer = parts.peers().get(id);
-      return peer != null && peer.isPresent && peer.isMember && !parts.outbox().isRelayed(id);
+      Peer peer = components.peers().get(id);
+      return peer != null && peer.isPresent && peer.isMember && !components.outbox().isRelayed(id);
     }
 
     @Override
-    public void send(PeerId to, Outgoing frame) {
-      parts.outbox().send(to, frame);
+    public void send(PeerId to, OutgoingFrame frame) {
+      components.outbox().send(to, frame);
     }
 
     @Override
-    public boolean relay(PeerId to, Outgoing frame) {
-      return parts.outbox().relay(to, frame);
+    public boolean relay(PeerId to, OutgoingFrame frame) {
+      return components.outbox().relay(to, frame);
     }
 
     @Override

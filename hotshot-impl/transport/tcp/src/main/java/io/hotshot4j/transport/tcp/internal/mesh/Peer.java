@@ -4,8 +4,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
-import io.hotshot4j.transport.tcp.internal.wire.Lane;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,29 +44,29 @@ final class Peer {
 
   private int presentTicks;
 
-  final Gossip gossip = new Gossip(System.nanoTime());
+  final AddressGossipLimiter gossip = new AddressGossipLimiter(System.nanoTime());
 
-  private final List<Link> links = new ArrayList<>();
-  private volatile @Nullable Link control;
-  private volatile @Nullable Link bulk;
+  private final List<MeshLink> links = new ArrayList<>();
+  private volatile @Nullable MeshLink control;
+  private volatile @Nullable MeshLink bulk;
 
   Peer(PeerId id, Hash process) {
     this.id = id;
     this.process = process;
   }
 
-  @Nullable Link link(Lane lane) {
-    return lane == Lane.CONTROL ? control : bulk;
+  @Nullable MeshLink link(MeshTrafficLane lane) {
+    return lane == MeshTrafficLane.CONTROL ? control : bulk;
   }
 
   /** Returns a copy, because closing a link removes it. */
-  List<Link> links() {
+  List<MeshLink> links() {
     return List.copyOf(links);
   }
 
   /** Adds a link, and closes an older one that the same end has opened for the same lane. */
-  void add(Link added) {
-    for (Link older : links()) {
+  void add(MeshLink added) {
+    for (MeshLink older : links()) {
       if (older.lane() == added.lane() && older.purpose.isPresent() == added.purpose.isPresent()) {
         links.remove(older);
         older.close("a newer connection has replaced it");
@@ -76,22 +76,22 @@ final class Peer {
     choose();
   }
 
-  boolean has(Link link) {
+  boolean has(MeshLink link) {
     return links.contains(link);
   }
 
-  void remove(Link link) {
+  void remove(MeshLink link) {
     links.remove(link);
     choose();
   }
 
   private void choose() {
-    control = newest(Lane.CONTROL);
+    control = newest(MeshTrafficLane.CONTROL);
     toldMaySubmit = null;
-    bulk = newest(Lane.BULK);
+    bulk = newest(MeshTrafficLane.BULK);
   }
 
-  private @Nullable Link newest(Lane lane) {
+  private @Nullable MeshLink newest(MeshTrafficLane lane) {
     return links.stream().filter(link -> link.lane() == lane).reduce((a, b) -> b).orElse(null);
   }
 
@@ -100,10 +100,10 @@ final class Peer {
    * earlier releases ignore.
    */
   void tellRights() {
-    Link link = control;
+    MeshLink link = control;
     if (link != null && !Boolean.valueOf(maySubmit).equals(toldMaySubmit)) {
       toldMaySubmit = maySubmit;
-      link.write(Wire.PING, Bytes.wrap(new byte[] {(byte) (maySubmit ? 1 : 0)}));
+      link.write(MeshWireFormat.PING, Bytes.wrap(new byte[] {(byte) (maySubmit ? 1 : 0)}));
     }
   }
 
@@ -119,13 +119,13 @@ final class Peer {
 
   /** Returns the memory that frames for this peer take. */
   long heldBytes() {
-    return links.stream().mapToLong(Link::heldBytes).sum();
+    return links.stream().mapToLong(MeshLink::heldBytes).sum();
   }
 
   void tick() {
     presentTicks = isPresent ? Math.min(presentTicks + 1, SETTLED_TICKS) : 0;
     isSilent = false;
-    for (Link link : links) {
+    for (MeshLink link : links) {
       isSilent |= link.tick() && link.equals(link(link.lane()));
     }
   }
@@ -136,8 +136,8 @@ final class Peer {
 
   /** Returns whether the peer speaks a version with relays. */
   boolean relays() {
-    Link link = control;
-    return link != null && link.version() >= Wire.RELAY_VERSION;
+    MeshLink link = control;
+    return link != null && link.version() >= MeshWireFormat.RELAY_VERSION;
   }
 
   boolean isComplete() {

@@ -2,22 +2,22 @@ package io.hotshot4j.transport.tcp.internal.mesh;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.support.internal.warmup.NodeLog;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
-import io.hotshot4j.transport.netty.internal.FrameRoom;
+import io.hotshot4j.transport.netty.internal.EventLoopTimeLimiter;
+import io.hotshot4j.transport.netty.internal.InboundFrameMemory;
 import io.hotshot4j.transport.netty.internal.LogBudget;
-import io.hotshot4j.transport.netty.internal.TimeShare;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
-import io.hotshot4j.transport.tcp.internal.pieces.Assembler;
-import io.hotshot4j.transport.tcp.internal.relay.Addressed;
-import io.hotshot4j.transport.tcp.internal.relay.Path;
-import io.hotshot4j.transport.tcp.internal.wire.Lane;
-import io.hotshot4j.transport.tcp.internal.wire.Topics;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.pieces.BroadcastAssembler;
+import io.hotshot4j.transport.tcp.internal.relay.RelayFrameBody;
+import io.hotshot4j.transport.tcp.internal.relay.RelayPath;
+import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
+import io.hotshot4j.transport.tcp.internal.wire.TopicSubscriptionFrame;
 import io.netty.channel.EventLoop;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * Decides who may connect, keeps each peer's links together, and dispatches what arrives on them.
  * Event loop only.
  */
-final class PeerLinks implements Link.Owner, Relaying.Owner {
-  private static final NodeLog LOG = new NodeLog(PeerLinks.class);
+final class PeerLinks implements MeshLink.Owner, MeshRelayAdapter.Owner {
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(PeerLinks.class);
 
   private static final String TOO_FEW = "too few members are connected directly";
   private static final String ONLY_FOLLOWS =
@@ -50,14 +50,15 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   /** Memory for a non-member's frame is allocated as it arrives, in parts of at most this size. */
   private static final int OBSERVER_PART_BYTES = 1 << 20;
 
-  private final Mesh.Parts parts;
+  private final Mesh.Components parts;
   private final Map<PeerId, Peer> peers;
   private final InboundHandler handler;
-  private final Dialing dialing;
-  private final Assembler assembler;
-  private final Relaying relaying;
-  private final FrameRoom memberRoom = FrameRoom.of(Link.HEAP, Integer.MAX_VALUE);
-  private final FrameRoom observerRoom;
+  private final PeerDialer peerDialer;
+  private final BroadcastAssembler assembler;
+  private final MeshRelayAdapter relayAdapter;
+  private final InboundFrameMemory memberRoom =
+      InboundFrameMemory.of(MeshLink.HEAP, Integer.MAX_VALUE);
+  private final InboundFrameMemory observerRoom;
   private final long observersBytes;
   private final LogBudget logBudget = new LogBudget(System::nanoTime);
   private final Map<PeerId, Long> bannedUntil = new LinkedHashMap<>();
@@ -65,7 +66,7 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   /** The peers that the engine was told are present, directly or through a relay. */
   private final Set<PeerId> reported = new HashSet<>();
 
-  private Roster roster;
+  private MeshMembership meshMembers;
   private Set<Topic> topics;
   private long dialedRevision = -1;
 
@@ -81,24 +82,26 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   volatile Optional<String> submissionProblem = Optional.empty();
 
   PeerLinks(
-      Mesh.Parts parts,
-      Identity.Credentials credentials,
-      Roster roster,
+      Mesh.Components parts,
+      MeshAuthenticator.Credentials credentials,
+      MeshMembership meshMembers,
       Set<Topic> topics,
       InboundHandler handler) {
     this.parts = parts;
     this.peers = parts.peers();
-    this.roster = roster;
+    this.meshMembers = meshMembers;
     this.topics = topics;
     this.handler = handler;
     this.observersBytes = parts.settings().observersBytes();
     this.observerRoom =
-        FrameRoom.of(
-            Link.HEAP, OBSERVER_PART_BYTES, new TimeShare(OBSERVERS_TIME, System.nanoTime()));
+        InboundFrameMemory.of(
+            MeshLink.HEAP,
+            OBSERVER_PART_BYTES,
+            new EventLoopTimeLimiter(OBSERVERS_TIME, System.nanoTime()));
     observerRoom.unfinished().limit(observersBytes);
     EventLoop loop = parts.loop();
-    Link.Shared shared =
-        new Link.Shared(
+    MeshLink.Shared shared =
+        new MeshLink.Shared(
             parts.identity(),
             credentials,
             parts.sockets(),
@@ -106,15 +109,16 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
             parts.longestFrame(),
             this);
     this.assembler =
-        new Assembler(
+        new BroadcastAssembler(
             parts.identity().self,
             parts.members(),
             parts.coder(),
             parts.onLoop(),
             parts.longestFrame());
-    this.relaying = new Relaying(parts, credentials, this);
-    this.dialing = new Dialing(shared, loop, peers, parts.settings().resolver(), parts.listener());
-    parts.addresses().forgetAllBut(roster);
+    this.relayAdapter = new MeshRelayAdapter(parts, credentials, this);
+    this.peerDialer =
+        new PeerDialer(shared, loop, peers, parts.settings().resolver(), parts.listener());
+    parts.addresses().forgetAllBut(meshMembers);
     parts.listener().accept(shared);
     loop.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
     report();
@@ -122,21 +126,21 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
 
   private void tick() {
     long now = System.nanoTime();
-    Addresses addresses = parts.addresses();
-    addresses.learnOffered(roster);
+    AddressExchange addresses = parts.addresses();
+    addresses.learnOffered(meshMembers);
     if (dialedRevision != addresses.revision()) {
       dialedRevision = addresses.revision();
-      dialing.setMembers(addresses.toDial(roster));
+      peerDialer.setMembers(addresses.toDial(meshMembers));
     }
-    dialing.run();
-    if (!failures.equals(dialing.failures())) {
+    peerDialer.run();
+    if (!failures.equals(peerDialer.failures())) {
       report();
     }
-    hasReachedAll = dialing.hasReachedAll() && claimedEpoch <= roster.epoch();
+    hasReachedAll = peerDialer.hasReachedAll() && claimedEpoch <= meshMembers.epoch();
     peers.values().forEach(peer -> addresses.tell(peer, now));
     addresses.storeIfDue(now);
     assembler.tick(now);
-    relaying.tick();
+    relayAdapter.tick();
     dropSlowestObservers();
   }
 
@@ -173,34 +177,34 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   void dial(Endpoint address) {
-    dialing.add(address);
+    peerDialer.add(address);
   }
 
   void setTopics(Set<Topic> wanted) {
     topics = wanted;
-    writeToAll(Wire.TOPICS, Topics.encode(topics));
+    writeToAll(MeshWireFormat.TOPICS, TopicSubscriptionFrame.encode(topics));
   }
 
   /**
    * Applies a new roster. Also asks the peers for their address records again, because those of new
    * members were ignored until now.
    */
-  void setRoster(Roster next) {
-    roster = next;
+  void setRoster(MeshMembership next) {
+    meshMembers = next;
     dialedRevision = -1;
-    parts.addresses().forgetAllBut(roster);
+    parts.addresses().forgetAllBut(meshMembers);
     peers.values().forEach(this::assignRole);
     dropExcessObservers("it is no longer a member");
     assignRights();
-    parts.visits().onEpoch(roster.epoch());
+    parts.epochSyncs().onEpoch(meshMembers.epoch());
     parts.outbox().update();
     report();
-    writeToAll(Wire.ADDRESS_REQUEST, Bytes.EMPTY);
+    writeToAll(MeshWireFormat.ADDRESS_REQUEST, Bytes.EMPTY);
   }
 
   private void writeToAll(int type, Bytes body) {
     for (Peer peer : peers.values()) {
-      Link link = peer.link(Lane.CONTROL);
+      MeshLink link = peer.link(MeshTrafficLane.CONTROL);
       if (link != null) {
         link.write(type, body);
       }
@@ -208,7 +212,7 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   private void assignRole(Peer peer) {
-    peer.isMember = roster.isMember(peer.id);
+    peer.isMember = meshMembers.isMember(peer.id);
     peer.links().forEach(link -> link.readInto(peer.isMember ? memberRoom : observerRoom));
   }
 
@@ -223,7 +227,7 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
       boolean isObserver = isObserver(peer);
       peer.maySubmit = peer.isMember || isObserver || hasFreePlace;
       peer.tellRights();
-      if (roster.isKnown(peer.id)) {
+      if (meshMembers.isKnown(peer.id)) {
         peer.isLogged = false;
       } else if (!peer.isLogged && (!isObserver || logBudget.allowsLine())) {
         peer.isLogged = true;
@@ -231,11 +235,11 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
             .info(
                 "admitted key {} {}: it is not a member of epoch {}, and {} submit transactions",
                 HexFormat.of().formatHex(peer.id.toByteArray()),
-                dialing
+                peerDialer
                     .configuredAddressOf(peer.id)
                     .map(at -> "for its address " + at)
                     .orElse("as an observer"),
-                roster.epoch(),
+                meshMembers.epoch(),
                 peer.maySubmit ? "may" : "cannot");
       }
     }
@@ -246,7 +250,7 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
    * may be a member of an epoch that this node does not know yet.
    */
   private boolean isObserver(Peer peer) {
-    return !roster.isKnown(peer.id) && dialing.configuredAddressOf(peer.id).isEmpty();
+    return !meshMembers.isKnown(peer.id) && peerDialer.configuredAddressOf(peer.id).isEmpty();
   }
 
   private long observers() {
@@ -255,7 +259,7 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
 
   @Override
   public boolean isDenied(PeerId key) {
-    return roster.denied().contains(key);
+    return meshMembers.denied().contains(key);
   }
 
   @Override
@@ -265,8 +269,8 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   @Override
-  public Roster roster() {
-    return roster;
+  public MeshMembership roster() {
+    return meshMembers;
   }
 
   @Override
@@ -275,13 +279,13 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   @Override
-  public Optional<String> objectionTo(Link link, PeerId key) {
+  public Optional<String> objectionTo(MeshLink link, PeerId key) {
     if (isBanned(key)) {
       return Optional.of("the key is banned for a minute");
     }
     int limit = parts.settings().observers();
     boolean isAdmitted =
-        roster.isKnown(key)
+        meshMembers.isKnown(key)
             || peers.containsKey(key)
             || link.purpose.filter(purpose -> purpose.expected().isEmpty()).isPresent()
             || key.equals(parts.identity().self)
@@ -289,11 +293,13 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
     return isAdmitted
         ? Optional.empty()
         : Optional.of(
-            limit == 0 ? Refusals.ONLY_MEMBERS : "the limit of " + limit + Refusals.NO_PLACE);
+            limit == 0
+                ? RefusalReasons.ONLY_MEMBERS
+                : "the limit of " + limit + RefusalReasons.NO_PLACE);
   }
 
   @Override
-  public Optional<String> conflictWith(Link link, PeerId key) {
+  public Optional<String> conflictWith(MeshLink link, PeerId key) {
     Peer peer = peers.get(key);
     if (key.equals(parts.identity().self)) {
       return link.isLoopedBack()
@@ -302,7 +308,7 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
     }
     if (peer != null && !peer.process.equals(link.process())) {
       // The process that came first keeps its place for as long as it is alive.
-      peer.links().forEach(Link::question);
+      peer.links().forEach(MeshLink::question);
       return Optional.of("another process with the same key is connected");
     }
     return Optional.empty();
@@ -310,7 +316,7 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
 
   @Override
   public long epoch() {
-    return roster.epoch();
+    return meshMembers.epoch();
   }
 
   /**
@@ -319,8 +325,8 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
    */
   @Override
   public void onUnadmitted(long epoch) {
-    claimedEpoch = Math.max(claimedEpoch, epoch == 0 ? roster.epoch() + 1 : epoch);
-    hasReachedAll &= claimedEpoch <= roster.epoch();
+    claimedEpoch = Math.max(claimedEpoch, epoch == 0 ? meshMembers.epoch() + 1 : epoch);
+    hasReachedAll &= claimedEpoch <= meshMembers.epoch();
   }
 
   /**
@@ -328,16 +334,16 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
    * handshake, which limits the number of such visits.
    */
   @Override
-  public void onVisit(Link link, long epoch, String whyRefused) {
+  public void onVisit(MeshLink link, long epoch, String whyRefused) {
     link.readInto(observerRoom);
-    parts.visits().begin(link, epoch, roster.epoch(), whyRefused);
+    parts.epochSyncs().begin(link, epoch, meshMembers.epoch(), whyRefused);
   }
 
   @Override
-  public void onIdentified(Link link) {
+  public void onIdentified(MeshLink link) {
     parts.listener().admissions.registered(link);
     if (link.isLoopedBack()) {
-      dialing.onIdentified(link);
+      peerDialer.onIdentified(link);
       if (link.purpose.isPresent()) {
         link.close("the address is this node's own");
         dropExcessObservers("there are too many observers");
@@ -347,23 +353,23 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
     Peer peer = peers.computeIfAbsent(link.peer(), key -> new Peer(key, link.process()));
     peer.add(link);
     assignRole(peer);
-    dialing.onIdentified(link);
+    peerDialer.onIdentified(link);
     if (link.purpose.isPresent()) {
       // The peer that previously answered at this configured address may now count as an observer.
       dropExcessObservers("there are too many observers");
     }
     assignRights(); // Before the topics, so that a peer knows its rights once this node is present.
-    if (link.lane() == Lane.CONTROL) {
-      link.write(Wire.TOPICS, Topics.encode(topics));
+    if (link.lane() == MeshTrafficLane.CONTROL) {
+      link.write(MeshWireFormat.TOPICS, TopicSubscriptionFrame.encode(topics));
       peer.gossip.toldRevision = 0;
     }
     updatePresence(peer, "");
   }
 
   @Override
-  public void onClosed(Link link) {
-    dialing.onClosed(link);
-    if (parts.visits().onClosed(link) || !link.isIdentified()) {
+  public void onClosed(MeshLink link) {
+    peerDialer.onClosed(link);
+    if (parts.epochSyncs().onClosed(link) || !link.isIdentified()) {
       if (link.purpose.isEmpty()) {
         parts.counters().refusedConnections.increment();
       }
@@ -383,13 +389,13 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
     }
   }
 
-  private @Nullable Peer peerOf(Link link) {
+  private @Nullable Peer peerOf(MeshLink link) {
     Peer peer = peers.get(link.peer());
     return peer != null && peer.has(link) ? peer : null;
   }
 
   private void disconnect(Peer peer, String why) {
-    for (Link link : peer.links()) {
+    for (MeshLink link : peer.links()) {
       peer.remove(link);
       link.refuse(why);
     }
@@ -415,8 +421,8 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   @Override
-  public void onPaths(Map<PeerId, Path> paths) {
-    Map<PeerId, Path> before = parts.outbox().setPaths(paths);
+  public void onPaths(Map<PeerId, RelayPath> paths) {
+    Map<PeerId, RelayPath> before = parts.outbox().setPaths(paths);
     paths.forEach(
         (member, path) -> {
           if (!before.containsKey(member)) {
@@ -451,10 +457,10 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
    * do not make up a quorum.
    */
   private void report() {
-    failures = dialing.failures();
+    failures = peerDialer.failures();
     String why = failures.isEmpty() ? TOO_FEW : String.join("; ", failures);
     boolean hasQuorum =
-        roster.isQuorum(
+        meshMembers.isQuorum(
             key ->
                 key.equals(parts.identity().self)
                     || parts.members().isConnected(key)
@@ -472,57 +478,60 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   }
 
   @Override
-  public void onFrame(Link link, int type, ByteBuffer body) throws DecodeException {
+  public void onFrame(MeshLink link, int type, ByteBuffer body) throws DecodeException {
     if (parts.isClosed().getAsBoolean()) {
       return;
     }
     Peer peer = peerOf(link);
     if (peer == null) {
-      parts.visits().onFrame(link, type, body, handler);
+      parts.epochSyncs().onFrame(link, type, body, handler);
       return;
     }
     parts.counters().receivedBytes.add(body.remaining());
     switch (type) {
-      case Wire.DATA -> deliver(peer, link, body);
-      case Wire.PING -> {
+      case MeshWireFormat.DATA -> deliver(peer, link, body);
+      case MeshWireFormat.PING -> {
         if (peer.takeRights(body) && peer.isMember) {
           checkRights();
         }
       }
-      case Wire.TOPICS -> {
-        peer.topics = Topics.decode(Bytes.wrap(body));
+      case MeshWireFormat.TOPICS -> {
+        peer.topics = TopicSubscriptionFrame.decode(Bytes.wrap(body));
         updatePresence(peer, "");
       }
-      case Wire.ADDRESS -> learn(peer, AddressRecord.decode(Bytes.wrap(body)));
-      case Wire.ADDRESS_REQUEST -> peer.gossip.onRequest();
-      case Wire.MANIFEST -> {
+      case MeshWireFormat.ADDRESS -> learn(peer, AddressRecord.decode(Bytes.wrap(body)));
+      case MeshWireFormat.ADDRESS_REQUEST -> peer.gossip.onRequest();
+      case MeshWireFormat.MANIFEST -> {
         if (peer.isMember) {
           assembler.onManifest(peer.id, Bytes.wrap(body));
         } else {
           assembler.decline(peer.id, Bytes.wrap(body));
         }
       }
-      case Wire.PIECE -> {
+      case MeshWireFormat.PIECE -> {
         if (peer.isMember) {
           assembler.onPiece(peer.id, Bytes.wrap(body));
         }
       }
-      case Wire.WHOLE_REQUEST -> parts.splitter().onWholeRequest(peer.id, Bytes.wrap(body));
-      case Wire.RELAY -> relaying.onRelay(peer, link.lane(), addressed(link, type, body));
-      case Wire.RELAYED -> relaying.onRelayed(peer, addressed(link, type, body));
+      case MeshWireFormat.WHOLE_REQUEST ->
+          parts.splitter().onWholeRequest(peer.id, Bytes.wrap(body));
+      case MeshWireFormat.RELAY ->
+          relayAdapter.onRelay(peer, link.lane(), addressed(link, type, body));
+      case MeshWireFormat.RELAYED -> relayAdapter.onRelayed(peer, addressed(link, type, body));
       default -> throw new DecodeException("unknown frame type " + type);
     }
   }
 
-  private static Addressed addressed(Link link, int type, ByteBuffer body) throws DecodeException {
-    if (link.version() < Wire.RELAY_VERSION) {
+  private static RelayFrameBody addressed(MeshLink link, int type, ByteBuffer body)
+      throws DecodeException {
+    if (link.version() < MeshWireFormat.RELAY_VERSION) {
       throw new DecodeException("version " + link.version() + " has no frame of type " + type);
     }
-    return Addressed.decode(Bytes.wrap(body));
+    return RelayFrameBody.decode(Bytes.wrap(body));
   }
 
   private void learn(Peer from, AddressRecord record) {
-    if (parts.addresses().isNews(record, roster) && from.gossip.mayVerify()) {
+    if (parts.addresses().isNews(record, meshMembers) && from.gossip.mayVerify()) {
       parts.addresses().learn(record);
     }
   }
@@ -530,13 +539,13 @@ final class PeerLinks implements Link.Owner, Relaying.Owner {
   /** Delivers a frame that was restored from pieces. */
   void deliver(PeerId origin, ByteBuffer frame) {
     Peer peer = peers.get(origin);
-    Link link = peer == null ? null : peer.link(Lane.BULK);
+    MeshLink link = peer == null ? null : peer.link(MeshTrafficLane.BULK);
     if (peer != null && link != null && !parts.isClosed().getAsBoolean()) {
       deliver(peer, link, frame);
     }
   }
 
-  private void deliver(Peer peer, Link link, ByteBuffer frame) {
+  private void deliver(Peer peer, MeshLink link, ByteBuffer frame) {
     Admission admission = handler.onFrame(peer.id, frame);
     if (admission == Admission.OVERLOADED && peer.isMember) {
       // Pause only members: the decoder already throttles non-members, and the end of this pause

@@ -5,21 +5,21 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.transport.PeerId;
-import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
+import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
 
 /**
  * One erasure-coded piece of a large broadcast. It is the recipient's own piece if it comes from
  * the origin, and otherwise its sender's piece.
  */
 record Piece(PeerId origin, long id, Bytes data) {
-  Outgoing outgoing() {
-    Bytes prefix = new CanonicalWriter(48).bytes(Wire.bytesOf(origin)).i64(id).toBytes();
-    return new Outgoing(Wire.PIECE, prefix, data.asReadOnlyBuffer());
+  OutgoingFrame outgoing() {
+    Bytes prefix = new CanonicalWriter(48).bytes(MeshWireFormat.bytesOf(origin)).i64(id).toBytes();
+    return new OutgoingFrame(MeshWireFormat.PIECE, prefix, data.asReadOnlyBuffer());
   }
 
   static Piece decode(Bytes body) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(body);
-    return new Piece(Wire.readPeer(reader), reader.i64(), reader.raw(reader.remaining()));
+    return new Piece(MeshWireFormat.readPeer(reader), reader.i64(), reader.raw(reader.remaining()));
   }
 }

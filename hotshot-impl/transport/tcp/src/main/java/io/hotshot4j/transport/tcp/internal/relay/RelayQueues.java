@@ -4,9 +4,9 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.transport.PeerId;
-import io.hotshot4j.transport.tcp.internal.wire.Lane;
-import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
+import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RelayQueues {
   /** A shorter frame counts as this long, which limits the number of frames. */
-  private static final int LEAST_BYTES = 1 << 10;
+  private static final int MIN_BYTES = 1 << 10;
 
   private static final int CONTROL_BYTES = 1 << 20;
   private static final int BULK_FRAMES = 2;
@@ -53,21 +53,21 @@ public final class RelayQueues {
   /** The connections to the relays and the members that they serve. */
   public interface Links {
     /** Writes a frame, and runs a task later, when it is written or lost. False if it cannot. */
-    boolean write(PeerId to, Lane lane, Outgoing frame, Runnable then);
+    boolean write(PeerId to, MeshTrafficLane lane, OutgoingFrame frame, Runnable then);
 
     /** Reports that a frame was dropped to free queue space. May be called from any thread. */
     void onDropped();
   }
 
-  private record Hop(PeerId peer, Lane lane) {}
+  private record Hop(PeerId peer, MeshTrafficLane lane) {}
 
   private record Ends(PeerId origin, PeerId target) {}
 
   /** A queued envelope, with its number in the order of arrival. */
-  private record Waiting(Outgoing frame, long arrival) {}
+  private record Waiting(OutgoingFrame frame, long arrival) {}
 
   /** The envelopes that wait for one connection. */
-  private static final class Exit {
+  private static final class ConnectionQueue {
     final Map<Ends, Backlog> backlogs = new LinkedHashMap<>();
     final int bytesPerTick;
     long aheadBytes;
@@ -77,8 +77,9 @@ public final class RelayQueues {
     /** The arrival number of the envelope that was last written to the connection. */
     long lastArrival;
 
-    Exit(Lane lane) {
-      this.bytesPerTick = lane == Lane.BULK ? BULK_BYTES_PER_TICK : CONTROL_BYTES_PER_TICK;
+    ConnectionQueue(MeshTrafficLane lane) {
+      this.bytesPerTick =
+          lane == MeshTrafficLane.BULK ? BULK_BYTES_PER_TICK : CONTROL_BYTES_PER_TICK;
     }
 
     boolean isFull() {
@@ -91,19 +92,19 @@ public final class RelayQueues {
     final Set<Backlog> backlogs = new HashSet<>();
 
     /** Spent only on the control envelopes of other members. */
-    final ControlBudget budget = ControlBudget.atRelay();
+    final ControlRateLimiter budget = ControlRateLimiter.atRelay();
 
     long bytes;
   }
 
   private static final class Backlog {
     final Ends ends;
-    final Exit exit;
+    final ConnectionQueue exit;
     final Account account;
     final Deque<Waiting> frames = new ArrayDeque<>();
     long bytes;
 
-    Backlog(Ends ends, Exit exit, Account account) {
+    Backlog(Ends ends, ConnectionQueue exit, Account account) {
       this.ends = ends;
       this.exit = exit;
       this.account = account;
@@ -121,15 +122,15 @@ public final class RelayQueues {
       return frames.element().arrival();
     }
 
-    void add(Outgoing frame, long arrival) {
+    void add(OutgoingFrame frame, long arrival) {
       frames.add(new Waiting(frame, arrival));
       bytes += cost(frame);
       account.bytes += cost(frame);
       account.backlogs.add(this);
     }
 
-    Outgoing remove() {
-      Outgoing frame = frames.remove().frame();
+    OutgoingFrame remove() {
+      OutgoingFrame frame = frames.remove().frame();
       bytes -= cost(frame);
       account.bytes -= cost(frame);
       if (frames.isEmpty()) {
@@ -147,9 +148,9 @@ public final class RelayQueues {
 
   // Guarded by this. An exit that uses up an origin's budget moves to the end, so that the next
   // tick serves it last.
-  private final Map<Hop, Exit> exits = new LinkedHashMap<>();
+  private final Map<Hop, ConnectionQueue> exits = new LinkedHashMap<>();
   private final Map<Hop, Account> accounts = new HashMap<>();
-  private final Map<PeerId, ControlBudget> ownBudgets = new HashMap<>();
+  private final Map<PeerId, ControlRateLimiter> ownBudgets = new HashMap<>();
   private long arrivals;
 
   public RelayQueues(PeerId self, Links links, Executor loop, int longestFrame) {
@@ -164,15 +165,17 @@ public final class RelayQueues {
     return ownBudget(relay).maySend(frame);
   }
 
-  private ControlBudget ownBudget(PeerId relay) {
-    return ownBudgets.computeIfAbsent(relay, any -> ControlBudget.atOrigin());
+  private ControlRateLimiter ownBudget(PeerId relay) {
+    return ownBudgets.computeIfAbsent(relay, any -> ControlRateLimiter.atOrigin());
   }
 
   /** Sends one of this node's envelopes to a relay. Any thread. */
-  synchronized void send(PeerId relay, PeerId target, Lane lane, Envelope envelope) {
+  synchronized void send(
+      PeerId relay, PeerId target, MeshTrafficLane lane, RelayEnvelope envelope) {
     Bytes prefix = address(target).raw(envelope.header()).toBytes();
-    Outgoing frame = new Outgoing(Wire.RELAY, prefix, envelope.payload().asReadOnlyBuffer());
-    if (lane == Lane.CONTROL) {
+    OutgoingFrame frame =
+        new OutgoingFrame(MeshWireFormat.RELAY, prefix, envelope.payload().asReadOnlyBuffer());
+    if (lane == MeshTrafficLane.CONTROL) {
       ownBudget(relay).spend(frame);
     }
     add(new Hop(relay, lane), new Ends(self, target), frame);
@@ -183,33 +186,39 @@ public final class RelayQueues {
    *
    * @throws DecodeException if it is so long that the target might close the connection for it
    */
-  public void pass(PeerId origin, PeerId target, Lane lane, Bytes envelope) throws DecodeException {
-    int longest = Envelope.HEADER_BYTES + (lane == Lane.BULK ? longestFrame : Wire.CONTROL_BYTES);
+  public void pass(PeerId origin, PeerId target, MeshTrafficLane lane, Bytes envelope)
+      throws DecodeException {
+    int longest =
+        RelayEnvelope.HEADER_BYTES
+            + (lane == MeshTrafficLane.BULK ? longestFrame : MeshWireFormat.CONTROL_BYTES);
     if (envelope.length() > longest) {
       throw new DecodeException(
           "an envelope has " + envelope.length() + " bytes, and at most " + longest + " fit");
     }
-    Outgoing frame =
-        new Outgoing(Wire.RELAYED, address(origin).toBytes(), envelope.asReadOnlyBuffer());
+    OutgoingFrame frame =
+        new OutgoingFrame(
+            MeshWireFormat.RELAYED, address(origin).toBytes(), envelope.asReadOnlyBuffer());
     add(new Hop(target, lane), new Ends(origin, target), frame);
   }
 
   private static CanonicalWriter address(PeerId peer) {
-    return new CanonicalWriter(Wire.PREFIX_BYTES).bytes(Wire.bytesOf(peer));
+    return new CanonicalWriter(MeshWireFormat.PREFIX_BYTES).bytes(MeshWireFormat.bytesOf(peer));
   }
 
-  private static int cost(Outgoing frame) {
-    return Math.max(LEAST_BYTES, frame.headerBytes() + frame.payload().remaining());
+  private static int cost(OutgoingFrame frame) {
+    return Math.max(MIN_BYTES, frame.headerBytes() + frame.payload().remaining());
   }
 
-  private synchronized void add(Hop hop, Ends ends, Outgoing frame) {
-    Exit exit = exits.computeIfAbsent(hop, any -> new Exit(hop.lane()));
+  private synchronized void add(Hop hop, Ends ends, OutgoingFrame frame) {
+    ConnectionQueue exit = exits.computeIfAbsent(hop, any -> new ConnectionQueue(hop.lane()));
     Account account =
         accounts.computeIfAbsent(new Hop(ends.origin(), hop.lane()), any -> new Account());
     Backlog backlog = exit.backlogs.computeIfAbsent(ends, any -> new Backlog(ends, exit, account));
     backlog.add(frame, ++arrivals);
     long share =
-        hop.lane() == Lane.BULK ? BULK_FRAMES * ((long) longestFrame + LEAST_BYTES) : CONTROL_BYTES;
+        hop.lane() == MeshTrafficLane.BULK
+            ? BULK_FRAMES * ((long) longestFrame + MIN_BYTES)
+            : CONTROL_BYTES;
     while (account.bytes > share * (ends.origin().equals(self) ? OWN_SHARES : 1)) {
       Collections.min(account.backlogs, FIRST_TO_LOSE).remove();
       links.onDropped();
@@ -217,15 +226,15 @@ public final class RelayQueues {
     schedule(hop, exit);
   }
 
-  private void schedule(Hop hop, Exit exit) {
+  private void schedule(Hop hop, ConnectionQueue exit) {
     if (!exit.isScheduled && !exit.backlogs.isEmpty()) {
       exit.isScheduled = true;
       loop.execute(() -> drain(hop, exit));
     }
   }
 
-  private void drain(Hop hop, Exit exit) {
-    for (Outgoing frame = next(hop, exit); frame != null; frame = next(hop, exit)) {
+  private void drain(Hop hop, ConnectionQueue exit) {
+    for (OutgoingFrame frame = next(hop, exit); frame != null; frame = next(hop, exit)) {
       int cost = cost(frame);
       if (!links.write(hop.peer(), hop.lane(), frame, () -> onWritten(hop, exit, cost))) {
         onWritten(hop, exit, cost);
@@ -233,19 +242,19 @@ public final class RelayQueues {
     }
   }
 
-  private synchronized @Nullable Outgoing next(Hop hop, Exit exit) {
+  private synchronized @Nullable OutgoingFrame next(Hop hop, ConnectionQueue exit) {
     Backlog backlog = exit.isFull() ? null : firstWithBudget(exit);
     if (backlog == null) {
       exit.isScheduled = false;
       return null;
     }
-    Turns.putLast(exit.backlogs, backlog.ends, backlog);
+    RoundRobinEntries.putLast(exit.backlogs, backlog.ends, backlog);
     exit.lastArrival = backlog.firstArrival();
-    Outgoing frame = backlog.remove();
-    if (hop.lane() == Lane.CONTROL && !backlog.ends.origin().equals(self)) {
+    OutgoingFrame frame = backlog.remove();
+    if (hop.lane() == MeshTrafficLane.CONTROL && !backlog.ends.origin().equals(self)) {
       backlog.account.budget.spend(frame);
       if (!backlog.account.budget.mayPass()) {
-        Turns.putLast(exits, hop, exit);
+        RoundRobinEntries.putLast(exits, hop, exit);
       }
     }
     exit.aheadBytes += cost(frame);
@@ -253,7 +262,7 @@ public final class RelayQueues {
     return frame;
   }
 
-  private static @Nullable Backlog firstWithBudget(Exit exit) {
+  private static @Nullable Backlog firstWithBudget(ConnectionQueue exit) {
     for (Backlog backlog : exit.backlogs.values()) {
       if (backlog.account.budget.mayPass()) {
         return backlog;
@@ -262,14 +271,14 @@ public final class RelayQueues {
     return null;
   }
 
-  private synchronized void onWritten(Hop hop, Exit exit, int cost) {
+  private synchronized void onWritten(Hop hop, ConnectionQueue exit, int cost) {
     exit.aheadBytes -= cost;
     schedule(hop, exit);
   }
 
   public synchronized void tick() {
-    ownBudgets.values().forEach(ControlBudget::tick);
-    ownBudgets.values().removeIf(ControlBudget::isUnused);
+    ownBudgets.values().forEach(ControlRateLimiter::tick);
+    ownBudgets.values().removeIf(ControlRateLimiter::isUnused);
     accounts.values().forEach(account -> account.budget.tick());
     accounts.values().removeIf(account -> account.bytes == 0 && account.budget.isUnused());
     exits.forEach(

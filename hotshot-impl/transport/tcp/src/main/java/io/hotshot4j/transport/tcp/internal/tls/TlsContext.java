@@ -39,7 +39,7 @@ public final class TlsContext {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
     generator.initialize(new ECGenParameterSpec("secp256r1"));
     KeyPair key = generator.generateKeyPair();
-    X509Certificate certificate = SelfSigned.of(key);
+    X509Certificate certificate = SelfSignedCertificate.of(key);
     SSLContext context = SSLContext.getInstance("TLSv1.3");
     context.init(
         new KeyManager[] {new OneKey(key.getPrivate(), certificate)},

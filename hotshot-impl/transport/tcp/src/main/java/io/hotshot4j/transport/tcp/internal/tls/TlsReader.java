@@ -64,7 +64,7 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
 
   /** Creates a reader for the socket. The decoder must be the next handler in the pipeline. */
   public TlsReader(
-      Sockets sockets,
+      TlsSocketFactory sockets,
       TlsSocket socket,
       FrameDecoder decoder,
       TlsContext tls,

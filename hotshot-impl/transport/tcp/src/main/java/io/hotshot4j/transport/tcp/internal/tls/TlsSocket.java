@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * incoming data.
  */
 public final class TlsSocket extends NioSocketChannel
-    implements SendQueue.Shortcut, SendQueue.Copying {
+    implements SendQueue.DirectWriter, SendQueue.Copying {
   /** Buffer space for a TLS KeyUpdate message, which the engine may put in front of a record. */
   private static final int KEY_UPDATE_BYTES = 512;
 
@@ -54,9 +54,9 @@ public final class TlsSocket extends NioSocketChannel
   private @Nullable IOException failure;
 
   private boolean loopIsWriting;
-  private @Nullable Shortcut shortcut;
+  private @Nullable DirectWriteBuffers directWriteBuffers;
 
-  private record Shortcut(ByteBuf plain, ByteBuffer encrypted) {}
+  private record DirectWriteBuffers(ByteBuf plain, ByteBuffer encrypted) {}
 
   TlsSocket(ByteBuffer scratch) {
     this.scratch = scratch;
@@ -84,8 +84,8 @@ public final class TlsSocket extends NioSocketChannel
   public void openShortcut(int longestFrame) {
     writing.lock();
     try {
-      shortcut =
-          new Shortcut(
+      directWriteBuffers =
+          new DirectWriteBuffers(
               Unpooled.wrappedBuffer(new byte[longestFrame]),
               ByteBuffer.allocate(packetBytes + KEY_UPDATE_BYTES));
     } finally {
@@ -99,7 +99,7 @@ public final class TlsSocket extends NioSocketChannel
       return false;
     }
     try {
-      Shortcut buffers = shortcut;
+      DirectWriteBuffers buffers = directWriteBuffers;
       if (buffers == null || loopIsWriting || unwritten.hasRemaining() || !isActive()) {
         return false;
       }
@@ -114,7 +114,7 @@ public final class TlsSocket extends NioSocketChannel
       }
     } catch (IOException e) {
       failure = e;
-      shortcut = null;
+      directWriteBuffers = null;
     } finally {
       writing.unlock();
     }

@@ -24,14 +24,18 @@ public record Hello(
     Hash genesis,
     PeerId key,
     Signature signature,
-    Lane lane,
+    MeshTrafficLane lane,
     Optional<PeerId> expected,
     long epoch) {
 
   /** Creates a hello of this version that states no epoch. */
   public Hello(
-      Hash genesis, PeerId key, Signature signature, Lane lane, Optional<PeerId> expected) {
-    this(Wire.VERSION, genesis, key, signature, lane, expected, 0);
+      Hash genesis,
+      PeerId key,
+      Signature signature,
+      MeshTrafficLane lane,
+      Optional<PeerId> expected) {
+    this(MeshWireFormat.VERSION, genesis, key, signature, lane, expected, 0);
   }
 
   public Hello withEpoch(long latest) {
@@ -48,11 +52,11 @@ public record Hello(
         new CanonicalWriter(256)
             .i32(version)
             .hash(genesis)
-            .bytes(Wire.bytesOf(key))
+            .bytes(MeshWireFormat.bytesOf(key))
             .bytes(signature.encoded())
-            .u8(lane == Lane.BULK ? 1 : 0)
+            .u8(lane == MeshTrafficLane.BULK ? 1 : 0)
             .u8(expected.isPresent() ? 1 : 0);
-    expected.ifPresent(peer -> writer.bytes(Wire.bytesOf(peer)));
+    expected.ifPresent(peer -> writer.bytes(MeshWireFormat.bytesOf(peer)));
     return (epoch == 0 ? writer : writer.i64(epoch)).toBytes();
   }
 
@@ -69,10 +73,10 @@ public record Hello(
     return new Hello(
         version,
         reader.hash(),
-        Wire.readPeer(reader),
-        Wire.readSignature(reader),
-        reader.u8() == 0 ? Lane.CONTROL : Lane.BULK,
-        reader.u8() == 0 ? Optional.empty() : Optional.of(Wire.readPeer(reader)),
+        MeshWireFormat.readPeer(reader),
+        MeshWireFormat.readSignature(reader),
+        reader.u8() == 0 ? MeshTrafficLane.CONTROL : MeshTrafficLane.BULK,
+        reader.u8() == 0 ? Optional.empty() : Optional.of(MeshWireFormat.readPeer(reader)),
         reader.remaining() < Long.BYTES ? 0 : Math.max(0, reader.i64()));
   }
 }

@@ -10,7 +10,7 @@ import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
-import io.hotshot4j.transport.tcp.internal.Directory;
+import io.hotshot4j.transport.tcp.internal.PeerDiscovery;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,7 +33,7 @@ class RouterTest implements InboundHandler {
   private final Fake second = new Fake();
   private final List<ByteBuffer> delivered = new ArrayList<>();
   private final List<Boolean> notices = new ArrayList<>();
-  private final Router router = new Router(first, second, Directory.NONE, this, () -> now);
+  private final Router router = new Router(first, second, PeerDiscovery.NONE, this, () -> now);
   private final InboundHandler fromFirst = router.handler(true);
   private final InboundHandler fromSecond = router.handler(false);
 
@@ -86,7 +86,8 @@ class RouterTest implements InboundHandler {
   void connect() {
     fromFirst.onPeer(PEER, true);
     fromSecond.onPeer(PEER, true);
-    fromSecond.onFrame(PEER, Envelope.of(Envelope.GREETING, ByteBuffer.allocate(1)));
+    fromSecond.onFrame(
+        PEER, FallbackEnvelope.of(FallbackEnvelope.GREETING, ByteBuffer.allocate(1)));
   }
 
   private void nextSecond(boolean isAnswered) {
@@ -94,7 +95,9 @@ class RouterTest implements InboundHandler {
     first.sent.clear();
     router.tick();
     if (isAnswered) {
-      fromFirst.onFrame(PEER, Envelope.of(Envelope.ANSWER, Envelope.body(first.sent.get(0))));
+      fromFirst.onFrame(
+          PEER,
+          FallbackEnvelope.of(FallbackEnvelope.ANSWER, FallbackEnvelope.body(first.sent.get(0))));
     }
   }
 
@@ -154,7 +157,7 @@ class RouterTest implements InboundHandler {
 
   @Test
   void aFrameOverBothArrivesOnceEvenIfItLooksLikeAProbe() {
-    ByteBuffer frame = Envelope.of(Envelope.PROBE, ByteBuffer.allocate(8));
+    ByteBuffer frame = FallbackEnvelope.of(FallbackEnvelope.PROBE, ByteBuffer.allocate(8));
     router.send(PEER, frame);
     fromSecond.onFrame(PEER, first.sent.get(0).duplicate());
     fromFirst.onFrame(PEER, first.sent.get(0).duplicate());
@@ -180,9 +183,11 @@ class RouterTest implements InboundHandler {
   @Test
   void probesAreAnsweredAtALimitedRate() {
     Runnable probe =
-        () -> fromFirst.onFrame(PEER, Envelope.of(Envelope.PROBE, ByteBuffer.allocate(8)));
+        () ->
+            fromFirst.onFrame(
+                PEER, FallbackEnvelope.of(FallbackEnvelope.PROBE, ByteBuffer.allocate(8)));
     for (int i = 0; i < 100; i++) {
-      now += RoundTrips.BUSY_INTERVAL;
+      now += RoundTripMonitor.BUSY_INTERVAL;
       assertEquals(List.of(1, 0), copies(probe));
     }
     assertTrue(copies(() -> Collections.nCopies(500, probe).forEach(Runnable::run)).get(0) <= 21);

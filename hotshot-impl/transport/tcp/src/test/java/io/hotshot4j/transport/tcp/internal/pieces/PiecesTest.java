@@ -10,8 +10,8 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.transport.PeerId;
-import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
+import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,14 +41,17 @@ class PiecesTest {
   private final List<Sent> underWay = new ArrayList<>();
   private final Map<PeerId, Bytes> delivered = new HashMap<>();
   private final Set<PeerId> outOfReachOfLast = new HashSet<>();
-  private final Coder coder = new Coder(Runnable::run);
-  private final Splitter splitter = new Splitter(ORIGIN, members(ORIGIN), coder, 0);
-  private final Map<PeerId, Assembler> assemblers = new HashMap<>();
+  private final AsyncErasureCoder coder = new AsyncErasureCoder(Runnable::run);
+  private final BroadcastSplitter splitter =
+      new BroadcastSplitter(ORIGIN, members(ORIGIN), coder, 0);
+  private final Map<PeerId, BroadcastAssembler> assemblers = new HashMap<>();
   private int wholeFrames;
 
   PiecesTest() {
     RECIPIENTS.forEach(
-        id -> assemblers.put(id, new Assembler(id, members(id), coder, Runnable::run, LONGEST)));
+        id ->
+            assemblers.put(
+                id, new BroadcastAssembler(id, members(id), coder, Runnable::run, LONGEST)));
     splitter.send(frame.toFrame(), RECIPIENTS);
   }
 
@@ -56,8 +59,8 @@ class PiecesTest {
     return PeerId.of(new byte[] {(byte) number});
   }
 
-  private Members members(PeerId self) {
-    return new Members() {
+  private PieceTransport members(PeerId self) {
+    return new PieceTransport() {
       @Override
       public boolean isConnected(PeerId peer) {
         return !peer.equals(self)
@@ -66,14 +69,14 @@ class PiecesTest {
       }
 
       @Override
-      public void send(PeerId to, Outgoing sent) {
+      public void send(PeerId to, OutgoingFrame sent) {
         ByteBuffer body = ByteBuffer.allocate(sent.prefix().length() + sent.payload().remaining());
         body.put(sent.prefix().asReadOnlyBuffer()).put(sent.payload());
         underWay.add(new Sent(self, to, sent.type(), body.array()));
       }
 
       @Override
-      public boolean relay(PeerId to, Outgoing sent) {
+      public boolean relay(PeerId to, OutgoingFrame sent) {
         send(to, sent);
         return true;
       }
@@ -96,9 +99,9 @@ class PiecesTest {
       Sent sent = underWay.remove(i);
       Bytes body = Bytes.wrap(sent.body());
       switch (sent.type()) {
-        case Wire.MANIFEST -> assembler(sent.to()).onManifest(sent.from(), body);
-        case Wire.PIECE -> assembler(sent.to()).onPiece(sent.from(), body);
-        case Wire.WHOLE_REQUEST -> {
+        case MeshWireFormat.MANIFEST -> assembler(sent.to()).onManifest(sent.from(), body);
+        case MeshWireFormat.PIECE -> assembler(sent.to()).onPiece(sent.from(), body);
+        case MeshWireFormat.WHOLE_REQUEST -> {
           splitter.onWholeRequest(sent.from(), body);
           splitter.onWholeRequest(sent.from(), body);
         }
@@ -110,12 +113,13 @@ class PiecesTest {
     }
   }
 
-  private Assembler assembler(PeerId id) {
+  private BroadcastAssembler assembler(PeerId id) {
     return Objects.requireNonNull(assemblers.get(id));
   }
 
   private static Predicate<Sent> withheldBy(int count) {
-    return sent -> sent.type() != Wire.PIECE || !RECIPIENTS.subList(0, count).contains(sent.from());
+    return sent ->
+        sent.type() != MeshWireFormat.PIECE || !RECIPIENTS.subList(0, count).contains(sent.from());
   }
 
   private void expectAll(int whole) {
@@ -130,7 +134,9 @@ class PiecesTest {
     new Random(0).nextBytes(block);
     underWay.clear();
     RECIPIENTS.forEach(
-        id -> assemblers.put(id, new Assembler(id, members(id), coder, Runnable::run, 20 << 20)));
+        id ->
+            assemblers.put(
+                id, new BroadcastAssembler(id, members(id), coder, Runnable::run, 20 << 20)));
     splitter.send(ByteBuffer.wrap(block), RECIPIENTS);
     carry(sent -> sent.from().equals(ORIGIN) || sent.to().equals(LAST));
     assertEquals(0, wholeFrames);
@@ -155,7 +161,7 @@ class PiecesTest {
 
   @Test
   void piecesMayOvertakeTheirManifest() throws DecodeException {
-    carry(sent -> !(sent.type() == Wire.MANIFEST && sent.to().equals(LAST)));
+    carry(sent -> !(sent.type() == MeshWireFormat.MANIFEST && sent.to().equals(LAST)));
     assertFalse(delivered.containsKey(LAST));
     carry(sent -> true);
     expectAll(0);
@@ -182,19 +188,20 @@ class PiecesTest {
 
   @Test
   void slowPiecesExtendTheTimeout() throws DecodeException {
-    carry(sent -> sent.type() == Wire.MANIFEST);
+    carry(sent -> sent.type() == MeshWireFormat.MANIFEST);
     assembler(LAST).tick(3 * SECOND);
     carry(sent -> sent.to().equals(LAST));
     assembler(LAST).tick(9 * SECOND);
-    assertFalse(underWay.stream().anyMatch(sent -> sent.type() == Wire.WHOLE_REQUEST));
+    assertFalse(underWay.stream().anyMatch(sent -> sent.type() == MeshWireFormat.WHOLE_REQUEST));
     assembler(LAST).tick(10 * SECOND);
-    assertTrue(underWay.stream().anyMatch(sent -> sent.type() == Wire.WHOLE_REQUEST));
+    assertTrue(underWay.stream().anyMatch(sent -> sent.type() == MeshWireFormat.WHOLE_REQUEST));
   }
 
   @Test
   void aManifestMustNameItsRecipientExactlyOnce() {
     for (List<PeerId> named : List.of(List.of(id(1), id(2)), List.of(LAST, LAST))) {
-      Bytes manifest = new Manifest(1, LONGEST, named, List.of(Hash.ZERO, Hash.ZERO)).encoded();
+      Bytes manifest =
+          new BroadcastManifest(1, LONGEST, named, List.of(Hash.ZERO, Hash.ZERO)).encoded();
       assertThrows(DecodeException.class, () -> assembler(LAST).onManifest(ORIGIN, manifest));
     }
   }

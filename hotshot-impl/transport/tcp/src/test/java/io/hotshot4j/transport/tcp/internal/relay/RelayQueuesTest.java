@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.transport.PeerId;
-import io.hotshot4j.transport.tcp.internal.wire.Lane;
-import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
+import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,12 +29,12 @@ class RelayQueuesTest implements RelayQueues.Links {
 
   private final Deque<Runnable> tasks = new ArrayDeque<>();
   private final RelayQueues queues = new RelayQueues(id(0), this, tasks::add, LONGEST);
-  private final List<Outgoing> written = new ArrayList<>();
+  private final List<OutgoingFrame> written = new ArrayList<>();
   private final Set<PeerId> notReading = new HashSet<>();
   private int dropped;
 
   @Override
-  public boolean write(PeerId to, Lane lane, Outgoing frame, Runnable then) {
+  public boolean write(PeerId to, MeshTrafficLane lane, OutgoingFrame frame, Runnable then) {
     written.add(frame);
     if (!notReading.contains(to)) {
       tasks.add(then);
@@ -47,7 +47,7 @@ class RelayQueuesTest implements RelayQueues.Links {
     dropped++;
   }
 
-  private void pass(int origin, int target, Lane lane, Bytes envelope, int times)
+  private void pass(int origin, int target, MeshTrafficLane lane, Bytes envelope, int times)
       throws DecodeException {
     for (int i = 0; i < times; i++) {
       queues.pass(id(origin), id(target), lane, envelope);
@@ -64,9 +64,9 @@ class RelayQueuesTest implements RelayQueues.Links {
   @Test
   void aVoteDoesNotWaitBehindBlocksOrAnotherMembersFlood() throws Exception {
     notReading.add(id(3));
-    pass(1, 3, Lane.BULK, BLOCK, 2);
-    pass(1, 3, Lane.CONTROL, BLOCK.slice(0, 8_000), 10_000);
-    pass(2, 3, Lane.CONTROL, VOTE, 1);
+    pass(1, 3, MeshTrafficLane.BULK, BLOCK, 2);
+    pass(1, 3, MeshTrafficLane.CONTROL, BLOCK.slice(0, 8_000), 10_000);
+    pass(2, 3, MeshTrafficLane.CONTROL, VOTE, 1);
     assertEquals(List.of(LONGEST, 8_000, VOTE.length(), 8_000), lengths());
     assertTrue(10_000 - dropped <= (1 << 20) / 8_000);
   }
@@ -74,9 +74,9 @@ class RelayQueuesTest implements RelayQueues.Links {
   @Test
   void aTargetThatDoesNotReadLosesOnlyItsOwnFrames() throws Exception {
     notReading.add(id(3));
-    pass(1, 2, Lane.BULK, BLOCK.slice(0, 50_000), 1);
-    pass(1, 3, Lane.BULK, BLOCK, 100);
-    pass(1, 2, Lane.BULK, BLOCK.slice(0, 60_000), 1);
+    pass(1, 2, MeshTrafficLane.BULK, BLOCK.slice(0, 50_000), 1);
+    pass(1, 3, MeshTrafficLane.BULK, BLOCK, 100);
+    pass(1, 2, MeshTrafficLane.BULK, BLOCK.slice(0, 60_000), 1);
     assertEquals(List.of(50_000, LONGEST, 60_000), lengths());
     assertEquals(99, dropped);
   }
@@ -87,9 +87,9 @@ class RelayQueuesTest implements RelayQueues.Links {
     for (int tick = 0; tick < ticks; tick++) {
       queues.tick();
       for (int target = 2; target < 6; target++) {
-        pass(1, target, Lane.CONTROL, BLOCK.slice(0, 16_000 + target), 10);
+        pass(1, target, MeshTrafficLane.CONTROL, BLOCK.slice(0, 16_000 + target), 10);
       }
-      pass(6, 2, Lane.CONTROL, VOTE, 1);
+      pass(6, 2, MeshTrafficLane.CONTROL, VOTE, 1);
       assertEquals(tick + 1, Collections.frequency(lengths(), VOTE.length()));
     }
     int bytes = lengths().stream().mapToInt(Integer::intValue).sum();
@@ -106,24 +106,24 @@ class RelayQueuesTest implements RelayQueues.Links {
     Bytes share = BLOCK.slice(0, 100_000);
     for (int target = 3; target < 9; target++) {
       notReading.add(id(target));
-      pass(1, target, Lane.BULK, share, 4);
+      pass(1, target, MeshTrafficLane.BULK, share, 4);
       lengths();
     }
     if (isBusy) {
-      pass(1, 2, Lane.BULK, share, 1);
+      pass(1, 2, MeshTrafficLane.BULK, share, 1);
       tasks.remove().run();
     }
-    pass(1, 2, Lane.BULK, BLOCK, 1);
+    pass(1, 2, MeshTrafficLane.BULK, BLOCK, 1);
     for (int target = 3; target < 9; target++) {
-      pass(1, target, Lane.BULK, share, 4);
+      pass(1, target, MeshTrafficLane.BULK, share, 4);
     }
     assertTrue(lengths().contains(LONGEST));
   }
 
   @Test
   void theRateOfAConnectionIsLimited() throws Exception {
-    pass(1, 3, Lane.CONTROL, VOTE, 1_000);
-    pass(2, 3, Lane.CONTROL, VOTE, 1_000);
+    pass(1, 3, MeshTrafficLane.CONTROL, VOTE, 1_000);
+    pass(2, 3, MeshTrafficLane.CONTROL, VOTE, 1_000);
     assertEquals(1_024, lengths().size());
     queues.tick();
     assertEquals(2_000, lengths().size());
@@ -132,12 +132,14 @@ class RelayQueuesTest implements RelayQueues.Links {
   @Test
   void theLongestEnvelopeFitsTheTargetsLimitWithAnyKey() throws Exception {
     PeerId origin = PeerId.of(new byte[PeerId.MAX_LENGTH]);
-    int longest = Wire.CONTROL_BYTES + Envelope.HEADER_BYTES;
-    queues.pass(origin, id(2), Lane.CONTROL, BLOCK.slice(0, longest));
+    int longest = MeshWireFormat.CONTROL_BYTES + RelayEnvelope.HEADER_BYTES;
+    queues.pass(origin, id(2), MeshTrafficLane.CONTROL, BLOCK.slice(0, longest));
     assertEquals(List.of(longest), lengths());
     assertTrue(
-        1 + written.get(0).prefix().length() + longest <= Wire.CONTROL_BYTES + Wire.PREFIX_BYTES);
+        1 + written.get(0).prefix().length() + longest
+            <= MeshWireFormat.CONTROL_BYTES + MeshWireFormat.PREFIX_BYTES);
     assertThrows(
-        DecodeException.class, () -> pass(1, 2, Lane.CONTROL, BLOCK.slice(0, longest + 1), 1));
+        DecodeException.class,
+        () -> pass(1, 2, MeshTrafficLane.CONTROL, BLOCK.slice(0, longest + 1), 1));
   }
 }

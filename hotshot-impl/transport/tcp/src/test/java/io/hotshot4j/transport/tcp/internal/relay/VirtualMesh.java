@@ -8,9 +8,9 @@ import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
-import io.hotshot4j.transport.tcp.internal.wire.Lane;
-import io.hotshot4j.transport.tcp.internal.wire.Outgoing;
-import io.hotshot4j.transport.tcp.internal.wire.Wire;
+import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
+import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.ArrayDeque;
@@ -32,8 +32,8 @@ public final class VirtualMesh {
 
   /** An envelope as it leaves a relay. */
   record Passed(int origin, int relay, int target, Bytes envelope) {
-    boolean is(Envelope.Kind kind) {
-      return envelope.get(0) == Envelope.code(kind);
+    boolean is(RelayEnvelope.Kind kind) {
+      return envelope.get(0) == RelayEnvelope.code(kind);
     }
   }
 
@@ -73,7 +73,7 @@ public final class VirtualMesh {
     return nodes.get(number);
   }
 
-  public Map<PeerId, Path> pathsOf(int number) {
+  public Map<PeerId, RelayPath> pathsOf(int number) {
     return node(number).paths;
   }
 
@@ -89,7 +89,7 @@ public final class VirtualMesh {
     for (int i = 0; i < ticks; i++) {
       for (Node node : nodes) {
         node.queues.tick();
-        node.detours.tick();
+        node.relayPaths.tick();
       }
       settle();
     }
@@ -104,21 +104,21 @@ public final class VirtualMesh {
   /** Delivers an envelope, whatever its relay really got. */
   void inject(Passed frame) {
     node(frame.target())
-        .detours
+        .relayPaths
         .onEnvelope(id(frame.relay()), id(frame.origin()), frame.envelope());
     settle();
   }
 
-  final class Node implements Neighbours, RelayQueues.Links {
+  final class Node implements DirectPeerAccess, RelayQueues.Links {
     final List<Map.Entry<Integer, Bytes>> delivered = new ArrayList<>();
-    final Certificate certificate;
-    Map<PeerId, Path> paths = Map.of();
+    final ExchangeKeyCertificate certificate;
+    Map<PeerId, RelayPath> paths = Map.of();
     boolean knowsOtherProcess;
     int verified;
 
     private final int self;
     private final RelayQueues queues;
-    private final Detours detours;
+    private final RelayPathManager relayPaths;
 
     Node(int self) {
       this.self = self;
@@ -129,19 +129,19 @@ public final class VirtualMesh {
         throw new IllegalStateException(e);
       }
       Hash process = Sha256.hash(key.encoded());
-      Signature signature = sign(self, Certificate.subject(process, key.encoded()));
-      this.certificate = new Certificate(process, key.encoded(), signature);
+      Signature signature = sign(self, ExchangeKeyCertificate.subject(process, key.encoded()));
+      this.certificate = new ExchangeKeyCertificate(process, key.encoded(), signature);
       this.queues = new RelayQueues(id(self), this, tasks::add, 1 << 20);
-      this.detours = new Detours(id(self), key, certificate, this, queues, random);
+      this.relayPaths = new RelayPathManager(id(self), key, certificate, this, queues, random);
     }
 
     /** Returns the path to the member that this one has no connection with. */
-    Path path() {
+    RelayPath path() {
       return Objects.requireNonNull(paths.get(id(1 - self)), "no path");
     }
 
     void send(Bytes frame) {
-      path().send(frame, Sha256.hash(frame), Lane.of(frame.length()));
+      path().send(frame, Sha256.hash(frame), MeshTrafficLane.of(frame.length()));
       settle();
     }
 
@@ -171,7 +171,7 @@ public final class VirtualMesh {
     }
 
     @Override
-    public boolean isSigned(PeerId member, Certificate claimed) {
+    public boolean isSigned(PeerId member, ExchangeKeyCertificate claimed) {
       verified++;
       return claimed.signature().equals(sign(number(member), claimed.subject()));
     }
@@ -187,22 +187,23 @@ public final class VirtualMesh {
     }
 
     @Override
-    public void onPaths(Map<PeerId, Path> now) {
+    public void onPaths(Map<PeerId, RelayPath> now) {
       paths = now;
     }
 
     @Override
-    public boolean write(PeerId to, Lane lane, Outgoing frame, Runnable then) {
+    public boolean write(PeerId to, MeshTrafficLane lane, OutgoingFrame frame, Runnable then) {
       try {
-        Addressed body = Addressed.decode(join(frame.prefix(), frame.payload()));
-        if (frame.type() == Wire.RELAY) {
+        RelayFrameBody body = RelayFrameBody.decode(join(frame.prefix(), frame.payload()));
+        if (frame.type() == MeshWireFormat.RELAY) {
           node(number(to)).queues.pass(id(self), body.peer(), lane, body.envelope());
         } else {
           Passed leaving = new Passed(number(body.peer()), self, number(to), body.envelope());
           passed.add(leaving);
           if (!drops.test(leaving)) {
             tasks.add(
-                () -> node(number(to)).detours.onEnvelope(id(self), body.peer(), body.envelope()));
+                () ->
+                    node(number(to)).relayPaths.onEnvelope(id(self), body.peer(), body.envelope()));
           }
         }
       } catch (DecodeException e) {

@@ -1,0 +1,30 @@
+package io.hotshot4j.node;
+
+import io.hotshot4j.api.SigningHold;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.support.internal.chain.HomeFileNames;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Stops a member from signing after a forced rejoin or a recovery from backups if it has settled on
+ * L1 before, but now runs without the extension that could check its chain against L1. That
+ * extension replaces this hold with its own.
+ */
+record MissingL1CheckSigningHold(NodeRun run) implements SigningHold {
+  @Override
+  public Optional<String> atStart(boolean isForced, BlockHeight decided) {
+    return run.file(HomeFileNames.LIGHT_CLIENTS)
+        .filter(file -> isForced && Files.exists(file))
+        .flatMap(file -> reason(List.of()));
+  }
+
+  @Override
+  public Optional<String> reason(List<Block> locked) {
+    return Optional.of(
+        "this node may have lost blocks and has settled before, so it signs nothing until L1's latest"
+            + " state is shown to be in its chain; start it with its L1 options");
+  }
+}

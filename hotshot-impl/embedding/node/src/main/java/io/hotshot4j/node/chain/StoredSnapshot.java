@@ -1,0 +1,83 @@
+package io.hotshot4j.node.chain;
+
+import io.hotshot4j.api.app.SnapshotVerifier;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.internal.CertifiedSettlementTree;
+import io.hotshot4j.runtime.StoredRecords;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * A snapshot record. It contains the state, or names a file that holds the state as length-prefixed
+ * chunks.
+ */
+record StoredSnapshot(Bytes encoded, Block block, Optional<StoredRecords.Streamed> file) {
+  interface Source {
+    Bytes next() throws IOException, DecodeException;
+  }
+
+  interface Sink {
+    void accept(long offset, Bytes chunk) throws IOException;
+  }
+
+  static StoredSnapshot of(Bytes encoded) {
+    try {
+      Optional<StoredRecords.Streamed> file = StoredRecords.streamed(encoded);
+      Block block = file.isPresent() ? file.get().block() : StoredRecords.snapshot(encoded).block();
+      return new StoredSnapshot(encoded, block, file);
+    } catch (DecodeException e) {
+      throw unreadable(e);
+    }
+  }
+
+  static NodeException unreadable(DecodeException e) {
+    return new NodeException("the snapshot cannot be read: " + e.getMessage(), e);
+  }
+
+  /** Copies the chunks, if there are any, and verifies them if the application has a verifier. */
+  void copyChunks(ChainToolSettings settings, Source source, Sink sink) throws IOException {
+    long length = file.map(StoredRecords.Streamed::length).orElse(0L);
+    Optional<SnapshotVerifier> verifier =
+        settings.verifiers.map(each -> each.apply(block.header().stateCommitment()));
+    for (long offset = 0; offset < length; ) {
+      try {
+        Bytes chunk = source.next();
+        long end = offset + Integer.BYTES + chunk.length();
+        if (end > length
+            || verifier.isPresent() && verifier.get().accept(chunk) != (end == length)) {
+          throw new DecodeException("its chunks do not end at offset " + length);
+        }
+        sink.accept(offset, chunk);
+        offset = end;
+      } catch (DecodeException e) {
+        throw new NodeException(
+            "the snapshot of block %s is damaged at offset %s: %s"
+                .formatted(block.height(), offset, e.getMessage()),
+            e);
+      }
+      settings.progress.at("MiB of the snapshot read", offset >> 20, length >> 20);
+    }
+  }
+
+  /**
+   * Returns the settlement tree that is appended to the snapshot's state, if any. Throws unless the
+   * tree is certified.
+   */
+  Optional<CertifiedSettlementTree> certifiedTree(EpochHistory epochs) {
+    if (file.isPresent() || !epochs.at(block.height()).hasSettlementTree()) {
+      return Optional.empty();
+    }
+    try {
+      Bytes state = StoredRecords.snapshot(encoded).state();
+      return CertifiedSettlementTree.isIn(state)
+          ? Optional.of(CertifiedSettlementTree.split(block, state, epochs).tree())
+          : Optional.empty();
+    } catch (DecodeException e) {
+      throw unreadable(e);
+    }
+  }
+}

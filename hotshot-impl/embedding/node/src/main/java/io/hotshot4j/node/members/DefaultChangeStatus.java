@@ -1,0 +1,24 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.PublicKey;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The status that {@link Members} returns. */
+record DefaultChangeStatus(
+    Optional<String> staleReason,
+    Membership membership,
+    Roster roster,
+    Instant time,
+    long lastNumber,
+    Optional<Hash> lastChange,
+    Optional<Change> held,
+    List<PublicKey> notUpgraded,
+    boolean isUnderstood,
+    Optional<Roster> due,
+    Optional<Long> dueNumber,
+    Optional<Instant> dueExpiry)
+    implements ChangeStatus {}

@@ -1,0 +1,70 @@
+package io.hotshot4j.node.members;
+
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Warns when the application names a committee, which has no effect because {@link Members}
+ * overrides it. The check affects no block.
+ */
+final class IgnoredCommitteeWarning {
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(IgnoredCommitteeWarning.class);
+
+  private volatile Optional<String> problem = Optional.empty();
+
+  // On the application thread.
+  private Optional<Committee> named = Optional.empty();
+  private Epoch checkedIn = Epoch.FIRST;
+
+  /** Returns the current warning about an ignored committee, if any. Thread-safe. */
+  Optional<String> problem() {
+    return problem;
+  }
+
+  /**
+   * Sets or clears the warning, depending on whether the applied state names another committee than
+   * the current one. A state keeps naming a committee after that has served, so a later change of
+   * members does not raise the warning again.
+   */
+  void check(Application application, StateRef state, Membership current, EpochHistory epochs) {
+    Optional<Committee> now;
+    try {
+      now = application.committee(state);
+    } catch (RuntimeException e) {
+      // Failure policy: the next block checks again. A change that is due must not depend on this.
+      LOG.get().debug("the application failed to name a committee", e);
+      return;
+    }
+    // After a start, a restore or catching up, the committee may be one that was named in an
+    // earlier epoch.
+    boolean isNewEpoch = !current.epoch().equals(checkedIn);
+    if (now.isEmpty()
+        || now.get().equals(current.committee())
+        || isNewEpoch && hasServed(now.get(), current, epochs)) {
+      problem = Optional.empty();
+    } else if (!now.equals(named)) {
+      String cause =
+          ("the application names %s, but only the Members extension (Rollup.members() on a rollup)"
+                  + " changes this network's members; propose the change there, or have the application"
+                  + " name the current members")
+              .formatted(now.get());
+      LOG.get().warn("ignoring a committee: {}", cause);
+      problem = Optional.of(cause);
+    }
+    named = now;
+    checkedIn = current.epoch();
+  }
+
+  private static boolean hasServed(Committee committee, Membership current, EpochHistory epochs) {
+    return Stream.iterate(Epoch.FIRST, epoch -> epoch.compareTo(current.epoch()) < 0, Epoch::next)
+        .flatMap(epoch -> epochs.membership(epoch).stream())
+        .anyMatch(earlier -> earlier.committee().equals(committee));
+  }
+}

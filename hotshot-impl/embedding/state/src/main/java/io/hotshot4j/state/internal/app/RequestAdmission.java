@@ -1,0 +1,380 @@
+package io.hotshot4j.state.internal.app;
+
+import io.hotshot4j.api.app.Screening;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.internal.Recipients;
+import io.hotshot4j.state.internal.exec.KeyChangeTracker;
+import io.hotshot4j.state.internal.exec.ReadOnlyStateView;
+import io.hotshot4j.state.internal.exec.VersionRegime;
+import io.hotshot4j.state.internal.store.StateVersion;
+import io.hotshot4j.state.internal.store.VersionedStore;
+import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
+import io.hotshot4j.state.internal.wire.L1EntryCodec;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.machine.Admission;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.support.internal.chain.TimeLimitedBlockBuilder;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Runs {@link StateMachine#check} on requests against the decided state, to admit and prioritize
+ * them. No result affects the validity of a block. May be called on any thread except the replica
+ * thread.
+ */
+public final class RequestAdmission implements Screening, TimeLimitedBlockBuilder {
+  /**
+   * The time after which a waiting request that another node has forwarded is stale, and ranks
+   * behind new requests. A sender that limits its queueing delay never has one wait this long.
+   */
+  private static final long STALE_NANOS = 30_000_000_000L;
+
+  /**
+   * The time after which a waiting request of this node's own callers overtakes forwarded requests
+   * of the same priority.
+   */
+  private static final long LATE_NANOS = 15_000_000_000L;
+
+  /**
+   * The number of heights for which an observation of a full block, or of this node's own draft,
+   * stays valid. After that, the node may no longer be the leader.
+   */
+  private static final int FULL_BLOCKS = 256;
+
+  private final StateMachine<?> machine;
+  private final VersionedStore versions;
+  private final RequestSignatureCache signatures;
+  private final Supplier<VersionRegime> regime;
+  private final Function<Transaction, Optional<String>> objections;
+  private final Predicate<PublicKey> heavyClients;
+  private final boolean isChecking;
+  private final KeyChangeTracker changes = new KeyChangeTracker();
+
+  /** The height below which blocks are taken to be full. */
+  private volatile long fullBelow;
+
+  /**
+   * The height below which only this node's own last draft determines whether blocks count as full.
+   */
+  private long leadsBelow;
+
+  private volatile Recipients recipients = Recipients.WITHOUT_L1;
+
+  /**
+   * The admission state of a request. {@link RequestSignatureCache} caches one for each valid
+   * signature.
+   */
+  static final class AdmissionState {
+    private final Hash id;
+    private final long expiry;
+    private volatile long priority;
+    private volatile boolean isPostponed;
+
+    /** Whether another node has forwarded it. */
+    private volatile boolean isCopy;
+
+    /**
+     * The time at which this node, as a leader, first ranked the request for a block; 0 if it has
+     * not.
+     */
+    private long offeredNanos;
+
+    /** The {@code KeyChangeTracker} round in which the request was last found able to run, or 0. */
+    private int pendingRound;
+
+    AdmissionState(RequestEnvelope request) {
+      this.id = request.id();
+      this.expiry = request.expiry();
+      this.priority = request.calls().isEmpty() ? Long.MAX_VALUE : 0;
+    }
+
+    Hash id() {
+      return id;
+    }
+  }
+
+  private record Checked(RequestEnvelope request, long priority) {}
+
+  private record Ranked(Transaction request, int group, long priority, boolean isLate) {}
+
+  /**
+   * Creates the checks of one node.
+   *
+   * @param objections returns why a request can never run, and verifies its signature
+   */
+  RequestAdmission(
+      StateMachine<?> machine,
+      VersionedStore versions,
+      RequestSignatureCache signatures,
+      Supplier<VersionRegime> regime,
+      Function<Transaction, Optional<String>> objections,
+      Predicate<PublicKey> heavyClients) {
+    this.machine = machine;
+    this.versions = versions;
+    this.signatures = signatures;
+    this.regime = regime;
+    this.objections = objections;
+    this.heavyClients = heavyClients;
+    this.isChecking = hasCheck(machine);
+  }
+
+  private static boolean hasCheck(StateMachine<?> machine) {
+    try {
+      return machine
+              .getClass()
+              .getMethod("check", StateView.class, Transaction.class, PublicKey.class)
+              .getDeclaringClass()
+          != StateMachine.class;
+    } catch (NoSuchMethodException | LinkageError e) {
+      return true; // Reflection is unavailable, so the machine has to be asked.
+    }
+  }
+
+  /** Lets checks refuse withdrawals to the contracts that this node knows. */
+  public void use(Recipients known) {
+    recipients = known;
+  }
+
+  public KeyChangeTracker changes() {
+    return changes;
+  }
+
+  /** Returns whether the machine has a check of its own. */
+  public boolean isChecking() {
+    return isChecking;
+  }
+
+  /** Records whether the block that this node has just drafted is full. */
+  void onDrafted(BlockHeight height, boolean isFull) {
+    leadsBelow = height.value() + FULL_BLOCKS;
+    fullBelow = isFull ? leadsBelow : 0;
+  }
+
+  /**
+   * Records whether another leader's block with calls seemed full. Ignored if this node has drafted
+   * a block recently.
+   */
+  void onExecuted(BlockHeight height, boolean seemsFull) {
+    if (height.value() >= leadsBelow) {
+      fullBelow = seemsFull ? height.value() + FULL_BLOCKS : 0;
+    }
+  }
+
+  /**
+   * Returns whether blocks are currently considered full: the last recorded block was full, and is
+   * fewer than {@code FULL_BLOCKS} heights old.
+   */
+  public boolean areBlocksFull(BlockHeight applied) {
+    return applied.value() < fullBelow;
+  }
+
+  /**
+   * Returns whether a client's calls have recently taken so long that this node, as a leader,
+   * proposes them separately from those of other clients.
+   */
+  public boolean isHeavy(PublicKey client) {
+    return heavyClients.test(client);
+  }
+
+  /** Returns the result of the machine's check for each call. Throws if the backend fails. */
+  public List<Admission> check(PublicKey client, List<Transaction> calls) {
+    return check(client, calls, changes.newReadSet());
+  }
+
+  /**
+   * Returns the result of the machine's check for each call, and records the keys that the checks
+   * read in {@code reads}.
+   */
+  public List<Admission> check(
+      PublicKey client, List<Transaction> calls, KeyChangeTracker.ReadSet reads) {
+    if (isChecking) {
+      try (VersionedStore.Pin pin = versions.pin()) {
+        StateVersion state = pin.version();
+        // No version of the machine can read a state that is half migrated.
+        if (!VersionRegime.of(state.trie()).isMigrating()) {
+          return calls.stream()
+              .map(
+                  call ->
+                      ReadOnlyStateView.check(
+                          machine, state.trie(), state.height(), call, client, reads, recipients))
+              .toList();
+        }
+      }
+    }
+    return Collections.nCopies(calls.size(), Admission.accept());
+  }
+
+  /** Returns the priority of a request: the lowest priority among its calls. */
+  public static long priority(List<Admission> answers) {
+    return answers.stream().mapToLong(Admission::priority).min().orElse(Long.MAX_VALUE);
+  }
+
+  @Override
+  public long priority(Transaction pending) {
+    AdmissionState admissionState = signatures.standing(pending);
+    return admissionState == null ? 0 : admissionState.priority;
+  }
+
+  /** Returns whether a request has calls, and all of them are refused. */
+  public static boolean isRefused(List<Admission> answers) {
+    return !answers.isEmpty() && answers.stream().noneMatch(Admission::isAccepted);
+  }
+
+  /** Sets the priority with which this node includes a verified request in its blocks. */
+  public void prioritize(RequestEnvelope request, long priority) {
+    AdmissionState admissionState =
+        isChecking && !request.calls().isEmpty() ? signatures.standing(request.encoded()) : null;
+    if (admissionState != null) {
+      admissionState.priority = priority;
+    }
+  }
+
+  /**
+   * Returns the forwarded requests that pass the machine's check and have a valid signature. The
+   * check runs first, so that a refusal costs little.
+   */
+  @Override
+  public List<Transaction> admitted(List<Transaction> forwarded) {
+    List<Checked> accepted =
+        forwarded.stream().map(this::accepted).flatMap(Optional::stream).toList();
+    signatures.verifyAll(accepted.stream().map(Checked::request).toList());
+    List<Transaction> admitted = new ArrayList<>();
+    for (Checked each : accepted) {
+      if (objections.apply(each.request().encoded()).isEmpty()) {
+        prioritize(each.request(), each.priority());
+        Optional.ofNullable(signatures.standing(each.request().encoded()))
+            .ifPresent(it -> it.isCopy = true);
+        admitted.add(each.request().encoded());
+      }
+    }
+    return admitted;
+  }
+
+  private Optional<Checked> accepted(Transaction forwarded) {
+    try {
+      RequestEnvelope request = RequestEnvelope.decode(forwarded);
+      if (regime.get().objectionTo(request).isPresent()) {
+        return Optional.empty();
+      }
+      List<Admission> answers = isChecking ? check(request.client(), request.calls()) : List.of();
+      return isRefused(answers)
+          ? Optional.empty()
+          : Optional.of(new Checked(request, priority(answers)));
+    } catch (DecodeException e) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public List<Runnable> prepare(Payload payload) {
+    // Verify signatures ahead only up to MAX_WEIGHT. A larger block comes from a faulty leader or
+    // from release 3, and the rest of it is verified within the voter's budget.
+    List<Transaction> all = L1EntryCodec.requests(payload.transactions());
+    int count = 0;
+    for (int weight = 0; count < all.size() && weight < BlockAssembler.MAX_WEIGHT; count++) {
+      weight += Eip712RequestCodec.weight(all.get(count));
+    }
+    return signatures.verifications(all.subList(0, count));
+  }
+
+  /**
+   * Sorts pending requests for a block: new requests first, then postponed and stale forwarded
+   * ones, each group by last known priority and age. Those with a refused call come last, because a
+   * request that skips a call ends its block.
+   */
+  List<Transaction> inOrder(
+      List<Transaction> pending, long nowNanos, Predicate<Transaction> isNew) {
+    List<Ranked> all = new ArrayList<>(pending.size());
+    for (Transaction each : pending) {
+      all.add(rank(each, nowNanos, isNew.test(each)));
+    }
+    all.sort(
+        Comparator.comparingInt(Ranked::group)
+            .thenComparing(Comparator.comparingLong(Ranked::priority).reversed())
+            .thenComparing(each -> !each.isLate()));
+    return all.stream().map(Ranked::request).toList();
+  }
+
+  /**
+   * Returns why a pending request can no longer run, or empty. Skips {@code lookUp} if the request
+   * has not expired and cannot have run since the last look-up, because the pool asks about its
+   * whole backlog after each block. Runs on the application thread.
+   */
+  public Optional<String> objectionToPending(
+      Transaction pending, Supplier<Optional<String>> lookUp) {
+    AdmissionState known = signatures.standing(pending);
+    if (known != null
+        && known.pendingRound != 0
+        && versions.current().millis() < known.expiry
+        && !changes.mayHaveRun(known.expiry, known.id, known.pendingRound)) {
+      return Optional.empty();
+    }
+    Optional<String> objection = lookUp.get();
+    if (known != null && objection.isEmpty()) {
+      known.pendingRound = changes.round();
+    }
+    return objection;
+  }
+
+  /**
+   * Computes a request's sort key for {@code inOrder}. Stale forwarded requests are demoted and
+   * long-waiting local ones promoted, so that a peer that forwards more than the network can run
+   * does not delay all other calls.
+   */
+  private Ranked rank(Transaction pending, long nowNanos, boolean isNew) {
+    AdmissionState admissionState = signatures.standing(pending);
+    if (admissionState == null) {
+      return new Ranked(pending, isNew ? 0 : 1, 0, false);
+    }
+    if (admissionState.offeredNanos == 0) {
+      admissionState.offeredNanos = nowNanos;
+    }
+    long waited = nowNanos - admissionState.offeredNanos;
+    long priority = admissionState.priority;
+    boolean isStale = admissionState.isCopy && waited > STALE_NANOS;
+    int group = priority == Long.MIN_VALUE ? 2 : isNew && !isStale ? 0 : 1;
+    return new Ranked(
+        pending, group, priority, group == 0 && !admissionState.isCopy && waited > LATE_NANOS);
+  }
+
+  /**
+   * Checks a call again and returns whether the machine now refuses it, in which case a leader must
+   * skip it. Also updates the request's priority.
+   */
+  boolean refuses(RequestEnvelope request, int call) {
+    if (!isChecking) {
+      return false;
+    }
+    Admission answer = check(request.client(), List.of(request.calls().get(call))).get(0);
+    if (call == 0 || answer.priority() < priority(request.encoded())) {
+      prioritize(request, answer.priority());
+    }
+    return !answer.isAccepted();
+  }
+
+  /** Notes that this node has tried a request as a leader, and it could not run. */
+  void onPostponed(RequestEnvelope request) {
+    AdmissionState admissionState = signatures.standing(request.encoded());
+    if (admissionState != null) {
+      admissionState.isPostponed = true;
+    }
+  }
+
+  /** Returns whether this node has tried a request as a leader, and it could not run. */
+  public boolean isPostponed(RequestEnvelope request) {
+    AdmissionState admissionState = signatures.standing(request.encoded());
+    return admissionState != null && admissionState.isPostponed;
+  }
+}

@@ -1,0 +1,358 @@
+package io.hotshot4j.state.internal.app;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.state.internal.exec.BlockContext;
+import io.hotshot4j.state.internal.store.LruCache;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Isolates the requests whose blocks fail to be decided, and eventually stops proposing them. One
+ * such request could otherwise halt the network: without decisions, block time stands still and
+ * nothing expires. This affects no block's validity.
+ *
+ * <p>Any leader's failed block halves the groups in which its requests are proposed. Only this
+ * node's own failed block excludes a call, so a faulty leader cannot censor one.
+ */
+final class RequestQuarantine {
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(RequestQuarantine.class);
+  private static final int CAPACITY = 32_768;
+
+  /**
+   * The maximum number of requests with calls in a proposed block. Voters, unlike the leader, must
+   * verify the requests' signatures within their time budget.
+   */
+  static final int MAX_REQUESTS = 1024;
+
+  /**
+   * After this many failed blocks, this node proposes neither calls nor L1 messages until a block
+   * is decided.
+   */
+  private static final int MAX_FAILED_BLOCKS = 2;
+
+  /**
+   * The number of failed trials (this node's blocks with only one suspect call) after which the
+   * call is excluded. One is enough if a cause is known.
+   */
+  private static final int TRIALS = 3;
+
+  private static final long TRIAL_PAUSE_NANOS = 1_000_000_000L;
+  private static final long HEAVY_NANOS = 30_000_000_000L;
+
+  /**
+   * The step between the indexes of the calls that successive trials pick from a request. It is a
+   * prime above the size of any batch, so that trials reach all calls and are spread out.
+   */
+  private static final long STRIDE = 7919;
+
+  /** The classes of pending requests, which take turns at filling this node's blocks. */
+  private enum Lane {
+    FRESH,
+    SUSPECT,
+    /** The requests of clients that have recently slowed down or failed a block of this node. */
+    HEAVY
+  }
+
+  /**
+   * The key by which pending requests are grouped. Requests with the same key may share a block.
+   *
+   * @param limit the maximum number of these requests in one block
+   * @param isTrial whether a call of each request has already failed as the only call of a block
+   */
+  record Group(Lane lane, int limit, boolean isTrial) {}
+
+  /** The history of a request that has failed. */
+  private static final class FailureHistory {
+    int limit = MAX_REQUESTS;
+    int failuresAlone;
+    int ownTrials;
+
+    /** Selects the call to try next. */
+    long turn;
+
+    /**
+     * The index of the call that last failed as the only call of a block. {@code leaders} holds the
+     * leaders that proposed such a block.
+     */
+    int loneCall;
+
+    final Set<PublicKey> leaders = new HashSet<>();
+
+    /**
+     * Whether too few leaders have proposed {@code loneCall} to include an honest one, so that
+     * voters do not yet give it the longer time budget.
+     */
+    boolean isUnproven;
+
+    final BitSet excluded = new BitSet();
+  }
+
+  private final L1EntrySelector l1;
+  private final LongSupplier nanoTime;
+  private final LruCache<Hash, FailureHistory> histories = new LruCache<>(CAPACITY, any -> 1);
+  private final LruCache<Hash, String> causes = new LruCache<>(CAPACITY, any -> 1);
+  private final LruCache<PublicKey, Long> heavySince = new LruCache<>(MAX_REQUESTS, any -> 1);
+  private final long[] lastTurnOfLane = new long[Lane.values().length];
+  private @Nullable BlockAttempt latest;
+  private long turns;
+  private int failedBlocks;
+  private long nextTrialNanos;
+
+  RequestQuarantine(L1EntrySelector l1, LongSupplier nanoTime) {
+    this.l1 = l1;
+    this.nanoTime = nanoTime;
+    this.nextTrialNanos = nanoTime.getAsLong();
+  }
+
+  /** Returns why blocks with a request have failed, if they have. Any thread. */
+  Optional<String> cause(Hash request) {
+    return Optional.ofNullable(causes.get(request));
+  }
+
+  // ---------------------------------------------------------------- what to propose
+
+  /** Returns whether blocks must have neither calls nor messages until one is decided. */
+  boolean awaitsDecision() {
+    return failedBlocks >= MAX_FAILED_BLOCKS;
+  }
+
+  /** Returns the groups that may be proposed now. The lane that has waited longest comes first. */
+  List<Map.Entry<Group, List<RequestEnvelope>>> groups(List<RequestEnvelope> pending) {
+    if (awaitsDecision()) {
+      return List.of();
+    }
+    boolean mayTry = nanoTime.getAsLong() - nextTrialNanos >= 0;
+    Map<Group, List<RequestEnvelope>> groups = new LinkedHashMap<>();
+    for (RequestEnvelope request : pending) {
+      Group group = group(request);
+      if ((mayTry || !group.isTrial()) && !isExcluded(request)) {
+        groups.computeIfAbsent(group, first -> new ArrayList<>()).add(request);
+      }
+    }
+    groups.forEach(
+        (group, requests) -> {
+          if (group.isTrial()) {
+            requests.sort(Comparator.comparingInt(each -> history(each).failuresAlone));
+          }
+        });
+    return groups.entrySet().stream()
+        .sorted(Comparator.comparingLong(each -> lastTurnOfLane[each.getKey().lane().ordinal()]))
+        .toList();
+  }
+
+  private Group group(RequestEnvelope request) {
+    FailureHistory history = histories.get(request.id());
+    if (history != null && history.failuresAlone > 0) {
+      return new Group(Lane.SUSPECT, 1, true);
+    }
+    int limit = history == null ? MAX_REQUESTS : history.limit;
+    return new Group(
+        isHeavy(request.client()) ? Lane.HEAVY : limit < MAX_REQUESTS ? Lane.SUSPECT : Lane.FRESH,
+        limit,
+        false);
+  }
+
+  /**
+   * Returns whether a client has slowed down or failed a block of this node in the last 30 s.
+   * Thread-safe.
+   */
+  boolean isHeavy(PublicKey client) {
+    Long since = heavySince.get(client);
+    return since != null && nanoTime.getAsLong() - since < HEAVY_NANOS;
+  }
+
+  boolean isExcluded(RequestEnvelope request) {
+    FailureHistory history = histories.get(request.id());
+    return history != null && history.excluded.nextClearBit(0) >= request.calls().size();
+  }
+
+  /**
+   * Returns the indexes of the request's calls to skip: the excluded ones, or all but one if
+   * failures have restricted the request to a block of its own.
+   */
+  BitSet skips(RequestEnvelope request) {
+    BitSet skips = new BitSet();
+    FailureHistory history = histories.get(request.id());
+    if (history != null && history.limit == 1) {
+      int size = request.calls().size();
+      // A call that may only be slow is repeated until enough leaders have proposed it.
+      boolean repeats = history.isUnproven && cause(request.id()).isEmpty();
+      int next = repeats ? history.loneCall : (int) (history.turn++ * STRIDE % size);
+      int call = history.excluded.nextClearBit(next);
+      skips.set(0, size);
+      skips.clear(call < size ? call : history.excluded.nextClearBit(0));
+    } else if (history != null) {
+      skips.or(history.excluded);
+    }
+    return skips;
+  }
+
+  /**
+   * Returns whether a block retries a call that has failed as the only call of a block, its leader
+   * has not proposed that call before, and the call's leaders so far, with this one, have enough
+   * stake to include an honest member.
+   */
+  boolean hasHonestLeader(BlockAttempt block) {
+    FailureHistory history =
+        block.isLoneCall() ? histories.get(block.requests().get(0).id()) : null;
+    PublicKey current = block.slot().proposer().key();
+    if (history == null
+        || history.loneCall != block.skipped().nextClearBit(0)
+        || history.leaders.contains(current)) {
+      return false;
+    }
+    return includesAnHonestLeader(block, history);
+  }
+
+  private static boolean includesAnHonestLeader(BlockAttempt block, FailureHistory history) {
+    PublicKey current = block.slot().proposer().key();
+    Committee committee = block.slot().epoch().committee();
+    return committee.members().stream()
+            .filter(
+                member -> member.key().equals(current) || history.leaders.contains(member.key()))
+            .mapToLong(Member::stake)
+            .sum()
+        >= committee.oneHonest();
+  }
+
+  // ---------------------------------------------------------------- what has happened
+
+  /**
+   * Records that this node is building or voting on a block for this slot. The previous attempt
+   * counts as failed unless the new block has a greater height.
+   */
+  void onProposing(BlockContext blockContext) {
+    BlockAttempt before = latest;
+    latest = null;
+    if (before != null && !blockContext.height().isAfter(before.slot().height())) {
+      onFailed(before);
+    }
+  }
+
+  void onAttempt(BlockAttempt block) {
+    if (block.hasMessages()) {
+      latest = block;
+    } else if (!block.requests().isEmpty()) {
+      latest = block;
+      onTurn(group(block.requests().get(0)));
+    }
+  }
+
+  /**
+   * Records that a group's lane has had its turn. This applies even if none of its requests could
+   * run, since trying them may have taken all the time for the block.
+   */
+  void onTurn(Group tried) {
+    lastTurnOfLane[tried.lane().ordinal()] = ++turns;
+  }
+
+  /**
+   * Records that this node executes, without voting, a block that it did not build. The previous
+   * attempt counts as failed if this block replaces it at the same height.
+   */
+  void onExecuting(BlockContext blockContext) {
+    BlockAttempt before = latest;
+    if (before != null
+        && before.slot().height().equals(blockContext.height())
+        && (before.isOwn() || !before.slot().equals(blockContext))) {
+      onProposing(blockContext);
+    }
+  }
+
+  void onDecided() {
+    failedBlocks = 0;
+  }
+
+  private void onFailed(BlockAttempt block) {
+    failedBlocks++;
+    if (block.hasMessages()) {
+      l1.onFailed(block); // If its requests are at fault, they fail again without the messages.
+      return;
+    }
+    for (RequestEnvelope request : block.requests()) {
+      FailureHistory history = history(request);
+      history.limit = Math.min(history.limit, Math.max(1, block.requests().size() / 2));
+    }
+    RequestEnvelope first = block.requests().get(0);
+    if (block.isOwn()
+        && block.requests().stream().allMatch(it -> it.client().equals(first.client()))) {
+      onHeavy(first.client());
+    }
+    if (block.isLoneCall()) {
+      FailureHistory history = history(first);
+      if (history.loneCall != block.skipped().nextClearBit(0)) {
+        history.loneCall = block.skipped().nextClearBit(0);
+        history.leaders.clear();
+      }
+      history.leaders.add(block.slot().proposer().key());
+      history.isUnproven = !includesAnHonestLeader(block, history);
+      history.turn += block.isOwn() ? 0 : 1;
+      if (history.failuresAlone++ > 0 && block.isOwn()) {
+        onFailedTrial(block, first, history);
+      }
+    }
+  }
+
+  private void onFailedTrial(BlockAttempt block, RequestEnvelope request, FailureHistory history) {
+    nextTrialNanos = nanoTime.getAsLong() + TRIAL_PAUSE_NANOS;
+    Optional<String> known = cause(request.id());
+    if (++history.ownTrials >= TRIALS || known.isPresent()) {
+      String unknown =
+          "its blocks have failed %d times up to height %s; it may be too slow"
+              .formatted(history.failuresAlone, block.slot().height());
+      exclude(request, block.skipped().nextClearBit(0), known.orElse(unknown), null);
+    }
+  }
+
+  /**
+   * Excludes a call from this node's future proposals, because this node cannot execute it or get
+   * it decided.
+   */
+  void exclude(RequestEnvelope request, int call, String cause, @Nullable Throwable failure) {
+    history(request).excluded.set(call);
+    causes.put(request.id(), cause);
+    if (isExcluded(request)) {
+      LOG.get().error("not proposing {}: {}", request, cause, failure);
+    }
+  }
+
+  /**
+   * Marks a client as heavy for 30 s, during which its requests share no block with those of
+   * ordinary clients.
+   */
+  void onHeavy(PublicKey client) {
+    heavySince.put(client, nanoTime.getAsLong());
+  }
+
+  /** Notes that this node disagrees with the proposer of a block about these requests. */
+  void onMismatch(BlockHeight height, List<Hash> requests, String difference) {
+    String cause =
+        ("the state machine is not deterministic, or the members run different versions of it:"
+                + " at height %s, %s")
+            .formatted(height, difference);
+    requests.forEach(request -> causes.put(request, cause));
+  }
+
+  private FailureHistory history(RequestEnvelope request) {
+    FailureHistory history =
+        Objects.requireNonNullElseGet(histories.get(request.id()), FailureHistory::new);
+    histories.put(request.id(), history);
+    return history;
+  }
+}

@@ -1,0 +1,159 @@
+package io.hotshot4j.state.internal.app;
+
+import io.hotshot4j.api.crypto.Claim;
+import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.SigningDomain;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.ethereum.internal.types.SignerCache;
+import io.hotshot4j.state.internal.app.RequestAdmission.AdmissionState;
+import io.hotshot4j.state.internal.store.LruCache;
+import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** Decodes requests and verifies each signature once, for the pool and the block. Any thread. */
+public final class RequestSignatureCache {
+  /**
+   * The number of verified requests to cache, which takes about 33 MB. It exceeds the sum of a
+   * node's own requests, the forwarded ones and those of a few blocks.
+   */
+  static final int REMEMBERED = 163_840;
+
+  private static final int PER_TASK = 64;
+  private static final long WALLET_BYTES =
+      Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 64);
+
+  private final Verifier clients;
+  private final SignerCache wallets =
+      new SignerCache((int) (WALLET_BYTES / SignerCache.BYTES_PER_ACCOUNT));
+  private final SigningDomain domain;
+  private final LruCache<Hash, AdmissionState> valid = new LruCache<>(REMEMBERED, any -> 1);
+
+  /** The requests that are being verified. A second thread waits for the first one's result. */
+  private final Map<Hash, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
+
+  RequestSignatureCache(Genesis genesis, Verifier verifier) {
+    this.domain = genesis.domain();
+    this.clients = verifier.forClients();
+  }
+
+  /** Returns the request in a transaction, if its client has signed it for this network. */
+  public RequestEnvelope open(Transaction transaction) throws DecodeException {
+    AdmissionState known = standing(transaction);
+    if (known != null) {
+      return RequestEnvelope.decodeAgain(transaction, known.id());
+    }
+    RequestEnvelope request = RequestEnvelope.decode(transaction);
+    verify(request);
+    return request;
+  }
+
+  /** Throws unless the client has signed a request for this network. */
+  public void verify(RequestEnvelope request) throws DecodeException {
+    if (standing(request.encoded()) == null && !verifyAll(List.of(request))) {
+      throw new DecodeException(
+          request + " is not signed by its client for the network " + domain.genesis());
+    }
+  }
+
+  /** Verifies requests together, which is faster, and returns whether all are signed. */
+  public boolean verifyAll(List<RequestEnvelope> requests) {
+    boolean areSigned = true;
+    for (int from = 0; from < requests.size(); from += PER_TASK) {
+      areSigned &= verifyBatch(requests.subList(from, Math.min(requests.size(), from + PER_TASK)));
+    }
+    return areSigned;
+  }
+
+  /**
+   * Verifies a batch of requests, waits for those that another thread is already verifying, and
+   * returns whether all are signed. A voter may have to wait for a batch, so it must be short.
+   */
+  private boolean verifyBatch(List<RequestEnvelope> requests) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    List<RequestEnvelope> own = new ArrayList<>();
+    List<RequestEnvelope> elsewhere = new ArrayList<>();
+    boolean areSigned;
+    try {
+      for (RequestEnvelope each : requests) {
+        if (standing(each.encoded()) == null) {
+          (running.putIfAbsent(each.encoded().hash(), done) == null ? own : elsewhere).add(each);
+        }
+      }
+      areSigned = verifyNew(own);
+    } finally {
+      own.forEach(each -> running.remove(each.encoded().hash()));
+      done.complete(null);
+    }
+    elsewhere.forEach(each -> running.getOrDefault(each.encoded().hash(), done).join());
+    return verifyNew(elsewhere) && areSigned;
+  }
+
+  private boolean verifyNew(List<RequestEnvelope> candidates) {
+    // Another thread may have finished some of them meanwhile.
+    List<RequestEnvelope> requests =
+        candidates.stream().filter(each -> standing(each.encoded()) == null).toList();
+    List<Claim> claims =
+        requests.stream()
+            .filter(each -> !each.isEthereum())
+            .map(each -> each.claim(domain))
+            .toList();
+    BitSet confirmed = claims.isEmpty() ? new BitSet() : clients.verifyAll(claims);
+    int claim = 0;
+    boolean areSigned = true;
+    for (RequestEnvelope request : requests) {
+      if (request.isEthereum()
+          ? Eip712RequestCodec.isSigned(domain.genesis(), request, wallets)
+          : confirmed.get(claim++)) {
+        valid.put(request.encoded().hash(), new AdmissionState(request));
+      } else {
+        areSigned = false;
+      }
+    }
+    return areSigned;
+  }
+
+  /**
+   * Returns the cached summary of a request whose signature has been verified, or null if the
+   * request is not in the cache.
+   */
+  @Nullable AdmissionState standing(Transaction request) {
+    return valid.get(request.hash());
+  }
+
+  /** Returns tasks that verify the new requests of a block, and stop at an invalid one. */
+  List<Runnable> verifications(List<Transaction> requests) {
+    List<Transaction> unknown = requests.stream().filter(each -> standing(each) == null).toList();
+    AtomicBoolean isInvalid = new AtomicBoolean();
+    List<Runnable> tasks = new ArrayList<>();
+    for (int from = 0; from < unknown.size(); from += PER_TASK) {
+      List<Transaction> some = unknown.subList(from, Math.min(unknown.size(), from + PER_TASK));
+      tasks.add(() -> openAll(some, isInvalid));
+    }
+    return tasks;
+  }
+
+  private void openAll(List<Transaction> requests, AtomicBoolean isInvalid) {
+    try {
+      List<RequestEnvelope> decoded = new ArrayList<>();
+      for (int i = 0; i < requests.size() && !isInvalid.get(); i++) {
+        decoded.add(RequestEnvelope.decode(requests.get(i)));
+      }
+      if (!verifyAll(decoded)) {
+        isInvalid.set(true);
+      }
+    } catch (DecodeException e) {
+      isInvalid.set(true); // The validation reports it.
+    }
+  }
+}

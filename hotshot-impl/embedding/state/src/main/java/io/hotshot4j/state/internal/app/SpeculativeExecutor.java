@@ -1,0 +1,306 @@
+package io.hotshot4j.state.internal.app;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Entry;
+import io.hotshot4j.l1.internal.L1Step;
+import io.hotshot4j.state.internal.exec.BlockContext;
+import io.hotshot4j.state.internal.exec.BlockExecutor;
+import io.hotshot4j.state.internal.exec.ExecutedRequest;
+import io.hotshot4j.state.internal.exec.KeyChangeTracker;
+import io.hotshot4j.state.internal.exec.SpeculativeState;
+import io.hotshot4j.state.internal.store.StateVersion;
+import io.hotshot4j.state.internal.store.VersionedStore;
+import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.internal.wire.L1EntryCodec;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.RulesUpgradeCodec;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds and executes undecided blocks, each only once, and keeps the resulting states (layers)
+ * until a block is decided.
+ */
+final class SpeculativeExecutor<R> {
+  /** Begins the execution of a block on its parent's state. */
+  interface RunFactory<R> {
+    BlockExecutor<R> begin(Trie parent, BlockContext blockContext, BooleanSupplier interrupts);
+  }
+
+  private final RunFactory<R> runs;
+  private final RequestQuarantine quarantine;
+  private final L1EntrySelector l1;
+  private final RulesUpgradeProposer upgradeProposer;
+  private final VersionedStore versions;
+  private final RequestSignatureCache signatures;
+  private final BlockAssembler<R> assembler;
+  private final KeyChangeTracker changes;
+  private final LongSupplier nanoTime;
+  private final Map<Hash, SpeculativeState<R>> byLeaf = new HashMap<>();
+
+  /** This node's latest draft, which comes back as a proposal. */
+  private BlockAssembler.@Nullable Draft<R> draft;
+
+  SpeculativeExecutor(
+      RunFactory<R> runs,
+      VersionedStore versions,
+      RequestSignatureCache signatures,
+      RequestAdmission requestAdmission,
+      RequestQuarantine quarantine,
+      L1EntrySelector l1,
+      RulesUpgradeProposer upgradeProposer,
+      LongSupplier nanoTime) {
+    this.runs = runs;
+    this.versions = versions;
+    this.signatures = signatures;
+    this.quarantine = quarantine;
+    this.l1 = l1;
+    this.upgradeProposer = upgradeProposer;
+    this.changes = requestAdmission.changes();
+    this.nanoTime = nanoTime;
+    this.assembler = new BlockAssembler<>(signatures, requestAdmission, quarantine, l1, nanoTime);
+  }
+
+  /** Builds a block from those of the pending requests that can run. */
+  BlockDraft build(BlockContext blockContext, BuildContext context, boolean endsEpoch)
+      throws DecodeException {
+    Supplier<Optional<L1Entry>> entries =
+        () -> l1.offer(blockContext, parentOf(blockContext), endsEpoch, context);
+    OptionalInt rules = upgradeProposer.offer(blockContext, parentOf(blockContext), context);
+    BlockAssembler.Draft<R> built =
+        rules.isPresent()
+            ? new BlockAssembler.Draft<>(
+                RulesUpgradeCodec.encode(rules.getAsInt()),
+                Bytes.EMPTY,
+                switchRules(blockContext, rules.getAsInt(), Bytes.EMPTY, true))
+            : assembler.draft(
+                blockContext, interrupts -> begin(blockContext, interrupts), entries, context);
+    draft = built;
+    return new BlockDraft(built.payload(), built.layer().trie().commitment(), built.skipped());
+  }
+
+  /**
+   * Returns the state after a block, and keeps it if the header commits to it.
+   *
+   * @param ownData finds this application's data in a header
+   * @param budget the time for a vote; null for a block that must run to the end
+   * @throws DecodeException if the block is invalid
+   */
+  SpeculativeState<R> execute(
+      Block block,
+      BlockContext blockContext,
+      Payload payload,
+      Function<BlockHeader, Bytes> ownData,
+      @Nullable ValidationBudget budget)
+      throws DecodeException {
+    SpeculativeState<R> layer = byLeaf.get(block.commitment());
+    if (layer != null) {
+      return layer;
+    }
+    Optional<L1Entry> entry = L1EntryCodec.entry(payload.transactions());
+    Optional<String> excess =
+        L1Step.objectionToCount(entry.isPresent() ? 1 : 0, block.header().end().isPresent());
+    if (excess.isPresent()) {
+      throw new DecodeException(excess.get());
+    }
+    Bytes skipped = ownData.apply(block.header());
+    BlockAssembler.Draft<R> own = draft;
+    OptionalInt rules = RulesUpgradeCodec.rules(payload.transactions());
+    if (own != null
+        && own.layer().slot().equals(blockContext)
+        && own.payload().equals(payload)
+        && own.skipped().equals(skipped)) {
+      layer = own.layer();
+    } else if (rules.isPresent()) {
+      layer = switchRules(blockContext, rules.getAsInt(), skipped, budget != null);
+    } else {
+      layer =
+          run(blockContext, entry, L1EntryCodec.requests(payload.transactions()), skipped, budget);
+    }
+    Hash claimed = block.header().stateCommitment();
+    Hash computed = layer.trie().commitment();
+    if (computed.equals(claimed)) {
+      byLeaf.put(block.commitment(), layer);
+    } else {
+      quarantine.onMismatch(
+          blockContext.height(),
+          layer.executed().stream().map(ExecutedRequest::request).toList(),
+          "the proposer computed " + claimed + " and this node " + computed);
+    }
+    return layer;
+  }
+
+  private SpeculativeState<R> switchRules(
+      BlockContext blockContext, int rules, Bytes header, boolean isProposal)
+      throws DecodeException {
+    if (!header.isEmpty()) {
+      throw new DecodeException("a block that switches the state rules has no calls to skip");
+    }
+    if (isProposal) {
+      quarantine.onProposing(blockContext);
+      return switchRules(blockContext, rules);
+    }
+    quarantine.onExecuting(blockContext);
+    return StackOverflowRetry.ifNeeded(() -> switchRules(blockContext, rules));
+  }
+
+  private SpeculativeState<R> switchRules(BlockContext blockContext, int rules)
+      throws DecodeException {
+    BlockExecutor<R> run = begin(blockContext, () -> false);
+    Optional<String> objection = run.switchRules(rules);
+    if (objection.isPresent()) {
+      throw new DecodeException(objection.get());
+    }
+    return run.finish();
+  }
+
+  private SpeculativeState<R> run(
+      BlockContext blockContext,
+      Optional<L1Entry> entry,
+      List<Transaction> payload,
+      Bytes header,
+      @Nullable ValidationBudget budget)
+      throws DecodeException {
+    if (header.length() > RequestEnvelope.MAX_CALLS / Byte.SIZE) {
+      throw new DecodeException("the header skips more calls than a request can have");
+    }
+    BitSet skipped = BitSet.valueOf(header.toByteArray());
+    if (budget != null) {
+      return run(
+          blockContext,
+          entry,
+          openForVote(blockContext, entry, payload, skipped, budget),
+          skipped,
+          budget);
+    }
+    quarantine.onExecuting(blockContext);
+    List<RequestEnvelope> requests = new ArrayList<>(payload.size());
+    for (Transaction each : payload) {
+      requests.add(signatures.open(each));
+    }
+    // Only an execution without a vote is retried on a larger stack. Building and voting keep the
+    // normal stack, which bounds the call depth of a certified block.
+    return StackOverflowRetry.ifNeeded(() -> run(blockContext, entry, requests, skipped, null));
+  }
+
+  private List<RequestEnvelope> openForVote(
+      BlockContext blockContext,
+      Optional<L1Entry> entry,
+      List<Transaction> payload,
+      BitSet skipped,
+      ValidationBudget budget)
+      throws DecodeException {
+    quarantine.onProposing(blockContext);
+    List<RequestEnvelope> requests = new ArrayList<>(payload.size());
+    for (Transaction each : payload) {
+      budget.beforeRequest(requests.size());
+      requests.add(signatures.open(each));
+    }
+    BlockAttempt attempt =
+        new BlockAttempt(blockContext, BlockAttempt.hasMessages(entry), requests, skipped, false);
+    quarantine.onAttempt(attempt);
+    if (quarantine.hasHonestLeader(attempt)) {
+      budget.onProvenCall();
+    }
+    return requests;
+  }
+
+  private SpeculativeState<R> run(
+      BlockContext blockContext,
+      Optional<L1Entry> entry,
+      List<RequestEnvelope> requests,
+      BitSet skippedOfLast,
+      @Nullable ValidationBudget budget)
+      throws DecodeException {
+    BlockExecutor<R> run = begin(blockContext, () -> budget != null && budget.interrupts());
+    Supplier<Optional<String>> beginning =
+        () -> {
+          run.begin();
+          return entry.flatMap(run::deliver);
+        };
+    Optional<String> invalid = budget == null ? beginning.get() : budget.untimed(beginning);
+    if (invalid.isPresent()) {
+      throw new DecodeException(invalid.get());
+    }
+    long startNanos = nanoTime.getAsLong();
+    for (int i = 0; i < requests.size(); i++) {
+      RequestEnvelope request = requests.get(i);
+      IntPredicate skips = i == requests.size() - 1 ? skippedOfLast::get : call -> false;
+      Optional<String> objection =
+          budget == null ? run.add(request, skips) : budget.add(run, i, request, skips);
+      if (objection.isPresent()) {
+        String why = request + " " + objection.get();
+        quarantine.onMismatch(blockContext.height(), List.of(request.id()), why);
+        throw new DecodeException(why);
+      }
+    }
+    assembler.onExecuted(blockContext, run, requests, nanoTime.getAsLong() - startNanos);
+    return run.finish();
+  }
+
+  private BlockExecutor<R> begin(BlockContext blockContext, BooleanSupplier interrupts) {
+    return runs.begin(parentOf(blockContext), blockContext, interrupts);
+  }
+
+  private Trie parentOf(BlockContext blockContext) {
+    StateVersion applied = versions.current();
+    SpeculativeState<R> parent = byLeaf.get(blockContext.parent());
+    if (parent == null && !blockContext.parent().equals(applied.leaf())) {
+      throw new HotShotException(
+          "the block at height %s does not extend the state at height %s in %s"
+              .formatted(blockContext.height(), applied.height(), versions));
+    }
+    return parent == null ? applied.trie() : parent.trie();
+  }
+
+  /** Frees the layers that do not descend from the applied block. */
+  void prune() {
+    quarantine.onDecided();
+    Hash applied = versions.current().leaf();
+    changes.onWritten(Objects.requireNonNull(byLeaf.remove(applied)).writes().keySet());
+    Predicate<SpeculativeState<R>> isOrphan =
+        layer ->
+            !layer.slot().parent().equals(applied) && !byLeaf.containsKey(layer.slot().parent());
+    boolean hasRemoved;
+    do {
+      hasRemoved = byLeaf.values().removeIf(isOrphan);
+    } while (hasRemoved);
+    if (draft != null && isOrphan.test(draft.layer())) {
+      draft = null;
+    }
+  }
+
+  /** Frees all layers. */
+  void clear() {
+    quarantine.onDecided();
+    changes.onReplaced();
+    byLeaf.clear();
+    draft = null;
+  }
+
+  int size() {
+    return byLeaf.size();
+  }
+}

@@ -1,0 +1,34 @@
+package io.hotshot4j.state.internal.app;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.state.internal.exec.VersionRegime;
+import io.hotshot4j.state.internal.store.VersionedStore;
+
+/**
+ * Tracks the regime (state rules and machine version) of the decided state. The next regime is
+ * registered before the state advances, so the two change together, whatever fails before or after.
+ */
+final class VersionRegimeTracker {
+  private record Step(VersionRegime before, BlockHeight height, VersionRegime after) {}
+
+  private final VersionedStore versions;
+  private volatile Step step;
+
+  VersionRegimeTracker(VersionedStore versions, VersionRegime initial) {
+    this.versions = versions;
+    step = new Step(initial, versions.current().height(), initial);
+  }
+
+  /** Returns the regime of the latest decided state. Thread-safe. */
+  VersionRegime get() {
+    // Read the height first, so that the step is at least as recent.
+    BlockHeight height = versions.current().height();
+    Step last = step;
+    return height.equals(last.height()) ? last.after() : last.before();
+  }
+
+  /** Registers the regime of the state that is about to be committed or restored. */
+  void expect(BlockHeight height, VersionRegime next) {
+    step = new Step(get(), height, next);
+  }
+}

@@ -1,0 +1,478 @@
+package io.hotshot4j.state.internal.exec;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.Proposer;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Batch;
+import io.hotshot4j.l1.L1Entry;
+import io.hotshot4j.l1.L1Message;
+import io.hotshot4j.l1.L1Rules;
+import io.hotshot4j.l1.internal.L1Step;
+import io.hotshot4j.state.internal.trie.SubtreeRef;
+import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.internal.trie.TrieNodeLoader;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.machine.BlockInfo;
+import io.hotshot4j.state.machine.Event;
+import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.WorkLimits;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Executes one block. The caller has verified the signatures of its requests. */
+public final class BlockExecutor<R> {
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(BlockExecutor.class);
+
+  /**
+   * The rejection reason for a request that has no effect because the header skips its calls. It
+   * mentions Members, because a node without that extension misreads the extension's part of a
+   * header as calls to skip.
+   */
+  private static final String SKIPPED =
+      "has no effect, because the block's header skips calls of it. Either the leader is faulty, or"
+          + " the network uses the extension Members, as every rollup does, and this node does not";
+
+  /** A block prunes this many expired requests, and 2 more for each that it adds. */
+  private static final int MIN_PRUNED = 64;
+
+  /** No call begins once a block has written this much, which bounds the memory of its layer. */
+  private static final long FULL_BYTES = 8 << 20;
+
+  private final StateMachine<R> machine;
+  private final Verifier keys;
+  private final BlockContext blockContext;
+  private final Supplier<List<Proposer>> missedLeaders;
+  private final Trie parent;
+  private final WriteOverlay state;
+  private final VersionRegime regime;
+  private final WorkLimits limits;
+  private final WorkMeter meter;
+  private final WritableStore store;
+  private final List<ExecutedRequest<R>> executed = new ArrayList<>();
+  private int callsLeft;
+  private long work;
+  private long bytesBeforeCalls;
+
+  /** The events of {@code beginBlock} or of the migration step; null until that has run. */
+  private @Nullable List<Event> beginEvents;
+
+  private Optional<DeliveredL1Batch> deliveredBatch = Optional.empty();
+  private VersionRegime nextRegime;
+  private long lastMessage;
+
+  private record Info(
+      BlockHeight height,
+      Instant time,
+      Proposer proposer,
+      Committee committee,
+      Supplier<List<Proposer>> missed,
+      Optional<PublicKey> sender)
+      implements BlockInfo {
+    @Override
+    public List<Proposer> missedLeaders() {
+      return missed.get();
+    }
+
+    @Override
+    public PublicKey client() {
+      return sender.orElseThrow(() -> new IllegalStateException("only a call has a client"));
+    }
+  }
+
+  /** A method of the state machine. */
+  private interface Step<T> {
+    Outcome<T> run(BlockInfo block) throws Exception;
+  }
+
+  /**
+   * Prepares a block, without executing anything yet.
+   *
+   * @param hasMembers whether the network has the Members extension
+   * @param isAbandoned asked every few store operations; if true, the run ends with {@link
+   *     ExecutionAbandoned}
+   * @throws OutdatedMachine if the block needs a later version of the machine
+   */
+  public BlockExecutor(
+      StateMachine<R> machine,
+      Verifier keys,
+      Trie parent,
+      BlockContext blockContext,
+      Supplier<List<Proposer>> missedLeaders,
+      boolean hasMembers,
+      BooleanSupplier isAbandoned) {
+    this.machine = machine;
+    this.keys = keys;
+    this.blockContext = blockContext;
+    this.parent = parent;
+    this.regime = VersionRegime.of(parent);
+    regime.requireImplementedBy(machine, new BlockHeight(blockContext.height().value() - 1));
+    this.nextRegime = regime;
+    this.limits = regime.limits(machine);
+    this.state = new WriteOverlay(parent);
+    this.missedLeaders = () -> state.fromBase(missedLeaders);
+    this.meter = new WorkMeter(isAbandoned);
+    this.store =
+        new WritableStore(
+            state,
+            blockContext.height(),
+            meter,
+            new CommitteeTable(state, blockContext.epoch(), keys, hasMembers),
+            regime);
+    this.callsLeft = regime.isMigrating() ? 0 : blockContext.epoch().genesis().maxTransactions();
+  }
+
+  /**
+   * Computes the initial state. Passes a trie to {@code store} after each {@code partBytes} of
+   * writes and at the end, with the nodes that it replaces in the one before.
+   */
+  public static Trie genesis(
+      StateMachine<?> machine,
+      Verifier keys,
+      Genesis genesis,
+      TrieNodeLoader nodes,
+      long partBytes,
+      BiConsumer<Trie, List<SubtreeRef>> store) {
+    VersionRegime regime = VersionRegime.of(genesis);
+    regime.requireImplementedBy(machine, BlockHeight.GENESIS);
+    WriteOverlay state = new WriteOverlay(new Trie(nodes, null));
+    state.storeInParts(partBytes, store);
+    regime.writeTo(state);
+    CommitteeTable committees = new CommitteeTable(state, Membership.of(genesis), keys, false);
+    machine.genesis(
+        new WritableStore(
+            state, BlockHeight.GENESIS, new WorkMeter(() -> false), committees, regime));
+    state.requireHealthy();
+    List<SubtreeRef> replaced = new ArrayList<>();
+    Trie initial = state.finish(replaced::add);
+    store.accept(initial, replaced);
+    return initial;
+  }
+
+  /** Switches to other state rules after this block, or returns why it cannot. */
+  public Optional<String> switchRules(int rules) {
+    if (!MemberDeclaration.allowRules(
+        rules, parent, blockContext.millis(), blockContext.epoch().committee())) {
+      return Optional.of(
+          "no quorum has approved a switch to state rules %s from %s".formatted(rules, regime));
+    }
+    nextRegime = new VersionRegime(rules, regime.machineVersion(), false);
+    return Optional.empty();
+  }
+
+  /**
+   * Delivers the messages of the block's L1 entry, before any request. If the entry is invalid
+   * here, returns the reason and changes nothing. The block's limits never hold a message back.
+   *
+   * @throws NodeLocalFailure if a message has no outcome. After any exception, this run is unusable
+   */
+  public Optional<String> deliver(L1Entry entry) {
+    begin();
+    if (!regime.allowsEntries()) {
+      return Optional.of("a block cannot have an L1 entry under " + regime);
+    }
+    // Passes false for the end of an epoch: Speculation has already rejected an entry in an epoch's
+    // last block, before any hook ran.
+    L1Step step = new L1Step(L1Table.position(state), blockContext.epoch().committee(), false);
+    Optional<String> objection =
+        step.objectionTo(entry, new L1Rules(blockContext.epoch().genesis(), keys));
+    if (objection.isEmpty()) {
+      L1Batch batch = entry.batch();
+      L1Table.advance(state, batch.position());
+      List<CallResult<Boolean>> results = new ArrayList<>();
+      batch.messages().forEach(message -> results.add(deliver(message)));
+      deliveredBatch = Optional.of(new DeliveredL1Batch(batch, results));
+    }
+    return objection;
+  }
+
+  /** Returns the index of the last message whose delivery has begun. */
+  public long lastMessage() {
+    return lastMessage;
+  }
+
+  private CallResult<Boolean> deliver(L1Message message) {
+    lastMessage = message.index();
+    if (L1Table.takeSkip(state, message.index())) {
+      return fail(message, new HotShotException("the operators have agreed to fail this message"));
+    }
+    String what = "L1 message " + message.index();
+    CallResult<Boolean> result =
+        run(
+            what,
+            info(Optional.empty()),
+            regime.hasThirdRules() ? limits.perMessage() : limits.perCall(),
+            block -> {
+              if (message.gwei() > 0) {
+                store.account.credit(message.gwei());
+              }
+              machine.onL1Message(store, message, block);
+              return Outcome.done(true);
+            });
+    work = WorkMeter.sum(work, meter.used());
+    if (result.thrown() == null) {
+      if (meter.used() > limits.perMessage()) {
+        store.count(ForbiddenOperation.MESSAGE_WORK);
+      }
+      return result;
+    }
+    // An Error from the handler fails the block, not the message. Unlike a call, a message cannot
+    // be sent again, so a bug must not consume it.
+    if (result.thrown() instanceof Error error && !(error instanceof WorkMeter.Stop)) {
+      throw new NodeLocalFailure(
+          "onL1Message has thrown %s for %s at height %s"
+              .formatted(error, what, blockContext.height()),
+          error);
+    }
+    // A failed message has no effect, even on writes that it marked with keep().
+    state.rollBack(true);
+    return fail(message, result.thrown());
+  }
+
+  private CallResult<Boolean> fail(L1Message message, Throwable cause) {
+    L1Table.addFailure(state, message.index(), blockContext.height());
+    CallResult<Boolean> failed = CallResult.threw(cause);
+    return message.gwei() > 0
+        ? DeliveredL1Batch.refunded(failed, store.account.refund(message))
+        : failed;
+  }
+
+  /**
+   * Executes a request, or returns why it cannot come next in this block and changes nothing.
+   *
+   * @param skips asked before each call, by its index, whether to postpone it
+   * @throws NodeLocalFailure if the JVM fails to execute it. After any exception, this run is
+   *     unusable
+   */
+  public Optional<String> add(RequestEnvelope request, IntPredicate skips) {
+    begin();
+    Optional<String> objection = regime.objectionTo(request).or(() -> objection(request));
+    if (objection.isPresent()) {
+      return objection;
+    }
+    Info info = info(Optional.of(request.client()));
+    long workBefore = work;
+    List<CallResult<R>> results = new ArrayList<>(request.calls().size());
+    boolean isSettled = request.calls().isEmpty();
+    boolean hasSkipped = false;
+    for (Transaction call : request.calls()) {
+      boolean hasRoom = !isFull();
+      boolean isSkipped = hasRoom && skips.test(results.size());
+      hasSkipped |= isSkipped;
+      CallResult<R> result =
+          hasRoom && !isSkipped
+              ? execute(request, call, info)
+              : CallResult.of(CallResult.Status.LATER);
+      results.add(result);
+      isSettled |= result.status() != CallResult.Status.LATER;
+    }
+    if (!isSettled) {
+      work = workBefore;
+      return Optional.of(hasSkipped ? SKIPPED : "is postponed by the state machine");
+    }
+    callsLeft -= results.size();
+    ExecutedRequest<R> done = new ExecutedRequest<>(request.id(), blockContext.height(), results);
+    executed.add(done);
+    ExecutedRequestTable.add(state, request, done, regime);
+    if (MemberDeclaration.completesSwitch(
+        request, state, regime, blockContext.epoch().committee())) {
+      nextRegime = regime.next();
+    }
+    MemberDeclaration.completedSkip(request, state, regime, blockContext.epoch().committee())
+        .ifPresent(index -> L1Table.addSkip(state, index));
+    return Optional.empty();
+  }
+
+  /** Executes a call as the first of this block, which is then discarded. It logs nothing. */
+  public CallResult<R> simulate(PublicKey client, Transaction call) {
+    WorkLimits own = machine.workLimits(regime.machineVersion());
+    try {
+      run("beginBlock", info(Optional.empty()), own.perBlock(), this::beginBlock);
+      return run(
+          "the call",
+          info(Optional.of(client)),
+          own.perCall(),
+          block -> machine.execute(store, call, block));
+    } catch (NodeLocalFailure e) {
+      return CallResult.threw(e);
+    } finally {
+      state.close();
+    }
+  }
+
+  private Outcome<Boolean> beginBlock(BlockInfo block) throws Exception {
+    machine.beginBlock(store, block);
+    return Outcome.done(true);
+  }
+
+  private Optional<String> objection(RequestEnvelope request) {
+    if (request.isExpiredAt(blockContext.millis())) {
+      return Optional.of("has expired");
+    }
+    if (request.isPrematureAt(blockContext.millis())) {
+      return Optional.of("expires too far in the future");
+    }
+    if (!hasRoomFor(request)) {
+      return Optional.of("exceeds the block's limit on transactions or writes");
+    }
+    return state.get(ExecutedRequestTable.key(request)).map(known -> "has been executed before");
+  }
+
+  private Info info(Optional<PublicKey> client) {
+    Instant time = Instant.ofEpochMilli(blockContext.millis());
+    return new Info(
+        blockContext.height(),
+        time,
+        blockContext.proposer(),
+        blockContext.epoch().committee(),
+        missedLeaders,
+        client);
+  }
+
+  private CallResult<R> execute(RequestEnvelope request, Transaction call, Info info) {
+    CallResult<R> result =
+        run(request, info, limits.perCall(), block -> machine.execute(store, call, block));
+    work = WorkMeter.sum(work, meter.used());
+    return result;
+  }
+
+  private <T> CallResult<T> run(Object what, Info info, long workLimit, Step<T> step) {
+    store.begin(info.sender(), workLimit);
+    CallResult<T> result;
+    try {
+      meter.charge(WorkMeter.CALL);
+      Outcome<T> outcome = step.run(info);
+      meter.requireNotStopped();
+      result = CallResult.of(Objects.requireNonNull(outcome, "execute returned null"));
+    } catch (Throwable e) {
+      // Failure policy: what the machine's own code throws is an outcome, the same on every node.
+      NodeLocalFailure.throwIfCauseOf(e, what, blockContext.height());
+      result = CallResult.threw(e);
+    }
+    state.requireHealthy();
+    if (meter.hasAbandoned()) {
+      throw new ExecutionAbandoned(
+          "%s at height %s has taken too long".formatted(what, blockContext.height()));
+    }
+    return result.with(store.end(result.status()));
+  }
+
+  /**
+   * Runs the state machine's {@code beginBlock}, or a step of the migration, unless that has
+   * already run, and returns its events.
+   */
+  public List<Event> begin() {
+    if (beginEvents == null) {
+      beginEvents = regime.isMigrating() ? migrate() : hook("beginBlock", this::beginBlock);
+      bytesBeforeCalls = state.bytesWritten();
+    }
+    return beginEvents;
+  }
+
+  private List<Event> hook(String name, Step<Boolean> hook) {
+    CallResult<Boolean> result = run(name, info(Optional.empty()), limits.perBlock(), hook);
+    if (result.thrown() != null) {
+      LOG.get()
+          .warn(
+              "the state machine's {} has failed at height {}, and its writes are"
+                  + " discarded: {}. Correct this hook in a new version of the state machine",
+              name,
+              blockContext.height(),
+              result.reason());
+    }
+    return result.events();
+  }
+
+  /**
+   * Runs one step of the state machine's migration and returns its events. If the step fails, this
+   * throws, so that the block is not decided: corrected code could not replay it.
+   */
+  private List<Event> migrate() {
+    CallResult<Boolean> result;
+    try {
+      result =
+          run(
+              "migrate",
+              info(Optional.empty()),
+              limits.perBlock(),
+              block -> Outcome.done(machine.migrate(store, block)));
+    } catch (NodeLocalFailure e) {
+      // Rethrow as a NodeLocalFailure, because a decided block is then tried again with a larger
+      // stack.
+      throw new NodeLocalFailure(
+          String.valueOf(e.getMessage()), new FailedMigration(regime, blockContext, e));
+    }
+    if (result.thrown() != null) {
+      throw new FailedMigration(regime, blockContext, result.thrown());
+    }
+    nextRegime =
+        new VersionRegime(
+            regime.rules(), regime.machineVersion(), !Objects.equals(result.result(), true));
+    return result.events();
+  }
+
+  /** Returns whether the block's limits allow a request to begin. */
+  public boolean hasRoomFor(RequestEnvelope request) {
+    return request.calls().size() <= callsLeft && !isFull();
+  }
+
+  private boolean isFull() {
+    return state.bytesWritten() - bytesBeforeCalls >= FULL_BYTES;
+  }
+
+  /**
+   * Returns whether the calls so far have reached the block's work limit. Members do not vote for a
+   * block that begins another call after that. The limit has no effect on the state, so versions
+   * that count work differently still agree on decided blocks.
+   */
+  public boolean isOverLimit() {
+    return regime.rules() > 1 && work >= limits.perBlock();
+  }
+
+  /** Ends the block. */
+  public SpeculativeState<R> finish() {
+    List<Event> first = begin();
+    List<Event> last =
+        regime.isMigrating()
+            ? List.of()
+            : hook(
+                "endBlock",
+                block -> {
+                  machine.endBlock(store, block);
+                  return Outcome.done(true);
+                });
+    if (!executed.isEmpty()) {
+      ExecutedRequestTable.prune(state, blockContext.millis(), MIN_PRUNED + 2 * executed.size());
+    }
+    if (!nextRegime.equals(regime)) {
+      nextRegime.writeTo(state);
+    }
+    List<SubtreeRef> replaced = new ArrayList<>();
+    return new SpeculativeState<>(
+        blockContext,
+        state.finish(replaced::add),
+        replaced,
+        state.writes(),
+        executed,
+        first,
+        deliveredBatch,
+        last,
+        nextRegime,
+        store.tolerated);
+  }
+}

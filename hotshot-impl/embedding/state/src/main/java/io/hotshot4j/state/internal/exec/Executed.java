@@ -1,8 +1,0 @@
-package io.hotshot4j.state.internal.exec;
-
-import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.api.types.Hash;
-import java.util.List;
-
-/** A request that a block has executed, with a result for each of its calls. */
-public record Executed<R>(Hash request, BlockHeight height, List<CallResult<R>> results) {}

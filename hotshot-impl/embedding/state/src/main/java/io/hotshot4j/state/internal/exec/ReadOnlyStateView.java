@@ -1,0 +1,230 @@
+package io.hotshot4j.state.internal.exec;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.crypto.Ed25519;
+import io.hotshot4j.l1.L1Position;
+import io.hotshot4j.l1.Withdrawal;
+import io.hotshot4j.l1.internal.Recipients;
+import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.state.machine.Admission;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.request.RequestException;
+import io.hotshot4j.state.typed.Query;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The application's key space, read-only. */
+public class ReadOnlyStateView implements StateView {
+  private static final int MAX_QUERY_BYTES = 8 << 20;
+
+  final WriteOverlay overlay;
+  final WorkMeter meter;
+  final BridgeAccount account;
+  private final BlockHeight height;
+
+  /** Collects the keys that an admission check reads; null outside such a check. */
+  private KeyChangeTracker.@Nullable ReadSet reads;
+
+  private Recipients recipients = Recipients.WITHOUT_L1;
+
+  ReadOnlyStateView(WriteOverlay overlay, BlockHeight height, WorkMeter meter) {
+    this.overlay = overlay;
+    this.height = height;
+    this.meter = meter;
+    this.account = new BridgeAccount(overlay);
+  }
+
+  /** Runs a query on a trie. */
+  public static <T> T run(Trie trie, BlockHeight height, Function<StateView, T> query) {
+    return open(trie, height, query::apply);
+  }
+
+  private static <T> T open(Trie trie, BlockHeight height, Function<ReadOnlyStateView, T> query) {
+    WriteOverlay overlay = new WriteOverlay(trie);
+    try {
+      T result = query.apply(new ReadOnlyStateView(overlay, height, new WorkMeter(() -> false)));
+      overlay.requireHealthy();
+      return result;
+    } finally {
+      overlay.close();
+    }
+  }
+
+  /**
+   * Asks a machine whether to admit a transaction, with the work limit of a call. An exception from
+   * the machine is a refusal, but a failure of the backend is thrown.
+   */
+  public static Admission check(
+      StateMachine<?> machine,
+      Trie trie,
+      BlockHeight height,
+      Transaction transaction,
+      PublicKey client,
+      KeyChangeTracker.ReadSet reads,
+      Recipients recipients) {
+    return open(
+        trie,
+        height,
+        state -> {
+          state.reads = reads;
+          state.recipients = recipients;
+          try {
+            state.meter.begin(machine.workLimits(state.machineVersion()).perCall());
+            Admission answer = machine.check(state, transaction, client);
+            state.meter.requireNotStopped();
+            return Objects.requireNonNull(answer, "check returned null");
+          } catch (Throwable e) {
+            // Failure policy: an admission check is local to this node, so any failure may be
+            // treated as a refusal.
+            return Admission.refuse(e.toString());
+          }
+        });
+  }
+
+  /** Answers a query with the work limit of a call. A failure of the backend is thrown as it is. */
+  public <A> A answer(StateMachine<?> machine, Query<A> query) {
+    meter.begin(machine.workLimits(machineVersion()).perCall());
+    meter.limitReads(MAX_QUERY_BYTES);
+    try {
+      A answer = query.answer(this);
+      meter.requireNotStopped();
+      return Objects.requireNonNull(answer, "the answer is null; use Optional for a missing value");
+    } catch (Throwable e) {
+      // Failure policy: an untrusted client chooses the query's arguments, and is told why the
+      // query failed.
+      overlay.requireHealthy();
+      var failure =
+          new RequestException(RequestException.Reason.THREW, false, "the query has failed: " + e);
+      failure.initCause(e);
+      throw failure;
+    }
+  }
+
+  /** Returns the state that this view reads. */
+  public Trie trie() {
+    return overlay.base();
+  }
+
+  private void dependOnAll() {
+    if (reads != null) {
+      reads.addAll();
+    }
+  }
+
+  @Override
+  public BlockHeight height() {
+    dependOnAll();
+    return height;
+  }
+
+  @Override
+  public int machineVersion() {
+    return VersionRegime.decode(overlay.get(KeySpace.REGIME.prefix())).machineVersion();
+  }
+
+  /** Returns whether a migration has begun in this state, and has not ended. */
+  public boolean isMigrating() {
+    return VersionRegime.decode(overlay.get(KeySpace.REGIME.prefix())).isMigrating();
+  }
+
+  @Override
+  public Optional<L1Position> l1Position() {
+    dependOnAll();
+    Optional<L1Position> position = L1Table.position(overlay);
+    meter.read(0);
+    return position;
+  }
+
+  @Override
+  public Optional<BlockHeight> l1Failure(long index) {
+    dependOnAll();
+    Optional<BlockHeight> height = L1Table.failure(overlay, index);
+    meter.read(0);
+    return height;
+  }
+
+  @Override
+  public long bridgedGwei() {
+    dependOnAll();
+    long held = account.held();
+    meter.read(0);
+    return held;
+  }
+
+  @Override
+  public Optional<String> objectionToRecipient(Bytes to) {
+    // No dependOnAll() here: only the inbox address is used, which stays the same when the L1
+    // position changes.
+    return recipients.objectionTo(to, L1Table.position(overlay).map(L1Position::inbox));
+  }
+
+  @Override
+  public Optional<String> objectionToAccount(Bytes account) {
+    return recipients.objectionToAccount(
+        account, L1Table.position(overlay).map(L1Position::inbox), Ed25519.verifier());
+  }
+
+  @Override
+  public Stream<Withdrawal> withdrawals(Bytes to, long fromIndex) {
+    dependOnAll();
+    Stream<Withdrawal> all = account.withdrawals(to, fromIndex);
+    meter.read(0);
+    return all.map(
+        each -> {
+          meter.read(0); // Charge for the recipient index's entry.
+          meter.read(0); // Charge for the withdrawal itself.
+          return each;
+        });
+  }
+
+  @Override
+  public Optional<Bytes> get(Bytes key) {
+    Bytes whole = KeySpace.APPLICATION.key(key);
+    if (reads != null) {
+      reads.add(whole);
+    }
+    Optional<Bytes> value = overlay.get(whole);
+    meter.read(key.length() + (long) value.orElse(Bytes.EMPTY).length());
+    return value;
+  }
+
+  @Override
+  public Stream<Map.Entry<Bytes, Bytes>> scan(Bytes prefix, Bytes from) {
+    return metered(
+        overlay.scan(KeySpace.APPLICATION.key(prefix), KeySpace.APPLICATION.key(from)),
+        prefix,
+        from);
+  }
+
+  @Override
+  public Stream<Map.Entry<Bytes, Bytes>> scanBackward(Bytes prefix, Bytes before) {
+    Optional<Bytes> bound = Optional.of(KeySpace.APPLICATION.key(before));
+    return metered(overlay.scanBackward(KeySpace.APPLICATION.key(prefix), bound), prefix, before);
+  }
+
+  @Override
+  public Stream<Map.Entry<Bytes, Bytes>> scanBackward(Bytes prefix) {
+    return metered(
+        overlay.scanBackward(KeySpace.APPLICATION.key(prefix), Optional.empty()), prefix, prefix);
+  }
+
+  private Stream<Map.Entry<Bytes, Bytes>> metered(
+      Stream<Map.Entry<Bytes, Bytes>> entries, Bytes prefix, Bytes bound) {
+    dependOnAll();
+    meter.read(prefix.length() + (long) bound.length());
+    return entries.map(
+        each -> {
+          Bytes key = each.getKey().slice(1, each.getKey().length() - 1);
+          meter.read(key.length() + (long) each.getValue().length());
+          return Map.entry(key, each.getValue());
+        });
+  }
+}

@@ -1,0 +1,174 @@
+package io.hotshot4j.state.internal.front;
+
+import io.hotshot4j.api.SubmitResult;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.state.internal.app.StateSetting;
+import io.hotshot4j.state.internal.exec.MemberDeclaration;
+import io.hotshot4j.state.internal.exec.VersionRegime;
+import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Submits and renews this member's declarations (readiness, approval of an upgrade, consent to
+ * failing an L1 message) until they take effect, and requests the blocks that carry out the result.
+ */
+public final class MemberDeclarationSubmitter {
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(MemberDeclarationSubmitter.class);
+
+  private final FrontendContext<?> node;
+  private final RequestTracker<?> tracker;
+
+  /** The last expiry with which each sequence number was submitted. */
+  private final Map<Long, Long> submitted = new TreeMap<>();
+
+  /** The version of the machine that the operator has approved, or 0. */
+  private volatile int approved;
+
+  MemberDeclarationSubmitter(FrontendContext<?> node, RequestTracker<?> tracker) {
+    this.node = node;
+    this.tracker = tracker;
+  }
+
+  /** Approves the switch to a version, unless it has been made. Any thread. */
+  void approve(int machineVersion) {
+    if (machineVersion < 1) {
+      throw new IllegalArgumentException("the version must be at least 1, not " + machineVersion);
+    }
+    VersionRegime current = node.application().regime();
+    if (machineVersion < current.next().machineVersion()) {
+      return;
+    }
+    requireMember("approve an upgrade");
+    if (current.isMigrating() || machineVersion > current.next().machineVersion()) {
+      throw new IllegalStateException(
+          "cannot approve version %s yet (%s); the next switch is to version %s, after any migration"
+              .formatted(machineVersion, current, current.next().machineVersion()));
+    }
+    if (!node.application().implementsNext(current)) {
+      throw new IllegalStateException(
+          "this node does not have version %s of the state machine; start it with that version"
+              .formatted(machineVersion));
+    }
+    approved = machineVersion;
+  }
+
+  /** Approves the switch to a version of the state rules, unless it has been made. Any thread. */
+  public void approveRules(int rules) {
+    if (rules < 2 || rules > GenesisStateVersions.LATEST) {
+      throw new IllegalArgumentException(
+          "this release can switch to state rules 2 to %s, not %s"
+              .formatted(GenesisStateVersions.LATEST, rules));
+    }
+    if (rules == 2) {
+      approve(1);
+    } else if (rules > node.application().regime().rules()) {
+      requireMember("approve state rules");
+      node.application().switches().approve(rules);
+    }
+  }
+
+  /** Consents to failing a message from L1, unless it has been delivered. Any thread. */
+  public void failMessage(long index) {
+    if (index < 0) {
+      throw new IllegalArgumentException("the index must be 0 or more, not " + index);
+    }
+    requireMember("fail a message");
+    if (!node.application().regime().hasThirdRules()) {
+      throw new IllegalStateException(
+          ("failing a message needs state rules version 3; call %s on the members, and wait until"
+                  + " summary().rules() or /v0/info shows the switch")
+              .formatted(StateSetting.APPROVE_RULES.with(3)));
+    }
+    node.application().l1().consentToFail(index, members());
+  }
+
+  void inherit(MemberDeclarationSubmitter previous) {
+    approved = previous.approved;
+    node.application().switches().approve(previous.node.application().switches().approvedRules());
+    node.application().l1().inherit(previous.node.application().l1());
+  }
+
+  private void requireMember(String action) {
+    if (!isMember()) {
+      throw new IllegalStateException(
+          "only a member can " + action + ", and this node is an observer");
+    }
+  }
+
+  private Committee members() {
+    return node.engine().epochStatus().membership().committee();
+  }
+
+  private boolean isMember() {
+    return members().indexOf(node.signer().publicKey()).isPresent();
+  }
+
+  void renew() {
+    VersionRegime current = node.application().regime();
+    if (current.isMigrating()) {
+      node.engine().requestBlock();
+      return;
+    }
+    Map<Long, String> pending = pending(current);
+    submitted.keySet().retainAll(pending.keySet());
+    pending.forEach(this::declare);
+    if (node.application().switches().isDue() || node.application().l1().isFreed(this::members)) {
+      node.engine().requestBlock();
+    }
+  }
+
+  /**
+   * Returns the sequence numbers of the declarations to submit, each with a description for the log
+   * of what it waits for.
+   */
+  private Map<Long, String> pending(VersionRegime current) {
+    Map<Long, String> all = new LinkedHashMap<>();
+    if (current.rules() > 1 && node.application().implementsNext(current)) {
+      all.put(
+          MemberDeclaration.READY.sequence(current),
+          "all members to be ready to switch to " + current.next());
+    }
+    if (current.next().machineVersion() == approved) {
+      all.put(
+          MemberDeclaration.APPROVED.sequence(current),
+          "a quorum to approve to switch to " + current.next());
+    }
+    int rules = node.application().switches().approvedRules();
+    if (rules > current.rules()) {
+      all.put(MemberDeclaration.ofRules(rules), "a quorum to approve state rules " + rules);
+    }
+    for (long index : node.application().l1().openConsents()) {
+      all.put(MemberDeclaration.ofSkip(index), "a quorum to fail L1 message " + index);
+    }
+    return all;
+  }
+
+  private void declare(long sequence, String awaited) {
+    long expiry = MemberDeclaration.expiry(node.now());
+    Long last = submitted.get(sequence);
+    if (last != null && last == expiry || node.application().switches().mustWait() || !isMember()) {
+      return;
+    }
+    if (last == null) {
+      LOG.get().info("this member waits for {}", awaited);
+    }
+    submitted.put(sequence, expiry);
+    CompletableFuture.completedStage(node.genesis().domain())
+        .thenCompose(
+            domain -> RequestEnvelope.sign(domain, node.signer(), sequence, expiry, List.of()))
+        .thenCompose(tracker::submitBarrier)
+        .whenCompleteAsync(
+            (result, failure) -> {
+              if (failure != null || result == SubmitResult.POOL_FULL) {
+                submitted.replace(sequence, expiry, 0L);
+              }
+            },
+            node.scheduler()::execute);
+  }
+}

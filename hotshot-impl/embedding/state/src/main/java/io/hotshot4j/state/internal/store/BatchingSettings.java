@@ -1,0 +1,54 @@
+package io.hotshot4j.state.internal.store;
+
+import java.time.Duration;
+
+/**
+ * Settings for how much work is batched into one call to a backend.
+ *
+ * @param flushBytes the heap size of the unwritten changes at which a flush begins
+ * @param flushesPerSweep the number of flushes over which a {@link StaleRecordSweep} of a small
+ *     state is spread; with 1, each flush sweeps everything, whatever the state's size
+ * @param idsPerRead the maximum number of records in one read
+ */
+public record BatchingSettings(long flushBytes, int flushesPerSweep, int idsPerRead) {
+  /**
+   * The approximate share of a large state, in bytes, from which one flush deletes stale records.
+   */
+  private static final long SWEPT_BYTES = 4 << 20;
+
+  private static final long MAX_DATABASE_BYTES = 96 << 20;
+
+  /** Settings without batching: each block is flushed separately. */
+  static final BatchingSettings NONE = of(0);
+
+  /**
+   * Settings with 2 MiB flushes, which suit any backend, including one that keeps its records on
+   * the heap.
+   */
+  public static final BatchingSettings SMALL = of(2 << 20);
+
+  /**
+   * Settings with large batches for a database, which rewrites a page for each scattered deletion
+   * unless many come together.
+   */
+  public static final BatchingSettings DATABASE =
+      new BatchingSettings(
+          Math.min(MAX_DATABASE_BYTES, Runtime.getRuntime().maxMemory() / 16), 4, 512);
+
+  /** Returns settings that any backend accepts. */
+  public static BatchingSettings of(long flushBytes) {
+    return new BatchingSettings(flushBytes, 1, CachingTrieNodeLoader.BATCH);
+  }
+
+  /** Returns the age at which changes are written, which limits the replay after a crash. */
+  Duration maxAge() {
+    return Duration.ofSeconds(
+        Math.max(5, 15 * Math.min(flushBytes, MAX_DATABASE_BYTES) / MAX_DATABASE_BYTES));
+  }
+
+  /** Returns how many stripes a flush sweeps. */
+  int stripes(long stateBytes) {
+    long flushes = flushesPerSweep == 1 ? 1 : Math.max(flushesPerSweep, stateBytes / SWEPT_BYTES);
+    return (int) Math.max(1, StaleRecordSweep.STRIPES / flushes);
+  }
+}

@@ -1,0 +1,92 @@
+package io.hotshot4j.state.internal.trie;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prefetches the stored trie nodes on the paths to the keys that a block writes. They are loaded
+ * level by level, in batches, and held until the writes are applied, however small the cache is.
+ * Used by one thread.
+ */
+public final class PathPrefetcher {
+  /**
+   * The number of waiting keys at which their paths are loaded. Loading during a call's writes, and
+   * not only at the end of the block, makes that time count in the budgets of leaders and voters.
+   */
+  private static final int KEYS_PER_ROUND = 512;
+
+  private final Trie trie;
+  private final Map<Hash, TrieNode> held = new HashMap<>();
+  private List<Descent> waiting = new ArrayList<>();
+
+  private record Descent(Bytes key, SubtreeRef next) {}
+
+  public PathPrefetcher(Trie trie) {
+    this.trie = trie;
+  }
+
+  /** Registers a key that will be written, so that the nodes on its path are loaded. */
+  public void add(Bytes key) {
+    descend(key, trie.root());
+    if (waiting.size() >= KEYS_PER_ROUND) {
+      loadWaiting();
+    }
+  }
+
+  /** Loads the remaining paths, and returns the trie after these writes, like {@link Trie#with}. */
+  public Trie with(SortedMap<Bytes, Optional<Bytes>> writes, Consumer<SubtreeRef> replaced) {
+    loadWaiting();
+    return new Trie(trie.nodes(), new Trie(this::load, trie.root()).with(writes, replaced).root());
+  }
+
+  private TrieNode load(SubtreeRef ref) {
+    TrieNode node = inMemory(ref);
+    return node != null ? node : trie.nodes().load(ref);
+  }
+
+  private void descend(Bytes key, @Nullable SubtreeRef from) {
+    for (SubtreeRef next = from; next != null; ) {
+      TrieNode node = inMemory(next);
+      if (node == null) {
+        waiting.add(new Descent(key, next));
+        return;
+      }
+      next = node.child(TrieNode.slot(key, node.depth));
+    }
+  }
+
+  private @Nullable TrieNode inMemory(SubtreeRef ref) {
+    TrieNode node = ref.unsaved();
+    if (node == null) {
+      node = held.get(ref.hash());
+    }
+    if (node == null) {
+      node = trie.nodes().inMemory(ref);
+      if (node != null) {
+        hold(ref, node);
+      }
+    }
+    return node;
+  }
+
+  private void hold(SubtreeRef ref, TrieNode node) {
+    held.put(ref.hash(), node.outline());
+  }
+
+  private void loadWaiting() {
+    while (!waiting.isEmpty()) {
+      List<Descent> level = waiting;
+      waiting = new ArrayList<>();
+      trie.nodes().loadAll(level.stream().map(Descent::next).distinct().toList(), this::hold);
+      level.forEach(each -> descend(each.key(), each.next()));
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package io.hotshot4j.core.internal;
+
+import io.hotshot4j.api.types.Genesis;
+import java.time.Duration;
+
+/**
+ * A member's policy for the rate of blocks. It affects when it proposes, and never how it votes.
+ *
+ * @param spacing the average time between blocks that are not large; zero for no limit
+ * @param trailingBlock whether another block is decided after each one with transactions
+ */
+public record BlockPacing(Duration spacing, boolean trailingBlock) {
+  /** No limit and no trailing block. */
+  public static final BlockPacing NONE = new BlockPacing(Duration.ZERO, false);
+
+  private static final int LARGE_FRACTION = 32;
+
+  /**
+   * Returns whether a payload has more than a 32nd of the transactions or bytes that a block may
+   * have. The overhead of such a block no longer matters.
+   */
+  public static boolean isLarge(Genesis genesis, int transactions, long bytes) {
+    return bytes > genesis.maxBlockBytes() / LARGE_FRACTION
+        || transactions > Math.max(1, genesis.maxTransactions() / LARGE_FRACTION);
+  }
+}

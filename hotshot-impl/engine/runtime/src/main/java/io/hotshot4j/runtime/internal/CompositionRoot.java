@@ -1,0 +1,485 @@
+package io.hotshot4j.runtime.internal;
+
+import io.hotshot4j.api.StepListener.Step;
+import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.app.Screening;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.core.Recipients;
+import io.hotshot4j.core.safety.SafetyGuard;
+import io.hotshot4j.runtime.internal.apply.ApplicationContext;
+import io.hotshot4j.runtime.internal.apply.ApplicationLane;
+import io.hotshot4j.runtime.internal.apply.ApplicationStatesByBlock;
+import io.hotshot4j.runtime.internal.apply.ApplyCursor;
+import io.hotshot4j.runtime.internal.apply.DivergenceCheck;
+import io.hotshot4j.runtime.internal.apply.PreparationRunner;
+import io.hotshot4j.runtime.internal.apply.WholeBlockExecution;
+import io.hotshot4j.runtime.internal.attest.AttestationSender;
+import io.hotshot4j.runtime.internal.boundary.EpochSwitch;
+import io.hotshot4j.runtime.internal.boundary.PayloadHandover;
+import io.hotshot4j.runtime.internal.boundary.PayloadTakeover;
+import io.hotshot4j.runtime.internal.boundary.PendingEpochChange;
+import io.hotshot4j.runtime.internal.boundary.TransactionHandover;
+import io.hotshot4j.runtime.internal.commit.BlockLogWriter;
+import io.hotshot4j.runtime.internal.commit.PeerBlockRepair;
+import io.hotshot4j.runtime.internal.commit.RecentTransactionLoader;
+import io.hotshot4j.runtime.internal.commit.RepairRequests;
+import io.hotshot4j.runtime.internal.commit.SnapshotSync;
+import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
+import io.hotshot4j.runtime.internal.context.Networking;
+import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.context.PeerPositions;
+import io.hotshot4j.runtime.internal.context.ReadinessTracker;
+import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
+import io.hotshot4j.runtime.internal.custody.RetrievalSink;
+import io.hotshot4j.runtime.internal.epoch.EndingBlockPolicy;
+import io.hotshot4j.runtime.internal.epoch.EpochTable;
+import io.hotshot4j.runtime.internal.epoch.NextCommitteeQuery;
+import io.hotshot4j.runtime.internal.health.LocalSlownessMonitor;
+import io.hotshot4j.runtime.internal.health.StallDetector;
+import io.hotshot4j.runtime.internal.history.HistoryBackfill;
+import io.hotshot4j.runtime.internal.inbox.InboxLimits;
+import io.hotshot4j.runtime.internal.inbox.MessageInbox;
+import io.hotshot4j.runtime.internal.joint.JointRecovery;
+import io.hotshot4j.runtime.internal.joint.RestoredBlockCertifier;
+import io.hotshot4j.runtime.internal.lane.Lane;
+import io.hotshot4j.runtime.internal.loop.LoopEvent;
+import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.loop.TransactionForwarder;
+import io.hotshot4j.runtime.internal.loop.VoteDelay;
+import io.hotshot4j.runtime.internal.net.ForwardedTransactionLimiter;
+import io.hotshot4j.runtime.internal.net.NonMemberLimits;
+import io.hotshot4j.runtime.internal.net.RequestServer;
+import io.hotshot4j.runtime.internal.net.ResponseBuilder;
+import io.hotshot4j.runtime.internal.pool.PendingReceipts;
+import io.hotshot4j.runtime.internal.pool.TransactionPool;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
+import io.hotshot4j.runtime.internal.start.Startup;
+import io.hotshot4j.runtime.internal.start.StartupRecovery;
+import io.hotshot4j.runtime.internal.start.StartupStateCheck;
+import io.hotshot4j.runtime.internal.verify.EpochContext;
+import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
+import io.hotshot4j.runtime.internal.verify.FrameReader;
+import io.hotshot4j.runtime.internal.verify.InlineVerifyingInbox;
+import io.hotshot4j.runtime.internal.verify.ParallelVerifyingInbox;
+import io.hotshot4j.runtime.internal.verify.RequestSink;
+import io.hotshot4j.runtime.internal.verify.VerifyingInbox;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.transport.PeerId;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+
+/**
+ * The composition root. It creates the parts of a node in three groups, each part from earlier ones
+ * only. A part reaches a later one through a {@link LoopEvent}.
+ */
+final class CompositionRoot {
+  private CompositionRoot() {}
+
+  /** The stored chain, with the replica and the pool that resume from it. */
+  static final class Base {
+    final Lane applicationLane;
+    final Startup startup;
+    final EpochHistory history;
+    final SafetyGuard guard;
+    final BlockLogReader log;
+    final ReplicaLoop loop;
+    final AttestationSender attestations;
+    final RepairRequests repairRequests;
+    final PayloadAndShareCache memory;
+    final TransactionPool pool;
+    final RecentTransactionLoader recentDecisions;
+    final TransactionHandover handover;
+    final TransactionForwarder forwarder;
+    final LocalSlownessMonitor slowMember;
+
+    /**
+     * Recovers the node's state from storage and creates these parts. The pool calls the
+     * application in {@code forPool}.
+     */
+    Base(NodeContext node, NodeComponents forPool, PendingReceipts receipts) {
+      Application application = node.components().application();
+      application.setProposerSchedule(node.epochs().history());
+      history = node.epochs().history(node.parents()::of);
+      application.setEpochHistory(history);
+      Lane io = node.lane("io");
+      applicationLane = node.lane("app");
+      startup = new Startup(node, io, applicationLane);
+      StartupRecovery.Resume resume = new StartupRecovery(node, startup).resume();
+      guard = resume.guard();
+      log = resume.log();
+      loop = new ReplicaLoop(node, EpochSwitch.newReplica(node, guard, resume.stored()));
+      node.epochs().ignore(view -> AbandonedViewRange.isGivenUp(view, node, loop.status()));
+      attestations = new AttestationSender(node, loop, guard);
+      repairRequests = new RepairRequests(loop, node.reporter());
+
+      EpochContext epoch = node.epochs().current();
+      if (log.lastDecided().equals(BlockHeight.GENESIS)
+          && !node.epochs().history().latest().supportsSettlement()) {
+        node.reporter()
+            .warn(
+                "the genesis has a DA committee and a protocol version below 3, so the network cannot"
+                    + " prune, settle or follow L1. If it is new, give its genesis version 3");
+      }
+      memory =
+          new PayloadAndShareCache(
+              application, epoch.assignment(), node.net().codec().limits().payloadBytes());
+      pool = forPool.newPool(epoch, node::nanoTime);
+      pool.timeWith(() -> node.steps().begin(Step.TRANSACTION));
+      pool.onEpoch(epoch.membership(), epoch.assignment().storesPayloads());
+      node.net().members().follow(pool::setMembers);
+      recentDecisions = new RecentTransactionLoader(pool, ApplicationLane.effective(application));
+      recentDecisions.read(log, node.reporter());
+      slowMember = new LocalSlownessMonitor(node, pool);
+      handover = new TransactionHandover(node, loop, pool, receipts);
+      forwarder =
+          new TransactionForwarder(
+              epoch.membership(),
+              pool,
+              handover::forward,
+              node.components().self().toPeerId(),
+              node.components().options().timing().minTransactions(),
+              !node.components().pacing().spacing().isZero(),
+              node::nanoTime,
+              () -> loop.dispatch(new LoopEvent.ForwardsRepeated()));
+    }
+
+    /** Returns whether this node starts on a copy of a chain that may lack retained blocks. */
+    boolean isRestoredPruned() {
+      return !guard.hasRecord()
+          && log.lastDecided().isAfter(BlockHeight.GENESIS)
+          && !log.keeps(BlockHeight.GENESIS.next());
+    }
+
+    /** Wakes the replica loop if transactions are due to be forwarded. Thread-safe. */
+    void onPoolChanged() {
+      if (forwarder.isDue()) {
+        loop.wake();
+      }
+    }
+  }
+
+  /** The parts that call the application or follow its state. */
+  static final class Applying {
+    final AvailabilityMode mode;
+    final PendingEpochChange change;
+    final ApplicationLane application;
+    final VoteDelay votes;
+    final StallDetector stalls;
+    final AppliedHeight applied;
+    final ApplyCursor cursor;
+    final PeerPositions positions;
+    final ReadinessTracker readiness;
+    final HistoryBackfill history;
+
+    /** Starts the application and checks its state against the chain. */
+    Applying(NodeContext node, Base base, PendingReceipts receipts) {
+      NodeComponents own = node.components();
+      Application app = own.application();
+      Lane lane = base.applicationLane;
+      BlockLogReader log = base.log;
+      BlockHeight height = base.startup.startApplication(log);
+      ApplicationStatesByBlock states = new ApplicationStatesByBlock(log.last(), height);
+      mode =
+          own.assignment().isDispersed()
+              ? new DispersedMode(
+                      node,
+                      (DispersedApplication) app,
+                      log,
+                      lane,
+                      base.loop,
+                      base.pool,
+                      base.startup.snapshots())
+                  .assemble(height)
+              : AvailabilityMode.replicated(
+                  node.net().outbound(),
+                  new WholeBlockExecution(
+                      app,
+                      base.startup.snapshots(),
+                      states,
+                      lane,
+                      app.screening()
+                          .map(it -> new PreparationRunner(it, lane, preparingLanes(node)))));
+      var setting =
+          new StartupStateCheck(node, log).run(height, base.startup.knownCommitment(), lane);
+      var execution = new DivergenceCheck(mode.execution(), states, lane, setting);
+
+      var named = new NextCommitteeQuery(app, own.crypto().verifier(), node.reporter()::trouble);
+      change =
+          new PendingEpochChange(
+              node, base.loop, base.forwarder, base.guard, base.attestations, named);
+      Consumer<EpochMessage> broadcast =
+          message -> node.net().outbound().send(Recipients.EVERYONE, message);
+      var endings = new EndingBlockPolicy(node.epochs().history(), named, change::book, broadcast);
+      Timing timing = own.options().timing();
+      Duration delay = timing.minProposeTime().plus(timing.roundStartDelay());
+      var context =
+          new ApplicationContext(
+              app,
+              lane,
+              base.pool,
+              receipts,
+              node.reporter()::trouble,
+              base::onPoolChanged,
+              node.steps()::onSkipped,
+              Collections.max(List.of(delay, own.pacing().spacing())),
+              node.steps().delays()::takeProbe);
+      votes = new VoteDelay(base.loop, node::nanoTime, timing.viewTimeout(), height);
+      Membership epoch = node.epochs().current().membership();
+      application =
+          new ApplicationLane(
+              context,
+              execution,
+              epoch,
+              endings,
+              node.scheduling(),
+              base.memory,
+              states,
+              verdict -> base.loop.execute(() -> votes.onVerdict(verdict)));
+
+      stalls =
+          new StallDetector(
+              node,
+              application.outage(),
+              change::status,
+              due -> change.book().proposal(due.committee()).isPresent());
+      applied =
+          new AppliedHeight(node, application, stalls, change, votes, height, log.lastDecided());
+      boolean repairsPruned = base.startup.replacesLostSnapshot();
+      cursor =
+          new ApplyCursor(
+              execution,
+              log,
+              base.repairRequests,
+              node.parents(),
+              lane,
+              height,
+              repairsPruned,
+              applied);
+
+      positions = new PeerPositions(epoch.committee(), own.self());
+      readiness = new ReadinessTracker(positions, applied::get, execution::doubt, node::nanoTime);
+      history =
+          new HistoryBackfill(
+              node,
+              log,
+              base.startup.snapshots(),
+              base.loop,
+              mode.completeness().apply(base.guard, applied::get),
+              base.startup.hasSkippedBlocks() || base.isRestoredPruned());
+      readiness.require(history);
+      own.epochSettings().checkpoint().ifPresent(each -> readiness.require(each.height()));
+      readiness.onLatestEpoch(node.epochs().history().latest());
+      node.epochs().onEnd(end -> readiness.onLatestEpoch(node.epochs().history().latest()));
+    }
+
+    /** Returns whether no block can be built until the application has applied this decided one. */
+    boolean lacksStateAt(BlockHeight decided) {
+      return application.awaitsApply() && decided.isAfter(applied.get());
+    }
+  }
+
+  /** The parts that execute the replica's effects, and that feed it messages. */
+  static final class Consensus {
+    final EpochSwitch epochSwitch;
+    final BlockLogWriter logWriter;
+    final SnapshotSync snapshotSync;
+    final PeerBlockRepair repair;
+    final EffectRunner effects;
+
+    final Optional<JointRecovery> recovery;
+    final VerifyingInbox verifyingInbox;
+
+    Consensus(NodeContext node, Base base, Applying applying) {
+      ReplicaLoop loop = base.loop;
+      ApplicationLane application = applying.application;
+      AvailabilityMode mode = applying.mode;
+      SnapshotManager snapshots = base.startup.snapshots();
+      LongSupplier retainedFrom = () -> retainedFrom(node, applying.applied.get(), snapshots);
+      epochSwitch =
+          new EpochSwitch(
+              node,
+              loop,
+              base.guard,
+              applying.change,
+              new PayloadHandover(node, loop, base.log, mode.scanner(), retainedFrom),
+              new PayloadTakeover(
+                  node, loop, base.log, applying.history, mode.scanner(), base.attestations));
+      logWriter =
+          new BlockLogWriter(
+              node,
+              base.log,
+              base.memory,
+              application,
+              applying.cursor,
+              base.repairRequests,
+              loop,
+              () -> keptFrom(node, retainedFrom.getAsLong(), snapshots),
+              epochSwitch::onDurable);
+      snapshotSync =
+          new SnapshotSync(
+              node,
+              base.startup,
+              application,
+              applying.cursor,
+              logWriter,
+              loop,
+              epochSwitch,
+              applying.history,
+              applying.readiness);
+      node.onClose(snapshotSync::close);
+      repair = new PeerBlockRepair(node, loop, base.log, snapshotSync, logWriter);
+      effects =
+          new EffectRunner(
+              node,
+              loop,
+              base.memory,
+              application,
+              applying.votes,
+              logWriter,
+              base.forwarder,
+              base.slowMember,
+              mode.disseminator(),
+              base.attestations,
+              snapshotSync);
+      recovery =
+          node.components()
+              .recovery()
+              .map(
+                  plan ->
+                      new JointRecovery(
+                          node,
+                          plan,
+                          loop,
+                          base.guard,
+                          base.attestations,
+                          applying.change,
+                          applying.readiness,
+                          new RestoredBlockCertifier(
+                              node, loop, base.log, base.attestations, mode.scanner()),
+                          epochSwitch));
+      EpochMessageSink epochs = recovery.isPresent() ? recovery.get() : epochSwitch;
+      verifyingInbox =
+          newArrivals(
+              node, base, mode.retrieval(), newRequests(node, base, applying.positions), epochs);
+    }
+  }
+
+  /** Returns the lowest height that the log must keep, for its retention, peers and application. */
+  private static long keptFrom(NodeContext node, long retained, SnapshotManager snapshots) {
+    return Math.min(retained, Math.min(snapshots.neededFrom(), node.epochs().neededFrom()));
+  }
+
+  private static long retainedFrom(
+      NodeContext node, BlockHeight applied, SnapshotManager snapshots) {
+    long retained = snapshots.retainedFrom(applied);
+    if (retained > 0) {
+      Optional<BlockHeight> needed = node.components().application().oldestNeededBlock();
+      // Also keeps the block before the oldest needed one: a replay needs that parent to determine
+      // which leaders missed their views.
+      retained =
+          Math.min(retained, needed.map(it -> Math.max(0, it.value() - 1)).orElse(applied.value()));
+    }
+    return retained;
+  }
+
+  private static List<Lane> preparingLanes(NodeContext node) {
+    int count = Math.max(1, node.components().options().verifyThreads());
+    return IntStream.range(0, count).mapToObj(i -> node.lane("prepare" + i)).toList();
+  }
+
+  /** Returns the handler that adds forwarded transactions to the pool. */
+  private static BiConsumer<PeerId, Payload> forwards(NodeContext node, Base base) {
+    Optional<Screening> screening = node.components().application().screening();
+    if (screening.isPresent()) {
+      Lane lane = node.lane("forwards");
+      return base.pool.screenForwards(screening.get(), lane::execute, base::onPoolChanged)::add;
+    }
+    return (from, forward) -> {
+      base.pool.addForwarded(from, forward.transactions());
+      base.onPoolChanged();
+    };
+  }
+
+  private static VerifyingInbox newArrivals(
+      NodeContext node,
+      Base base,
+      RetrievalSink retrieval,
+      RequestSink requests,
+      EpochMessageSink epochs) {
+    FrameReader.Shared shared =
+        new FrameReader.Shared(
+            node.epochs(),
+            node.net().codec(),
+            node.components().application(),
+            node.components().crypto().verifier(),
+            base.memory,
+            retrieval,
+            node.net().pendingRequests(),
+            node.net().rejections(),
+            base.loop::progress,
+            requests,
+            epochs);
+    int threads = node.components().options().verifyThreads();
+    if (threads == 0) {
+      return new InlineVerifyingInbox(newInbox(node.net()), shared, base.loop::wake);
+    }
+    var lanes =
+        new ParallelVerifyingInbox(
+            node.scheduling(),
+            threads,
+            () -> newInbox(node.net()),
+            shared,
+            base.loop::wake,
+            node::fail);
+    node.onClose(lanes::close);
+    return lanes;
+  }
+
+  private static MessageInbox newInbox(Networking net) {
+    IntFunction<InboxLimits> limits =
+        members -> InboxLimits.of(members + 1, net.codec().limits().frameBytes());
+    MessageInbox inbox = new MessageInbox(List.of(), limits.apply(0), net.nonMembers()::account);
+    net.members().follow(peers -> inbox.setMembers(peers, limits.apply(peers.size())));
+    return inbox;
+  }
+
+  /** Creates the handler of the requests and forwards that bypass the replica. */
+  private static RequestSink newRequests(NodeContext node, Base base, PeerPositions positions) {
+    EpochTable epochs = node.epochs();
+    NonMemberLimits nonMembers = node.net().nonMembers();
+    SnapshotManager snapshots = base.startup.snapshots();
+    var answers =
+        new ResponseBuilder(
+            base.log, each -> epochs.parts(each).assignment(), epochs::standInRoot, snapshots);
+    var server =
+        new RequestServer(
+            answers, node.net().outbound(), nonMembers, node.scheduling(), node::fail);
+    node.onClose(server::close);
+    var admission =
+        new ForwardedTransactionLimiter(
+            nonMembers, () -> base.loop.progress().view(), node::nanoTime);
+    return new InboundFrameAdmission.Requests(
+        server,
+        admission,
+        node.net().submitterPolicy(),
+        forwards(node, base),
+        (from, message) -> {
+          positions.onMessage(from, message);
+          node.countVote(from, message);
+        });
+  }
+}

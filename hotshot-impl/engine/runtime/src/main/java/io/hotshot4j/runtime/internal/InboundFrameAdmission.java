@@ -1,0 +1,94 @@
+package io.hotshot4j.runtime.internal;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.core.message.Message;
+import io.hotshot4j.runtime.internal.commit.SnapshotSync;
+import io.hotshot4j.runtime.internal.context.Networking;
+import io.hotshot4j.runtime.internal.context.ReadinessTracker;
+import io.hotshot4j.runtime.internal.context.SubmitterPolicy;
+import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.net.ForwardedTransactionLimiter;
+import io.hotshot4j.runtime.internal.net.RequestServer;
+import io.hotshot4j.runtime.internal.verify.RequestSink;
+import io.hotshot4j.runtime.internal.verify.VerifyingInbox;
+import io.hotshot4j.runtime.internal.wire.WireCodec;
+import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.InboundHandler;
+import io.hotshot4j.transport.PeerId;
+import java.nio.ByteBuffer;
+import java.util.function.BiConsumer;
+
+/** Admits or refuses incoming frames, on transport threads. */
+record InboundFrameAdmission(
+    Networking net,
+    SnapshotSync snapshotSync,
+    VerifyingInbox verifyingInbox,
+    ReplicaLoop loop,
+    ReadinessTracker readiness)
+    implements InboundHandler {
+
+  @Override
+  public Admission onFrame(PeerId from, ByteBuffer frame) {
+    int maxFrameBytes = net.codec().limits().frameBytes();
+    if (frame.remaining() > maxFrameBytes) {
+      net.rejections()
+          .add(
+              from,
+              "frame of " + frame.remaining() + " bytes, at most " + maxFrameBytes + " allowed");
+      return Admission.BANNED;
+    }
+    Bytes bytes = Bytes.wrap(frame);
+    if (WireCodec.isSnapshotResponse(bytes) && snapshotSync.takes(from, bytes)
+        || WireCodec.isRangeResponse(bytes) && net.takesRange(from, bytes)) {
+      return Admission.ACCEPTED;
+    }
+    if (!verifyingInbox.offer(from, bytes)) {
+      net.rejections().add(from, "too many frames are queued");
+      return Admission.OVERLOADED;
+    }
+    return Admission.ACCEPTED;
+  }
+
+  @Override
+  public void onPeer(PeerId peer, boolean present) {
+    net.peers().note(peer, present);
+    net.outbound().onPeer(peer);
+    if (!present) {
+      readiness.onAbsent(peer, net.connection().isConnected());
+    }
+    loop.wake();
+  }
+
+  /** Routes the messages that bypass the replica: requests to the server, forwards to the pool. */
+  record Requests(
+      RequestServer server,
+      ForwardedTransactionLimiter admission,
+      SubmitterPolicy submitterPolicy,
+      BiConsumer<PeerId, Payload> pool,
+      BiConsumer<PeerId, Message> observer)
+      implements RequestSink {
+    @Override
+    public void onMessage(PeerId from, Message message) {
+      observer.accept(from, message);
+    }
+
+    @Override
+    public void onRequest(PeerId from, Message request) {
+      server.onRequest(from, request);
+    }
+
+    @Override
+    public boolean admitsForward(PeerId from, Bytes transactions) throws DecodeException {
+      return admission.admit(from, transactions);
+    }
+
+    @Override
+    public void onForward(PeerId from, Payload transactions) {
+      if (submitterPolicy.admit(from, transactions.transactions().isEmpty())) {
+        pool.accept(from, transactions);
+      }
+    }
+  }
+}

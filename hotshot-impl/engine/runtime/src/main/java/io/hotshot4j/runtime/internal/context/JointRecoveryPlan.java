@@ -1,0 +1,45 @@
+package io.hotshot4j.runtime.internal.context;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.support.internal.text.Setting;
+import java.util.List;
+
+/**
+ * An operator's consent to one joint recovery.
+ *
+ * @param height that of the last decided block
+ * @param leaf the commitment of that block
+ * @param absent the members that do not take part
+ * @param isFromBackups whether the operator gives up all blocks above that one
+ */
+public record JointRecoveryPlan(
+    BlockHeight height, Hash leaf, List<PublicKey> absent, boolean isFromBackups) {
+  /** Copies the list. */
+  public JointRecoveryPlan {
+    absent = List.copyOf(absent);
+  }
+
+  /** Creates a plan that loses no decided block. */
+  public JointRecoveryPlan(BlockHeight height, Hash leaf, List<PublicKey> absent) {
+    this(height, leaf, absent, false);
+  }
+
+  /** Returns the setting by which the operator has given this plan. */
+  public Setting setting() {
+    return isFromBackups ? Setting.RECOVER_FROM_BACKUPS : Setting.RECOVER_FROM;
+  }
+
+  /** Formats a block as {@code height:commitment}, the form in which operators specify it. */
+  public static String name(Block block) {
+    return block.height() + ":" + block.commitment();
+  }
+
+  /** Returns the advice for a member that cannot rejoin, given the last decided block. */
+  public static String advice(String block) {
+    return "if members with a third of the stake have lost their safety records, restart all members for a joint recovery with "
+        + Setting.RECOVER_FROM.with(block);
+  }
+}

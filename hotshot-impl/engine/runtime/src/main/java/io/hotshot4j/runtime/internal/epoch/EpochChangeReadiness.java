@@ -1,0 +1,421 @@
+package io.hotshot4j.runtime.internal.epoch;
+
+import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DaCommittee;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Member;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.SignerSet;
+import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.Announcement;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
+import io.hotshot4j.transport.PeerId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records which members are ready to end one epoch, and implements rule V7. Only the current
+ * members and those that the application names are recorded. Any thread.
+ *
+ * <p>An announcement is for one committee, and the application may name another in every block. A
+ * member's readiness depends only on the size of the committee, so its latest announcement also
+ * counts for any committee that is no larger. That holds only while the announcement is fresh and
+ * came from the member itself, so that nobody can replay it for an unrelated change.
+ */
+public final class EpochChangeReadiness {
+  /**
+   * The age at which an announcement becomes stale, so that a leader no longer counts it. Members
+   * repeat their announcement at least every 64 s.
+   */
+  private static final long FRESH_NANOS = 150_000_000_000L;
+
+  /**
+   * The number of committees for which each member's announcements are kept. More than one, because
+   * an announcement may arrive before this node has seen the change that it is for.
+   */
+  private static final int COMMITTEES_PER_MEMBER = 3;
+
+  /**
+   * The number of recently named committees whose sizes are remembered. A member whose latest
+   * announcement is for an older one does not count as ready.
+   */
+  private static final int RECENT_COMMITTEES = 1_024;
+
+  private final Membership membership;
+  private final Verifier signatures;
+  private final long timeoutNanos;
+  private final LongSupplier nanoTime;
+  private final Function<Committee, Map<PublicKey, String>> discounted;
+
+  // Guarded by this.
+  private final Map<PublicKey, Map<Hash, TimedAnnouncement>> heard = new LinkedHashMap<>();
+  private final Map<PublicKey, LatestAnnouncement> latestAnnouncement = new HashMap<>();
+  private final Map<Hash, Integer> recentSizes = new LinkedHashMap<>();
+  private Map<PublicKey, Long> namedSince = Map.of();
+  private @Nullable Due due;
+
+  /**
+   * The change that is due on this node: the named committee, with the version that it allows.
+   *
+   * @param sinceNanos when a committee last replaced one for which too few members were ready
+   */
+  private record Due(NextEpoch next, Hash hash, long sinceNanos) {}
+
+  /** A member's latest own announcement for a committee whose size this node knows. */
+  private record LatestAnnouncement(int members, int protocolVersion, long nanos) {}
+
+  /** An announcement, and the time at which its signer last confirmed it. */
+  private record TimedAnnouncement(Announcement announcement, long nanos) {}
+
+  /** Creates an empty book. */
+  public EpochChangeReadiness(
+      Membership membership,
+      Verifier signatures,
+      Duration timeout,
+      LongSupplier nanoTime,
+      Function<Committee, Map<PublicKey, String>> discounted) {
+    this.membership = membership;
+    this.signatures = signatures;
+    this.timeoutNanos = timeout.toNanos();
+    this.nanoTime = nanoTime;
+    this.discounted = discounted;
+  }
+
+  Membership membership() {
+    return membership;
+  }
+
+  /** Sets the change that is due on this node. The timeout starts for each newly named member. */
+  public synchronized void setDue(Optional<NextEpoch> change) {
+    long now = nanoTime.getAsLong();
+    long since = due != null && hasQuorums(due.next().committee()) ? due.sinceNanos() : now;
+    due = change.map(next -> new Due(next, next.committeeHash(), since)).orElse(null);
+    Map<PublicKey, Long> named = new HashMap<>();
+    for (Member member : change.map(next -> next.committee().members()).orElse(List.of())) {
+      named.put(member.key(), namedSince.getOrDefault(member.key(), now));
+    }
+    namedSince = named;
+    heard.keySet().removeIf(key -> !isConcerned(key));
+    latestAnnouncement.keySet().retainAll(heard.keySet());
+    if (due != null) {
+      remember(due.hash(), due.next().committee().size());
+    }
+  }
+
+  /**
+   * Returns whether the required quorums are ready for this committee. Counts announcements for
+   * committees of any size, because members may not have had time to announce for a larger one.
+   */
+  private boolean hasQuorums(Committee named) {
+    NextEpoch next = NextEpoch.of(membership.protocolVersion(), named);
+    return missingQuorum(named, ready(next, false, 0)).isEmpty();
+  }
+
+  private void remember(Hash committee, int size) {
+    recentSizes.remove(committee);
+    recentSizes.put(committee, size);
+    if (recentSizes.size() > RECENT_COMMITTEES) {
+      recentSizes.remove(recentSizes.keySet().iterator().next());
+    }
+    for (Map<Hash, TimedAnnouncement> ofSigner : heard.values()) {
+      Optional.ofNullable(ofSigner.get(committee)).ifPresent(this::stand);
+    }
+  }
+
+  private void stand(TimedAnnouncement said) {
+    Announcement announcement = said.announcement();
+    Integer size = recentSizes.get(announcement.committee());
+    if (size != null) {
+      latestAnnouncement.merge(
+          announcement.signer(),
+          new LatestAnnouncement(size, announcement.protocolVersion(), said.nanos()),
+          (before, now) -> now.nanos() >= before.nanos() ? now : before);
+    }
+  }
+
+  private boolean isConcerned(PublicKey key) {
+    return membership.committee().indexOf(key).isPresent()
+        || due != null && due.next().committee().indexOf(key).isPresent();
+  }
+
+  /** Returns the statement that a member signs when it is ready. */
+  public Statement statement(Hash committee, int protocolVersion) {
+    return Statement.ready(
+        membership.domain(), membership.epoch().next(), committee, protocolVersion);
+  }
+
+  /** Records announcements; returns false if the message is invalid. */
+  public synchronized boolean add(PeerId from, Ready ready) {
+    Set<PublicKey> signers = new HashSet<>();
+    for (Announcement each : ready.announcements()) {
+      if (!signers.add(each.signer()) || isConcerned(each.signer()) && !add(from, each)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean add(PeerId from, Announcement said) {
+    Map<Hash, TimedAnnouncement> ofSigner =
+        heard.computeIfAbsent(said.signer(), key -> new LinkedHashMap<>());
+    TimedAnnouncement known = ofSigner.get(said.committee());
+    boolean direct = from.equals(said.signer().toPeerId());
+    // Ignore a relayed announcement that does not raise the version. Only the member itself can
+    // lower its version, or show that it is still online.
+    if (known != null
+        && !direct
+        && known.announcement().protocolVersion() >= said.protocolVersion()) {
+      return true;
+    }
+    if ((known == null || !known.announcement().equals(said))
+        && !signatures.verify(
+            said.signer(), statement(said.committee(), said.protocolVersion()), said.signature())) {
+      return false;
+    }
+    long now = nanoTime.getAsLong();
+    if (known != null && !direct && now - known.nanos() < FRESH_NANOS) {
+      // Keep the fresh one. The relayed one may be a replay from before the member lowered its
+      // version.
+      return true;
+    }
+    TimedAnnouncement recorded = new TimedAnnouncement(said, direct ? now : now - FRESH_NANOS);
+    ofSigner.put(said.committee(), recorded);
+    stand(recorded);
+    if (ofSigner.size() > COMMITTEES_PER_MEMBER) {
+      Due own = due;
+      ofSigner.keySet().stream()
+          .filter(hash -> own == null || !hash.equals(own.hash()))
+          .findFirst()
+          .ifPresent(ofSigner::remove);
+    }
+    return true;
+  }
+
+  /**
+   * Marks the announcements of an unreachable peer as stale, so that this node proposes no epoch
+   * end that relies on that peer.
+   */
+  public synchronized void onAbsent(PeerId peer) {
+    long stale = nanoTime.getAsLong() - FRESH_NANOS;
+    heard.forEach(
+        (key, ofSigner) -> {
+          if (key.toPeerId().equals(peer)) {
+            ofSigner.replaceAll((hash, each) -> new TimedAnnouncement(each.announcement(), stale));
+            latestAnnouncement.remove(key);
+          }
+        });
+  }
+
+  /** Returns whether a change is due on this node. */
+  public synchronized boolean isDue() {
+    return due != null;
+  }
+
+  /** The ways in which an end violates V7. */
+  public enum Violation {
+    VERSION_NOT_ALLOWED("this node does not allow the protocol version"),
+    NO_CURRENT_QUORUM("no quorum of the current members is ready"),
+    NO_NEXT_QUORUM("no quorum of the next members is ready"),
+    NO_DA_QUORUM("no quorum of the next DA committee is ready"),
+    MEMBERS_MISSING("not all of the next members are ready");
+
+    final String text;
+
+    Violation(String text) {
+      this.text = text;
+    }
+  }
+
+  /** V7: returns why this node must not vote for a block with this end, or empty if it may. */
+  public synchronized Optional<Violation> objection(NextEpoch next) {
+    return objection(next, ready(next, false));
+  }
+
+  /** Returns the end that a leader may propose for this committee, with the highest version. */
+  public synchronized Optional<NextEpoch> proposal(Committee named) {
+    int allowed = due == null ? 0 : due.next().protocolVersion();
+    for (int version = allowed; version >= membership.protocolVersion(); version--) {
+      NextEpoch next = NextEpoch.of(version, named);
+      if (membership.objectionTo(next).isEmpty()
+          && objection(next, ready(next, true)).isEmpty()
+          && heldBack(next).isEmpty()) {
+        return Optional.of(next);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns why the host delays this epoch end, or empty if it does not. The host may exclude
+   * members from the count; the end is delayed while the other ready members are not a quorum.
+   */
+  public Optional<String> heldBack(NextEpoch next) {
+    return heldBack(next, any -> true);
+  }
+
+  private Optional<String> heldBack(NextEpoch next, Predicate<Committee> matters) {
+    return heldBack("current", membership.committee(), next)
+        .filter(any -> matters.test(membership.committee()))
+        .or(
+            () ->
+                heldBack("next", next.committee(), next)
+                    .filter(any -> matters.test(next.committee())));
+  }
+
+  private Optional<String> heldBack(String which, Committee committee, NextEpoch next) {
+    Map<PublicKey, String> reasons = discounted.apply(committee);
+    if (reasons.isEmpty()) {
+      return Optional.empty();
+    }
+    Set<PublicKey> counted = ready(next, true);
+    counted.removeAll(reasons.keySet());
+    long stake = weight(committee, counted);
+    return committee.members().stream()
+        .flatMap(member -> Stream.ofNullable(reasons.get(member.key())))
+        .findFirst()
+        .filter(any -> stake < committee.quorum())
+        .map(
+            why ->
+                "the %s members that are ready and count have stake %d of the required %d; %s"
+                    .formatted(which, stake, committee.quorum(), why));
+  }
+
+  /**
+   * Returns why a member must not announce that it is ready yet, or empty if it may. A member that
+   * the host excludes from a committee's count waits until the others are a quorum there, because
+   * peers may not know that it does not count.
+   */
+  public Optional<String> objectionToAnnouncing(PublicKey member, Committee named) {
+    NextEpoch next = NextEpoch.of(membership.protocolVersion(), named);
+    return heldBack(next, committee -> discounted.apply(committee).containsKey(member));
+  }
+
+  private Optional<Violation> objection(NextEpoch next, Set<PublicKey> ready) {
+    Committee named = next.committee();
+    Due own = due;
+    // Check the version against this node's own setting, because announcements can be replayed
+    // after operators have gone back to a lower version.
+    int allowed = own == null ? membership.protocolVersion() : own.next().protocolVersion();
+    if (next.protocolVersion() > allowed) {
+      return Optional.of(Violation.VERSION_NOT_ALLOWED);
+    }
+    Optional<Violation> missing = missingQuorum(named, ready);
+    if (missing.isPresent()) {
+      return missing;
+    }
+    return named.members().stream()
+            .map(Member::key)
+            .allMatch(key -> ready.contains(key) || isOverdue(key))
+        ? Optional.empty()
+        : Optional.of(Violation.MEMBERS_MISSING);
+  }
+
+  /**
+   * Returns whether a change no longer waits for this member: it has been named for the whole
+   * timeout, or the change has been pending for twice the timeout. The second limit keeps a series
+   * of newly named, silent members from preventing every change.
+   */
+  private boolean isOverdue(PublicKey member) {
+    long now = nanoTime.getAsLong();
+    Long named = namedSince.get(member);
+    return named != null && now - named >= timeoutNanos
+        || due != null && (now - due.sinceNanos()) / 2 >= timeoutNanos;
+  }
+
+  /** Returns how long it takes until all these named members are overdue; negative if they are. */
+  public synchronized Optional<Duration> timeLeft(List<PublicKey> members) {
+    Due own = due;
+    if (own == null) {
+      return Optional.empty();
+    }
+    long now = nanoTime.getAsLong();
+    Duration timeout = Duration.ofNanos(timeoutNanos);
+    Duration limit = timeout.multipliedBy(2).minusNanos(now - own.sinceNanos());
+    return members.stream()
+        .flatMap(key -> Optional.ofNullable(namedSince.get(key)).stream())
+        .map(since -> timeout.minusNanos(now - since))
+        .max(Duration::compareTo)
+        .map(left -> left.compareTo(limit) < 0 ? left : limit);
+  }
+
+  private Optional<Violation> missingQuorum(Committee named, Set<PublicKey> ready) {
+    Committee present = membership.committee();
+    if (weight(present, ready) < present.quorum()) {
+      return Optional.of(Violation.NO_CURRENT_QUORUM);
+    }
+    if (weight(named, ready) < named.quorum()) {
+      return Optional.of(Violation.NO_NEXT_QUORUM);
+    }
+    DaCommittee keepers = DaCommittee.of(named, membership.genesis().availability());
+    SignerSet readyMembers =
+        SignerSet.of(ready.stream().flatMapToInt(key -> named.indexOf(key).stream()).toArray());
+    return keepers.weightOf(readyMembers) >= keepers.quorum()
+        ? Optional.empty()
+        : Optional.of(Violation.NO_DA_QUORUM);
+  }
+
+  private static long weight(Committee committee, Set<PublicKey> keys) {
+    return committee.members().stream()
+        .filter(each -> keys.contains(each.key()))
+        .mapToLong(Member::stake)
+        .sum();
+  }
+
+  /**
+   * Returns the members that are ready for an end.
+   *
+   * @param fresh whether to leave out members that may have gone since
+   */
+  public synchronized Set<PublicKey> ready(NextEpoch next, boolean fresh) {
+    return ready(next, fresh, next.committee().size());
+  }
+
+  private Set<PublicKey> ready(NextEpoch next, boolean fresh, int size) {
+    Set<PublicKey> ready = new HashSet<>(announcements(next, fresh).keySet());
+    long now = nanoTime.getAsLong();
+    latestAnnouncement.forEach(
+        (key, each) -> {
+          if (each.members() >= size
+              && each.protocolVersion() >= next.protocolVersion()
+              && now - each.nanos() < FRESH_NANOS) {
+            ready.add(key);
+          }
+        });
+    return ready;
+  }
+
+  /**
+   * Returns the announcements for exactly this end's committee, by signer.
+   *
+   * @param fresh whether to leave out members that may have gone since
+   */
+  synchronized Map<PublicKey, Announcement> announcements(NextEpoch next, boolean fresh) {
+    Hash hash = next.committeeHash();
+    long now = nanoTime.getAsLong();
+    Map<PublicKey, Announcement> found = new LinkedHashMap<>();
+    heard.forEach(
+        (key, ofSigner) -> {
+          TimedAnnouncement each = ofSigner.get(hash);
+          if (each != null
+              && each.announcement().protocolVersion() >= next.protocolVersion()
+              && (!fresh || now - each.nanos() < FRESH_NANOS)) {
+            found.put(key, each.announcement());
+          }
+        });
+    return found;
+  }
+}

@@ -1,0 +1,196 @@
+package io.hotshot4j.runtime.internal.start;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.safety.SafetyGuard;
+import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.loop.Timers;
+import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.runtime.internal.wire.EpochMessage.Piece;
+import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.transport.PeerId;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Detects that a member which is a quorum of the genesis committee by itself has bootstrapped the
+ * network a second time, as it can after losing its storage. Only its own key can sign an end of
+ * the first epoch, so an end that is not in its chain proves a second chain. On any other node this
+ * class does nothing, so the founder's key cannot stop other nodes. Runs on the replica thread.
+ */
+public final class SecondBootstrapDetector {
+  private static final int MAX_ASKED = 64;
+  private static final int ATTEMPTS = 5;
+  private static final long REPEAT_NANOS = 1_000_000_000L;
+
+  private final NodeContext node;
+  private final Timers timers;
+  private final SafetyGuard guard;
+  private final Membership first;
+  private final boolean isAlone;
+
+  /**
+   * The peers that have been asked for their end of the first epoch. Each can cause one
+   * verification.
+   */
+  private final Set<PeerId> asked = new HashSet<>();
+
+  private boolean warned;
+
+  public SecondBootstrapDetector(NodeContext node, SafetyGuard guard, Timers timers) {
+    this.node = node;
+    this.timers = timers;
+    this.guard = guard;
+    this.first = Membership.of(node.components().genesis());
+    this.isAlone = decidesAlone(node.components(), first);
+  }
+
+  /** Returns whether this node is a quorum of an epoch by itself. */
+  static boolean decidesAlone(NodeComponents components, Membership membership) {
+    Committee committee = membership.committee();
+    return committee.indexOf(components.self()).stream()
+        .anyMatch(self -> committee.member(self).stake() >= committee.quorum());
+  }
+
+  /** Warns once if the network has other members, and this node could bootstrap it again. */
+  public void onEpoch(Membership membership) {
+    StartMode mode = node.components().options().startMode();
+    boolean mayBootstrap = mode == StartMode.JOINING || mode == StartMode.FOUNDING;
+    boolean hasOthers =
+        membership.committee().members().stream()
+            .anyMatch(member -> !member.key().equals(node.components().self()));
+    if (isAlone && mayBootstrap && hasOthers && !warned) {
+      warned = true;
+      node.reporter()
+          .warn(
+              "this node is a quorum of the genesis by itself, and the network has other members."
+                  + " If it loses its storage, it could start a second chain. In its configuration, "
+                  + "declare an existing network (%s)".formatted(Setting.EXISTING_NETWORK)
+                  + " instead of a first start");
+    }
+  }
+
+  /**
+   * Checks the end of the replica's epoch before the replica learns it. A founder has stored every
+   * certified block of the first epoch, because it has voted for it.
+   *
+   * @param isKnown whether the replica has the block with a commitment
+   * @throws HotShotException if this node is on a second chain
+   */
+  public void requireEndInChain(EpochEnd end, Predicate<Hash> isKnown) {
+    if (isAlone && guard.maySignIn(Epoch.FIRST) && !isKnown.test(end.block().commitment())) {
+      throw secondChain(end);
+    }
+  }
+
+  /**
+   * Asks a newly connected peer for its end of the first epoch, or forgets a disconnected one.
+   * Every peer is asked, because two chains may have reached the same epoch.
+   */
+  public void onPeer(PeerId peer, boolean present) {
+    if (!present) {
+      asked.remove(peer);
+    } else {
+      ask(peer);
+    }
+  }
+
+  private void ask(PeerId peer) {
+    if (ownEnd().isPresent() && asked.size() < MAX_ASKED && asked.add(peer)) {
+      ask(peer, ATTEMPTS);
+    }
+  }
+
+  private void ask(PeerId peer, int attempts) {
+    if (attempts == 0) {
+      asked.remove(peer);
+    } else if (asked.contains(peer)) {
+      node.net().ends().askFromFirst(peer);
+      timers.set(node.nanoTime() + REPEAT_NANOS, () -> ask(peer, attempts - 1));
+    }
+  }
+
+  /**
+   * Compares a peer's end of the first epoch with this node's, if it has one. A conflicting end is
+   * stored, so that the node does not start on this storage again.
+   *
+   * @throws HotShotException if this node is on a second chain
+   */
+  public void compareFirstEnds(PeerId from, EpochMessage.Ends ends) {
+    Optional<EpochEnd> other =
+        ends.pieces().stream()
+            .findFirst()
+            .flatMap(Piece::whole)
+            .filter(end -> end.epoch().equals(Epoch.FIRST) && asked.remove(from))
+            .filter(end -> ownEnd().filter(own -> !own.block().equals(end.block())).isPresent())
+            .filter(end -> node.epochs().proves(first, end));
+    if (other.isPresent()) {
+      HotShotException stop = secondChain(other.get());
+      try {
+        node.epochs().keepConflicting(other.get());
+      } catch (IOException e) {
+        stop.addSuppressed(e);
+      }
+      throw stop;
+    }
+    if (ends.latest().compareTo(node.epochs().latest()) > 0
+        && !node.net().peers().isPresent(from)) {
+      // The peer is connected only to exchange epoch ends, and its later ends may not continue this
+      // node's chain.
+      ask(from);
+    }
+  }
+
+  /**
+   * Returns this node's end of the first epoch, unless other members have vouched for its chain.
+   */
+  private Optional<EpochEnd> ownEnd() {
+    return isAlone && guard.hasRecord() && !hasRejoinedThroughReports()
+        ? node.epochs().history().end(Epoch.FIRST)
+        : Optional.empty();
+  }
+
+  /**
+   * Returns whether this member has rejoined through the other members' reports. A rejoin leaves a
+   * signing floor above view 1, among the views of the epoch in which it took place. If the member
+   * is in every quorum of that epoch, it cannot have had reports, so the rejoin was forced.
+   */
+  private boolean hasRejoinedThroughReports() {
+    View floor = guard.record().floor();
+    if (!floor.isAfter(View.GENESIS.next())) {
+      return false;
+    }
+    Membership then = first;
+    // The record is carried into the next epoch with a floor of at most one above the ending block.
+    while (then.epoch().compareTo(guard.record().epoch()) < 0
+        && then.epoch().compareTo(node.epochs().latest()) < 0
+        && floor.isAfter(node.epochs().endView(then.epoch()).next())) {
+      then = node.epochs().history().membership(then.epoch().next()).orElseThrow();
+    }
+    Committee committee = then.committee();
+    return committee.indexOf(node.components().self()).stream()
+        .noneMatch(committee::isInEveryQuorum);
+  }
+
+  static HotShotException secondChain(EpochEnd end) {
+    return new HotShotException(
+        "This node is on a second chain. Its key has ended the first epoch with "
+            + end.block()
+            + ", which is not in this storage. The node was probably started on empty or restored"
+            + " storage while its peers were unreachable. No other member is at fault. Move its"
+            + " storage and application state away, keep its key, "
+            + "declare an existing network (%s)".formatted(Setting.EXISTING_NETWORK)
+            + ", and start it again. Transactions that it has confirmed since that start are not in"
+            + " the network's chain, so submit them again");
+  }
+}

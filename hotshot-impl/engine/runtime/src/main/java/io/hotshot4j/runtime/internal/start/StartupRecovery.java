@@ -1,0 +1,446 @@
+package io.hotshot4j.runtime.internal.start;
+
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.app.DurableState;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.Durability;
+import io.hotshot4j.api.storage.RecoveredState;
+import io.hotshot4j.api.storage.WriteBatch;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.core.Recovered;
+import io.hotshot4j.core.safety.SafetyGuard;
+import io.hotshot4j.core.safety.SafetyRecord;
+import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
+import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.epoch.EpochTable;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
+import io.hotshot4j.runtime.internal.record.BlockRecord;
+import io.hotshot4j.runtime.internal.record.StoredSafety;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.text.Setting;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds out from the storage where a node resumes and whether it may sign. */
+public final class StartupRecovery {
+  private final NodeContext node;
+  private final NodeComponents components;
+  private final Genesis genesis;
+  private final ConsensusStorage storage;
+  private final Startup startup;
+
+  /**
+   * The state from which a node resumes.
+   *
+   * @param guard has the safety record, and has entered the epoch of the decided chain
+   * @param stored the stored chain, of which the replica takes what belongs to that epoch
+   * @param log the decided chain
+   */
+  public record Resume(SafetyGuard guard, Recovered stored, BlockLogReader log) {}
+
+  public StartupRecovery(NodeContext node, Startup startup) {
+    this.node = node;
+    this.components = node.components();
+    this.genesis = components.genesis();
+    this.storage = components.storage();
+    this.startup = startup;
+  }
+
+  /**
+   * Opens the storage.
+   *
+   * @throws HotShotException if the node must not start on it
+   */
+  public Resume resume() {
+    try {
+      if (discardsRecord()) {
+        storage.discardSafetyRecord();
+      }
+      RecoveredState state = storage.recover();
+      state.notes().forEach(node.reporter()::warn);
+      Optional<EpochEnd> conflicting = node.epochs().load();
+      if (conflicting.isPresent()) {
+        throw SecondBootstrapDetector.secondChain(conflicting.get());
+      }
+      BlockHeight last = state.lastDecided().orElse(BlockHeight.GENESIS);
+      if (components.forcesRejoin()) {
+        BlockLogReader log = new BlockLogReader(storage, genesis.block());
+        log.readable(last)
+            .ifPresent(
+                stored ->
+                    new EpochEndRecovery(node.epochs(), log).addUpTo(stored.record().block()));
+      }
+      enter(node.epochs().history().at(last.next()).epoch());
+      Optional<DurableState> database = startup.databaseAbove(last);
+      if (database.isPresent()) {
+        return resumeAtDatabase(state, database.get());
+      }
+      Optional<ForcedRejoin> forced =
+          components.forcesRejoin()
+              ? Optional.of(new ForcedRejoin(components, node.epochs().current().membership()))
+              : Optional.empty();
+      StoredSafety safety = safety(state);
+      if (forced.isPresent()) {
+        forced = forced.filter(any -> isStillInStoredEpoch());
+      } else if (couldBootstrapAlone(safety) && startup.inquire()) {
+        safety = store(Optional.empty(), true);
+      }
+      return resume(begun(state, safety), safety, forced);
+    } catch (IOException e) {
+      throw new HotShotException("The storage cannot be used: " + e.getMessage(), e);
+    } catch (UncheckedIOException | DecodeException e) {
+      throw new HotShotException(
+          "The storage contains data that this version cannot read: " + FailureText.message(e), e);
+    }
+  }
+
+  /**
+   * Starts the stored chain at the height of the application's database, which is ahead of it. The
+   * storage has lost blocks, so its safety record may have lost votes. The record is discarded
+   * before the log is extended, or else a restart would find the log complete and trust the old
+   * record.
+   *
+   * <p>A storage that was empty is left as after a start from a snapshot, so that the operator of a
+   * new member can still declare a late first start. A declaration that is already there may be a
+   * forgotten setting, and counts neither now nor after a restart.
+   */
+  private Resume resumeAtDatabase(RecoveredState state, DurableState database)
+      throws DecodeException {
+    boolean isEmpty = state.lastDecided().isEmpty() && state.undecided().isEmpty();
+    if (state.safetyRecord().isPresent()) {
+      try {
+        StoredSafety stored = StoredSafety.decode(state.safetyRecord().get());
+        check(stored);
+        isEmpty &= stored.record().isEmpty() && !stored.lost();
+      } catch (DecodeException e) {
+        if (!discardsRecord()) {
+          throw e;
+        }
+      }
+    } else if (isEmpty) {
+      // Binds the storage to this genesis before any epoch ends are stored in it.
+      store(Optional.empty(), discardsRecord());
+    }
+    boolean staysLost =
+        !isEmpty || discardsRecord() || components.options().startMode() == StartMode.FOUNDING;
+    startup.beginAtDatabase(
+        database,
+        state.lastDecided().orElse(BlockHeight.GENESIS),
+        () -> store(Optional.empty(), staysLost));
+    var lost = new StoredSafety(genesis.hash(), components.self(), Optional.empty(), true);
+    var begun =
+        new RecoveredState(
+            state.safetyRecord(), List.of(), Optional.of(database.height()), state.notes());
+    return resume(begun, lost, Optional.empty());
+  }
+
+  /**
+   * Asks the peers for later epochs, and returns whether the stored chain's epoch is still the
+   * latest; warns if not. Forcing a rejoin in an epoch that has ended would continue that epoch as
+   * a second chain.
+   */
+  private boolean isStillInStoredEpoch() {
+    startup.inquire();
+    Epoch stored = node.epochs().current().epoch();
+    if (!node.epochs().latest().equals(stored)) {
+      node.reporter()
+          .warn(
+              ("does not force a rejoin: its stored chain is in epoch %s, but the network"
+                      + " has reached epoch %s. It catches up and rejoins through the reports of the"
+                      + " members. Remove %s, and use it again only if the node's readiness asks for"
+                      + " it")
+                  .formatted(stored, node.epochs().latest(), Setting.FORCE_REJOIN));
+    }
+    return node.epochs().latest().equals(stored);
+  }
+
+  /**
+   * Returns whether this node has never had a safety record, knows only the first epoch, and is a
+   * quorum by itself, so that it should first ask its peers whether the network exists. This
+   * includes start mode {@code EXISTING}, in which the node would not bootstrap but needs the
+   * members' keys to ask for a snapshot.
+   */
+  private boolean couldBootstrapAlone(StoredSafety safety) {
+    return safety.record().isEmpty()
+        && !safety.lost()
+        && node.epochs().latest().equals(Epoch.FIRST)
+        && SecondBootstrapDetector.decidesAlone(components, node.epochs().current().membership());
+  }
+
+  /**
+   * Starts the chain at a snapshot if applicable, and returns the resulting state. A node that has
+   * no blocks and has never signed may start from a snapshot instead of the genesis. A node that
+   * stopped while installing a snapshot completes the installation.
+   */
+  private RecoveredState begun(RecoveredState state, StoredSafety safety) {
+    boolean isNew = safety.record().isEmpty() && state.lastDecided().isEmpty();
+    BlockHeight last = state.lastDecided().orElse(BlockHeight.GENESIS);
+    if (!isNew && !startup.wasSwitchingToSnapshot(last)) {
+      return state;
+    }
+    return startup
+        .begin(last, true)
+        .map(
+            height ->
+                new RecoveredState(
+                    state.safetyRecord(), state.undecided(), Optional.of(height), state.notes()))
+        .orElse(state);
+  }
+
+  private Resume resume(RecoveredState state, StoredSafety found, Optional<ForcedRejoin> forced) {
+
+    Block decided = genesis.block();
+    Optional<CommitProof> proof = Optional.empty();
+    Optional<BlockHeight> height = state.lastDecided();
+    BlockLogReader log = new BlockLogReader(storage, decided);
+    if (height.isPresent() && height.get().isAfter(BlockHeight.GENESIS)) {
+      BlockLogReader.Decided last;
+      try {
+        last = read(log, height.get());
+        log = new BlockLogReader(storage, last.record().block());
+      } catch (UncheckedIOException e) {
+        last = startup.repairLast(log, height.get(), e);
+        log = new BlockLogReader(storage, last);
+      }
+      decided = last.record().block();
+      proof = Optional.of(last.proof());
+    }
+    new EpochEndRecovery(node.epochs(), log).addUpTo(decided);
+    enter(EpochTable.after(decided));
+    requireCheckpoint(log);
+    Membership membership = node.epochs().current().membership();
+    List<QuorumCertificate> certificates = new ArrayList<>();
+    proof.flatMap(CommitProof::quorumCertificate).ifPresent(certificates::add);
+    proof = proof.filter(last -> last.childQc().epoch().equals(membership.epoch()));
+    List<Recovered.Undecided> undecided = new ArrayList<>();
+    for (BlockRecord stored : readable(state.undecided())) {
+      if (stored.justify().isPresent()
+          && stored.block().view().isAfter(decided.view())
+          && stored.block().leaf().epoch().equals(membership.epoch())) {
+        boolean complete = stored.hasPayload() || stored.share().isPresent();
+        undecided.add(new Recovered.Undecided(stored.block(), stored.justify().get(), complete));
+        certificates.add(stored.justify().get());
+      }
+    }
+    StoredSafety safety = found;
+    if (forced.isPresent()) {
+      long now = node.scheduling().wallMillis();
+      List<QuorumCertificate> ofEpoch =
+          certificates.stream().filter(qc -> qc.epoch().equals(membership.epoch())).toList();
+      safety = begin(Optional.of(forced.get().record(log, proof, undecided, ofEpoch, now)));
+      node.reporter()
+          .warn(
+              "was forced to rejoin and moves the network past view "
+                  + safety.record().orElseThrow().floor()
+                  + ". Do not force the next start (remove %s)".formatted(Setting.FORCE_REJOIN));
+    }
+    SafetyGuard guard = guard(safety);
+    checkRollback(guard, certificates);
+    guard.enter(membership, node.epochs()::endView);
+    checkRollback(guard, certificates);
+    proof
+        .flatMap(CommitProof::commitCertificate)
+        .ifPresent(commits -> rollback(guard, commits.epoch()).ifPresent(it -> it.check(commits)));
+    SafetyRecord record = guard.record();
+    Optional<AbandonedViewRange> lost =
+        AbandonedViewRange.of(record, decided, components.recovery());
+    return new Resume(
+        guard,
+        new Recovered(
+            record,
+            decided,
+            proof
+                .filter(last -> !ForcedRejoin.abandonsChild(components, membership, record, last))
+                .filter(last -> lost.stream().noneMatch(it -> it.contain(last.childQc().view()))),
+            undecided,
+            Optional.empty()),
+        log);
+  }
+
+  private void enter(Epoch epoch) {
+    node.epochs().enter(epoch);
+    node.net().members().update();
+    node.reporter().setCommittee(node.epochs().current().membership().committee());
+  }
+
+  private void requireCheckpoint(BlockLogReader log) {
+    components
+        .epochSettings()
+        .checkpoint()
+        .ifPresent(
+            checkpoint -> {
+              checkpoint.require(genesis.block());
+              log.readable(checkpoint.height())
+                  .ifPresent(stored -> checkpoint.require(stored.record().block()));
+            });
+  }
+
+  /**
+   * Creates the safety guard for the stored state. A node that is not a genesis member stores no
+   * record until it needs one, so that it can still start from a snapshot. If its host declares
+   * that it has never signed ({@code FOUNDING}), it gets the initial record.
+   */
+  private SafetyGuard guard(StoredSafety safety) {
+    QuorumCertificate first = genesis.quorumCertificate();
+    boolean exists = components.options().startMode() == StartMode.EXISTING;
+    if (safety.lost() || exists && safety.record().isEmpty()) {
+      return SafetyGuard.withoutRecord(SafetyRecord.lost(first));
+    }
+    boolean neverSigned = !isFounder() && components.options().startMode() == StartMode.FOUNDING;
+    SafetyRecord record = safety.record().orElse(SafetyRecord.initial(first));
+    return safety.record().isPresent() || neverSigned
+        ? new SafetyGuard(record)
+        : SafetyGuard.withoutRecord(record);
+  }
+
+  private boolean isFounder() {
+    return genesis.committee().indexOf(components.self()).isPresent();
+  }
+
+  /** Compares the guard's record with the stored certificates of the same epoch. */
+  private void checkRollback(SafetyGuard guard, List<QuorumCertificate> certificates) {
+    for (QuorumCertificate qc : certificates) {
+      rollback(guard, qc.epoch()).ifPresent(it -> it.check(qc));
+    }
+  }
+
+  private Optional<SafetyRollbackDetector> rollback(SafetyGuard guard, Epoch epoch) {
+    int self = guard.maySignIn(epoch) ? node.epochs().parts(epoch).assignment().self() : -1;
+    return self >= 0
+        ? Optional.of(new SafetyRollbackDetector(guard.record(), self))
+        : Optional.empty();
+  }
+
+  private BlockLogReader.Decided read(BlockLogReader log, BlockHeight last) {
+    return log.decided(last)
+        .orElseThrow(
+            () ->
+                new HotShotException(
+                    "The storage records height "
+                        + last
+                        + " as decided but lacks that block. Restore the storage"));
+  }
+
+  /**
+   * Decodes the stored undecided blocks, reporting and skipping damaged ones. The replica fetches a
+   * skipped block if it needs it.
+   */
+  private List<BlockRecord> readable(List<Bytes> undecided) {
+    List<BlockRecord> records = new ArrayList<>();
+    for (Bytes encoded : undecided) {
+      try {
+        records.add(BlockRecord.decode(encoded));
+      } catch (DecodeException e) {
+        node.reporter()
+            .trouble(
+                "cannot read a stored block: "
+                    + e.getMessage()
+                    + ". Check the disk, and verify the stored chain with "
+                    + Setting.CHECK);
+      }
+    }
+    return records;
+  }
+
+  private boolean discardsRecord() {
+    return components.options().startMode() == StartMode.REJOINING;
+  }
+
+  private StoredSafety safety(RecoveredState state) throws DecodeException {
+    boolean discards = discardsRecord();
+    boolean founds = isFounder() && components.options().startMode() == StartMode.FOUNDING;
+    Optional<SafetyRecord> initial = Optional.of(SafetyRecord.initial(genesis.quorumCertificate()));
+    if (state.safetyRecord().isPresent()) {
+      StoredSafety stored;
+      try {
+        stored = StoredSafety.decode(state.safetyRecord().get());
+      } catch (DecodeException e) {
+        if (discards) {
+          return begin(Optional.empty());
+        }
+        throw e;
+      }
+      check(stored);
+      if (discards && !stored.lost()) {
+        return begin(Optional.empty());
+      }
+      if (founds && stored.record().isEmpty() && !stored.lost()) {
+        return begin(initial);
+      }
+      if (stored.record().isEmpty() && node.isMember()) {
+        logRejoin("has no safety record");
+      }
+      // The stored key can differ only if there is no record. It is then replaced by this node's
+      // key.
+      boolean isNewKey =
+          !stored.key().equals(components.self()) && !stored.key().equals(StoredSafety.NOBODY);
+      return isNewKey ? store(stored.record(), stored.lost()) : stored;
+    }
+    boolean empty = state.lastDecided().isEmpty() && state.undecided().isEmpty();
+    if (!empty && !discards) {
+      throw new HotShotException(
+          "The storage has blocks but no safety record, so it is unknown what this node"
+              + " has signed. Restore the record, or start the node with "
+              + Setting.REJOIN
+              + ": it keeps the blocks and resumes signing once a quorum of the other members has"
+              + " reported their latest views. Rejoin only one member at a time");
+    }
+    return begin(founds ? initial : Optional.empty());
+  }
+
+  private void check(StoredSafety stored) {
+    if (!stored.genesis().equals(genesis.hash())) {
+      throw new HotShotException(
+          "The storage belongs to the network with genesis hash "
+              + stored.genesis()
+              + ", but this node is configured for "
+              + genesis.hash()
+              + ". Use the genesis that the storage was created with, or a different storage");
+    }
+    if (stored.record().isPresent() && !stored.key().equals(components.self())) {
+      throw new HotShotException(
+          "The storage belongs to the key "
+              + stored.key()
+              + ", but this node is configured with the key "
+              + components.self()
+              + ". Each member needs its own storage");
+    }
+  }
+
+  /** Stores the first safety state, which determines every later start. */
+  private StoredSafety begin(Optional<SafetyRecord> record) {
+    if (record.isEmpty() && node.isMember() && !components.forcesRejoin()) {
+      logRejoin(discardsRecord() ? "is discarding its safety record" : "has empty storage");
+    }
+    return store(record, record.isEmpty() && discardsRecord());
+  }
+
+  private StoredSafety store(Optional<SafetyRecord> record, boolean lost) {
+    StoredSafety first = new StoredSafety(genesis.hash(), components.self(), record, lost);
+    WriteBatch batch = WriteBatch.ofSafetyRecord(first.encoded());
+    node.await(storage.append(batch, Durability.SYNCED), "Cannot write to the storage");
+    return first;
+  }
+
+  private void logRejoin(String why) {
+    node.reporter()
+        .info(
+            "this member "
+                + why
+                + ": it will not sign until a quorum of members has reported their latest views");
+  }
+}

@@ -1,0 +1,34 @@
+package io.hotshot4j.storage.internal;
+
+import java.util.List;
+
+/**
+ * The log's state when a segment was closed, so that recovery can skip it and all earlier ones.
+ *
+ * @param sequence the sequence number of the last frame
+ * @param safetySequence the sequence number of the safety record that was durable then
+ * @param prunedHeight decided blocks below this height may be pruned
+ * @param lastDecided the highest decided height, or -1
+ * @param lowestKept decided blocks below this height are pruned
+ * @param keptFrom segments with lower numbers may have been deleted
+ * @param segments every closed segment that existed then, in order
+ */
+record LogCheckpoint(
+    long sequence,
+    long safetySequence,
+    long prunedHeight,
+    long lastDecided,
+    long lowestKept,
+    long keptFrom,
+    List<Row> segments) {
+
+  /**
+   * The summary and usage counts of one closed segment.
+   *
+   * @param summary what its index knows
+   * @param undecided as in {@link SegmentLiveRecords}
+   * @param decided as in {@link SegmentLiveRecords}
+   * @param neededTo as in {@link SegmentLiveRecords}
+   */
+  record Row(SegmentSummary summary, int undecided, int decided, long neededTo) {}
+}

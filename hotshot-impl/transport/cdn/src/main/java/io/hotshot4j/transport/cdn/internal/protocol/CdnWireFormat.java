@@ -1,0 +1,125 @@
+package io.hotshot4j.transport.cdn.internal.protocol;
+
+import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.transport.netty.internal.FrameDecoder;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.Optional;
+
+/** The constants and framing of the wire format. A frame is {@code [u32 length][u8 type][body]}. */
+public final class CdnWireFormat {
+  /**
+   * The highest supported protocol version. A connection uses the lower of its two ends' versions.
+   */
+  public static final int VERSION = 2;
+
+  /** The first version with epochs, and with subscriptions that change. */
+  public static final int EPOCHS_VERSION = 2;
+
+  /** The maximum number of bytes that a member may contribute to the application's genesis data. */
+  public static final int MAX_MEMBER_DATA = 1024;
+
+  /** Lowest version that is still spoken. */
+  public static final int MIN_VERSION = 1;
+
+  /** Longest payload unless a network needs more: a block and its envelope. */
+  public static final int MAX_PAYLOAD = (4 << 20) + (64 << 10);
+
+  /** The maximum value of a frame's length field before authentication. */
+  public static final int LIMIT_BEFORE = 4 << 10;
+
+  /**
+   * The maximum value of a frame's length field after authentication, unless a network needs more.
+   */
+  public static final int LIMIT_AFTER = limitAfter(MAX_PAYLOAD);
+
+  /** The size of the length field, which precedes the frame's type. */
+  public static final int LENGTH_BYTES = FrameDecoder.LENGTH_BYTES;
+
+  /** Longest payload that travels on the control connection. */
+  public static final int MAX_CONTROL_PAYLOAD = 16 << 10;
+
+  public static final int CHALLENGE = 1;
+  public static final int HELLO = 2;
+  public static final int ACCEPTED = 3;
+  public static final int REGISTER = 4;
+  public static final int PROGRESS = 5;
+  public static final int START = 6;
+  public static final int SUBSCRIBE = 7;
+  public static final int PEERS = 8;
+  public static final int PEER = 9;
+  public static final int PING = 10;
+  public static final int CLOSE = 11;
+  public static final int LATEST = 12;
+  public static final int ENDS_REQUEST = 13;
+  public static final int ENDS = 14;
+  public static final int RESUME = 15;
+  public static final int DIRECT = 16;
+  public static final int BROADCAST = 17;
+
+  private CdnWireFormat() {}
+
+  /**
+   * Returns the maximum payload length for a block size and a committee size. Certificates travel
+   * with a block and grow with the committee: from 159 members on, a full block needs more than
+   * {@link #MAX_PAYLOAD}. This is the engine's limit for 64-byte signatures: the block, four
+   * certificates, the groups of a timeout certificate and an application's header.
+   */
+  public static int maxPayload(int blockBytes, int members) {
+    int certificates = 4 * (64 * members + 128) + members * (members / 8 + 32);
+    int envelope = certificates + BlockHeader.MAX_APPLICATION_BYTES;
+    return Math.max(MAX_PAYLOAD, blockBytes + envelope);
+  }
+
+  /** Returns the block size that buffers are made for: the default, or the network's if larger. */
+  public static int blockBytes(Optional<Genesis> genesis) {
+    return Math.max(Genesis.DEFAULT_MAX_BLOCK_BYTES, genesis.map(Genesis::maxBlockBytes).orElse(0));
+  }
+
+  /**
+   * Longest payload on a connection of this version. Version 1 knows only the genesis. From version
+   * 2 on it covers every committee, because a node must be able to carry the frames of the next one
+   * before it agrees to the change.
+   */
+  public static int maxPayload(int version, Optional<Genesis> genesis) {
+    if (version >= EPOCHS_VERSION) {
+      return maxPayload(blockBytes(genesis), Committee.MAX_MEMBERS);
+    }
+    return genesis
+        .map(known -> maxPayload(known.maxBlockBytes(), known.committee().size()))
+        .orElse(MAX_PAYLOAD);
+  }
+
+  /**
+   * Returns the limit of a frame's length field after authentication, for this maximum payload
+   * length.
+   */
+  public static int limitAfter(int maxPayload) {
+    return maxPayload + 256;
+  }
+
+  /** Encodes a whole frame: length, type and body. */
+  public static ByteBuf frame(int type, Bytes body) {
+    ByteBuf frame = Unpooled.buffer(LENGTH_BYTES + 1 + body.length());
+    frame.writeInt(1 + body.length());
+    frame.writeByte(type);
+    frame.writeBytes(body.toByteArray());
+    return frame;
+  }
+
+  /** Type of a whole frame. */
+  public static int type(ByteBuf frame) {
+    return frame.getUnsignedByte(frame.readerIndex() + LENGTH_BYTES);
+  }
+
+  /** A copy of the body of a whole frame. */
+  public static Bytes body(ByteBuf frame) {
+    int from = LENGTH_BYTES + 1;
+    byte[] body = new byte[frame.readableBytes() - from];
+    frame.getBytes(frame.readerIndex() + from, body);
+    return Bytes.wrap(body);
+  }
+}

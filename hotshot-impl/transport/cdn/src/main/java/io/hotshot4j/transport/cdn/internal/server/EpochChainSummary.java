@@ -1,0 +1,141 @@
+package io.hotshot4j.transport.cdn.internal.server;
+
+import io.hotshot4j.api.crypto.Epochs;
+import io.hotshot4j.api.types.DecodeException;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.api.types.PublicKey;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Summarizes a verified chain of epoch ends: the latest epoch, and the hashes of the earlier
+ * epochs' roots. The ends themselves are not kept, because anyone can make up a genesis with any
+ * number of them. Immutable.
+ */
+final class EpochChainSummary {
+  /** The last epoch that the server follows, which limits the hashes to about 20 MB. */
+  static final long MAX_EPOCH = 250_000;
+
+  private static final int ROOT_BYTES = 80;
+
+  /**
+   * A node in the linked list of epoch root hashes, newest first. Not a record, whose methods would
+   * recurse through the whole list.
+   */
+  private static final class Root {
+    final Hash hash;
+    final @Nullable Root previous;
+
+    Root(Hash hash, @Nullable Root previous) {
+      this.hash = hash;
+      this.previous = previous;
+    }
+  }
+
+  /** Used only to verify epoch ends; no epoch is ever added to it. */
+  private final Epochs verifier;
+
+  private final Membership latest;
+  private final Root roots;
+
+  /** The checkpoint, until this chain has passed it. */
+  private final Optional<Hash> awaited;
+
+  private EpochChainSummary(
+      Epochs verifier, Membership latest, @Nullable Root before, Optional<Hash> awaited) {
+    Hash root = latest.root().commitment();
+    this.verifier = verifier;
+    this.latest = latest;
+    this.roots = new Root(root, before);
+    this.awaited = awaited.filter(checkpoint -> !checkpoint.equals(root));
+  }
+
+  /** Returns the chain of a network in its first epoch. */
+  static EpochChainSummary of(Genesis genesis, ClientVerifiers verifiers) {
+    Epochs verifier = new Epochs(genesis, verifiers.quorums());
+    return new EpochChainSummary(verifier, verifier.latest(), null, verifiers.checkpoint());
+  }
+
+  /**
+   * Returns this chain with one more end.
+   *
+   * @param verified a chain whose ends need not be verified again
+   * @throws DecodeException if it is not a valid end of the latest epoch
+   */
+  EpochChainSummary next(EpochEnd end, @Nullable EpochChainSummary verified)
+      throws DecodeException {
+    if (epoch().value() >= MAX_EPOCH) {
+      throw new DecodeException("the server follows at most " + MAX_EPOCH + " epochs");
+    }
+    boolean isKnown =
+        verified != null
+            && latest.isEndedBy(end.block())
+            && verified.contains(this)
+            && verified.contains(epoch().next(), end.block().commitment());
+    Optional<String> objection = isKnown ? Optional.empty() : verifier.objectionTo(latest, end);
+    if (objection.isPresent()) {
+      throw new DecodeException(objection.get());
+    }
+    return new EpochChainSummary(verifier, latest.next(end.block()), roots, awaited);
+  }
+
+  Membership latest() {
+    return latest;
+  }
+
+  Epoch epoch() {
+    return latest.epoch();
+  }
+
+  Genesis genesis() {
+    return latest.genesis();
+  }
+
+  /** Returns the hash of the block on which the latest epoch builds. */
+  Hash root() {
+    return roots.hash;
+  }
+
+  boolean isMember(PublicKey key) {
+    return latest.committee().indexOf(key).isPresent();
+  }
+
+  /** Returns whether this release can verify the end of the latest epoch. */
+  boolean isSupported() {
+    return verifier.supports(latest);
+  }
+
+  /** Returns the operator's checkpoint, if there is one and this chain does not contain it. */
+  Optional<Hash> missingCheckpoint() {
+    return awaited;
+  }
+
+  /** Returns whether the other chain is this one or a prefix of it. */
+  boolean contains(EpochChainSummary other) {
+    return genesis().equals(other.genesis()) && contains(other.epoch(), other.root());
+  }
+
+  /** Returns whether an epoch of this chain has this root. */
+  boolean contains(Epoch epoch, Hash root) {
+    long steps = epoch().value() - epoch.value();
+    Root at = roots;
+    for (long i = 0; i < steps && at != null; i++) {
+      at = at.previous;
+    }
+    return steps >= 0 && at != null && at.hash.equals(root);
+  }
+
+  /** Returns an estimate of this chain's heap usage, in bytes. */
+  int weight() {
+    return ClientAdmission.weight(genesis())
+        + ClientAdmission.weight(latest.committee())
+        + latest.root().header().application().length()
+        + latest.root().header().end().map(NextEpoch::encodedLength).orElse(0)
+        + (int) epoch().value() * ROOT_BYTES;
+  }
+}

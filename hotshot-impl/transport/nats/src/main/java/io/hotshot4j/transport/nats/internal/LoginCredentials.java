@@ -1,0 +1,81 @@
+package io.hotshot4j.transport.nats.internal;
+
+import io.hotshot4j.support.internal.text.FailureText;
+import io.nats.client.Nats;
+import io.nats.client.Options;
+import io.nats.client.support.Encoding;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The credentials for a server. It has no accessors, so nothing can print them. */
+public final class LoginCredentials {
+  static final LoginCredentials NONE = new LoginCredentials(options -> {});
+
+  private static final Pattern SEED = Pattern.compile("(?m)^\\s*(SU[A-Z2-7]{56})\\s*$");
+  private static final Pattern JWT =
+      Pattern.compile("(?m)^\\s*(ey[\\w-]+\\.[\\w-]+\\.[\\w-]+)\\s*$");
+
+  private final Consumer<Options.Builder> setter;
+
+  private LoginCredentials(Consumer<Options.Builder> setter) {
+    this.setter = setter;
+  }
+
+  /** Returns a login by password. */
+  public static LoginCredentials ofUser(String user, String password) {
+    if (user.isEmpty() || password.isEmpty()) {
+      throw new IllegalArgumentException("the NATS user and password must not be empty");
+    }
+    return new LoginCredentials(
+        options -> options.userInfo(user.toCharArray(), password.toCharArray()));
+  }
+
+  /** Returns a login by token. */
+  public static LoginCredentials ofToken(String token) {
+    if (token.isEmpty()) {
+      throw new IllegalArgumentException("the NATS token must not be empty");
+    }
+    // jnats escapes a user and a password for its CONNECT line, but not a token.
+    return new LoginCredentials(options -> options.token(Encoding.jsonEncode(token).toCharArray()));
+  }
+
+  /** Returns a login by a file, which is checked now and read again for each connection. */
+  public static LoginCredentials ofFile(Path file) {
+    LoginCredentials login = new LoginCredentials(options -> read(file, options));
+    login.applyTo(new Options.Builder());
+    return login;
+  }
+
+  private static void read(Path file, Options.Builder options) {
+    String text;
+    try {
+      text = Files.readString(file, StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "cannot read the NATS credentials file " + file + ": " + FailureText.kind(e) + " error",
+          e);
+    }
+    Matcher seed = SEED.matcher(text);
+    if (!seed.find()) {
+      throw new IllegalArgumentException(
+          file + " holds no NKey seed of a user; give a .creds file or a file with a seed (SU...)");
+    }
+    Matcher jwt = JWT.matcher(text);
+    options.authHandler(
+        Nats.staticCredentials(
+            jwt.find() ? jwt.group(1).toCharArray() : null, seed.group(1).toCharArray()));
+  }
+
+  boolean isGiven() {
+    return !equals(NONE);
+  }
+
+  void applyTo(Options.Builder options) {
+    setter.accept(options);
+  }
+}

@@ -1,0 +1,93 @@
+package io.hotshot4j.transport.tcp.internal.mesh;
+
+import io.hotshot4j.api.types.CanonicalWriter;
+import io.hotshot4j.transport.Admission;
+import io.hotshot4j.transport.InboundHandler;
+import io.hotshot4j.transport.PeerId;
+import io.hotshot4j.transport.SendResult;
+import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
+import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Tracks visits: connections that are about to be refused, between nodes that know different
+ * epochs. Either node may be out of date, so the engines first exchange epoch ends, which carry
+ * their own proofs. No other frame passes, and the engine never sees the peer as present. Event
+ * loop only, except for {@link #send}.
+ */
+final class EpochSyncConnections {
+  private static final long LONGEST_MILLIS = 3_000;
+
+  // The engine's frames about ends keep this format in every version (doc/spec/epochs.md).
+  private static final int FRAME_VERSION = 1;
+  private static final int ENDS_REQUEST = 20;
+  private static final int ENDS = 21;
+
+  private record SyncConnection(MeshLink link, long epoch, boolean isAhead) {}
+
+  private final Map<PeerId, SyncConnection> epochSyncs = new ConcurrentHashMap<>();
+
+  /** Begins a visit, and asks the peer for its ends if it claims to know more of them. */
+  void begin(MeshLink link, long peersEpoch, long ownEpoch, String whyRefused) {
+    SyncConnection earlier =
+        epochSyncs.put(link.peer(), new SyncConnection(link, peersEpoch, peersEpoch > ownEpoch));
+    if (earlier != null) {
+      earlier.link().close("a newer connection has replaced it");
+    }
+    // The end that refuses closes first, so that the other learns the reason.
+    long millis = link.purpose.isEmpty() ? LONGEST_MILLIS : 2 * LONGEST_MILLIS;
+    link.refuseAfter(millis, whyRefused);
+    if (peersEpoch > ownEpoch) {
+      CanonicalWriter request = new CanonicalWriter(32).u8(FRAME_VERSION).u8(ENDS_REQUEST);
+      link.write(MeshWireFormat.DATA, request.i64(ownEpoch).i64(0).toBytes());
+    }
+  }
+
+  /**
+   * Closes the visits of peers that were ahead, once this node has caught up with them. The next
+   * connection attempt may be admitted.
+   */
+  void onEpoch(long ownEpoch) {
+    for (SyncConnection syncConnection : epochSyncs.values()) {
+      if (syncConnection.isAhead() && syncConnection.epoch() <= ownEpoch) {
+        syncConnection.link().refuse("the ends of epochs have been exchanged");
+      }
+    }
+  }
+
+  /** Passes a visitor's frame to the engine if it is about ends. */
+  void onFrame(MeshLink link, int type, ByteBuffer body, InboundHandler engine) {
+    if (isVisit(link)
+        && type == MeshWireFormat.DATA
+        && isAboutEnds(body)
+        && engine.onFrame(link.peer(), body) != Admission.ACCEPTED) {
+      link.refuse("it has sent more than the engine accepts");
+    }
+  }
+
+  /** Forgets a link, and returns whether it was a visit. */
+  boolean onClosed(MeshLink link) {
+    return link.isIdentified() && isVisit(link) && epochSyncs.remove(link.peer()) != null;
+  }
+
+  private boolean isVisit(MeshLink link) {
+    SyncConnection syncConnection = epochSyncs.get(link.peer());
+    return syncConnection != null && syncConnection.link().equals(link);
+  }
+
+  SendResult send(PeerId to, ByteBuffer frame) {
+    SyncConnection syncConnection = epochSyncs.get(to);
+    if (syncConnection == null || !isAboutEnds(frame)) {
+      return SendResult.UNREACHABLE;
+    }
+    syncConnection.link().send(OutgoingFrame.data(frame));
+    return SendResult.SENT;
+  }
+
+  private static boolean isAboutEnds(ByteBuffer frame) {
+    int kind = frame.remaining() > 1 ? frame.get(frame.position() + 1) : 0;
+    return (kind == ENDS_REQUEST || kind == ENDS) && frame.get(frame.position()) == FRAME_VERSION;
+  }
+}
