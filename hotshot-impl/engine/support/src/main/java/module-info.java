@@ -11,7 +11,6 @@ module io.hotshot4j.support {
   requires static org.slf4j;
 
   exports io.hotshot4j.support.internal.chain to
-      io.hotshot4j.engine,
       io.hotshot4j.node,
       io.hotshot4j.program,
       io.hotshot4j.query,
@@ -36,9 +35,7 @@ module io.hotshot4j.support {
   exports io.hotshot4j.support.internal.genesis to
       io.hotshot4j.engine,
       io.hotshot4j.ethereum,
-      io.hotshot4j.l1,
       io.hotshot4j.rollup,
-      io.hotshot4j.settlement,
       io.hotshot4j.state,
       io.hotshot4j.storage;
   // The driver instantiates TimedSockets.

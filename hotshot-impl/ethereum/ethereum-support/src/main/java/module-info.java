@@ -25,6 +25,14 @@ module io.hotshot4j.ethereum {
       io.hotshot4j.rollup,
       io.hotshot4j.runtimesim,
       io.hotshot4j.settlement;
+  exports io.hotshot4j.ethereum.internal.shared to
+      io.hotshot4j.engine,
+      io.hotshot4j.l1,
+      io.hotshot4j.node,
+      io.hotshot4j.program,
+      io.hotshot4j.rollup,
+      io.hotshot4j.settlement,
+      io.hotshot4j.state;
   exports io.hotshot4j.ethereum.internal.types to
       io.hotshot4j.adaptor,
       io.hotshot4j.client,

@@ -3,7 +3,7 @@ package io.hotshot4j.node;
 import io.hotshot4j.api.SigningHold;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.support.internal.chain.HomeFileNames;
+import io.hotshot4j.ethereum.internal.shared.HomeFileNames;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;

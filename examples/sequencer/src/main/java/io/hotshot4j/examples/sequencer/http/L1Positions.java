@@ -1,11 +1,11 @@
 package io.hotshot4j.examples.sequencer.http;
 
 import io.hotshot4j.api.types.Block;
+import io.hotshot4j.ethereum.internal.shared.L1PositionSearch;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.node.members.ChainFormat;
 import io.hotshot4j.program.internal.http.ApiError;
 import io.hotshot4j.query.ChainReader;
-import io.hotshot4j.support.internal.chain.L1PositionSearch;
 import java.util.Optional;
 
 /** Reads the L1 position of stored blocks. It depends only on the chain, so it never changes. */

@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
  * @param repair gets the height of each block that a read finds damaged or without its payload
  * @param hasSnapshots whether a start can replace an unreadable block with a snapshot
  */
-record StoredChain(ConsensusStorage storage, Optional<Path> file, LongConsumer repair, boolean hasSnapshots)
+record StoredChain(
+    ConsensusStorage storage, Optional<Path> file, LongConsumer repair, boolean hasSnapshots)
     implements DecidedLog {
   private static final Logger LOG = LoggerFactory.getLogger(StoredChain.class);
 

@@ -1,8 +1,8 @@
 package io.hotshot4j.node.chain;
 
+import io.hotshot4j.ethereum.internal.shared.HomeFileNames;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.internal.SettlementTreeFiles;
-import io.hotshot4j.support.internal.chain.HomeFileNames;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Replaces a member, and kills one node or all of them at a step of the boundary. The victims'
- * data directories must show that step.
+ * Replaces a member, and kills one node or all of them at a step of the boundary. The victims' data
+ * directories must show that step.
  *
  * <p>The nodes have no hooks for this. Proxies drop the messages that would take the network past
  * the step, or strace delays a sync. If {@code sequencer inspect} shows another step, the kill is

@@ -1,8 +1,8 @@
 package io.hotshot4j.program.internal.commands;
 
+import io.hotshot4j.ethereum.internal.shared.HomeFileNames;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
-import io.hotshot4j.support.internal.chain.HomeFileNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.hotshot4j.program.internal.recovery;
 
+import io.hotshot4j.ethereum.internal.shared.HomeFileNames;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.program.internal.recovery.NodeReport.Plan;
-import io.hotshot4j.support.internal.chain.HomeFileNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package io.hotshot4j.support.internal.chain;
+package io.hotshot4j.ethereum.internal.shared;
 
 import io.hotshot4j.api.types.Block;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.hotshot4j.support.internal.genesis;
+package io.hotshot4j.ethereum.internal.shared;
 
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;

@@ -1,4 +1,4 @@
-package io.hotshot4j.support.internal.chain;
+package io.hotshot4j.ethereum.internal.shared;
 
 /** File names and contents in a node's home directory that several packages use. */
 public final class HomeFileNames {
