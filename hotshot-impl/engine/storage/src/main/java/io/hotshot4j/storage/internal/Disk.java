@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The directory of a storage, as an interface so that tests can inject faults. Names are plain file
- * names. In a crash, any subset of the unsynced changes may be lost.
+ * names. In a crash, any subset of the unsynced changes may be lost, wholly or in part.
  */
 public interface Disk extends Closeable {
   /** The names of all files, sorted. */

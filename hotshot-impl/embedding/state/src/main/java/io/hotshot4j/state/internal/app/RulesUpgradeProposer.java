@@ -50,8 +50,8 @@ public final class RulesUpgradeProposer {
   }
 
   /**
-   * Returns whether signatures on an epoch's end are still being collected. Until then, this node
-   * must neither submit declarations (such as approvals) nor propose a switch.
+   * Returns whether signatures on an epoch's end are still being collected. While they are, this
+   * node must neither submit declarations (such as approvals) nor propose a switch.
    */
   public boolean mustWait() {
     return ends.isCollecting();

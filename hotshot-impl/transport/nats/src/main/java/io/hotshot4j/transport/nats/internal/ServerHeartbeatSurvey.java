@@ -22,7 +22,10 @@ final class ServerHeartbeatSurvey {
   /** How long to listen on each server. Every member sends two heartbeats in this time. */
   private static final long LISTEN_NANOS = TimeUnit.MILLISECONDS.toNanos(1_200);
 
-  /** The time limit of a survey, so that an unresponsive server cannot delay the result. */
+  /**
+   * The time limit of a survey, so that an unresponsive server delays the result by at most this
+   * long.
+   */
   private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private static final int MAX_SERVERS = 8;

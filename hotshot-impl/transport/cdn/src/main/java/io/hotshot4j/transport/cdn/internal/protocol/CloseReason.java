@@ -19,13 +19,13 @@ public enum CloseReason {
    * newest connection of a key.
    */
   REPLACED(6, false),
-  /** The server has reached a connection limit. */
+  /** The server is at a connection or memory limit, or another process is using the key. */
   BUSY(7, false),
   /** Silence, or a handshake that takes too long. */
   TIMEOUT(8, false),
   /** The receiver does not keep up. */
   SLOW(9, false),
-  /** The peer is shutting down. */
+  /** The peer is shutting down or reconnecting, or the connection was lost. */
   SHUTDOWN(10, false);
 
   private final int code;
