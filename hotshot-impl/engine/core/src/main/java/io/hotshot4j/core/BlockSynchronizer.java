@@ -355,7 +355,7 @@ final class BlockSynchronizer {
     }
     fetcher.forgetIf(this::isOfNoUse);
     if (leavesToRanges()) {
-      // No timer is needed: flush runs again after each round of catch-up.
+      // No timer is needed: flush runs again after each supplier's turn in the catch-up.
       state.cancelTimer(TimerKind.FETCH);
       return;
     }

@@ -58,7 +58,9 @@ final class Committer {
     for (CommitProof proof : proofs) {
       Entry top = state.tree.find(proof.subject().commitment()).orElseThrow();
       if (top.block().height().value() > highestPossible) {
-        continue; // This block waits for the same missing block or payload as a higher one.
+        // This block waits for the same missing block or payload as a higher one. A node that is
+        // far behind has thousands of such proofs, so their paths are not walked.
+        continue;
       }
       Path way = state.tree.pathTo(top);
       if (way instanceof Path.Missing missing) {

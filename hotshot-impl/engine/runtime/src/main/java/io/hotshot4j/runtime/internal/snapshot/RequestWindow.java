@@ -117,8 +117,8 @@ final class RequestWindow {
     quietSinceNanos = now;
     if (request.repeated()) {
       repeats = Math.min(2 * repeats, maxSize);
-      // The last chunk is not timed: it is shorter, so it may overtake the others.
     } else if (chunk < chunks - 1) {
+      // The last chunk is not timed: it is shorter, so it may overtake the others.
       long roundTrip = now - request.sentNanos();
       shortestNanos = Math.min(shortestNanos, roundTrip);
       timeoutNanos = timeout(roundTrip);

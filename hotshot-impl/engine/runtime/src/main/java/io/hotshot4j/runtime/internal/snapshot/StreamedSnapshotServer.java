@@ -39,8 +39,8 @@ final class StreamedSnapshotServer {
   private static final long HOLD_NANOS = 120 * SECOND_NANOS;
 
   /**
-   * The slowest download rate that is supported: requests keep a superseded snapshot only as long
-   * as a download at this rate takes.
+   * The rate that limits how long requests can keep a superseded snapshot: only as long as a
+   * download at this rate takes.
    */
   private static final long MIN_BYTES_PER_SECOND = 128 << 10;
 

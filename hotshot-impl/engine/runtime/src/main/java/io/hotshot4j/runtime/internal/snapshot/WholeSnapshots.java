@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WholeSnapshots extends SnapshotManager {
   /**
-   * The slowest download rate that is supported: chunk requests extend the time for which a
-   * snapshot is served, but only as long as a download at this rate takes.
+   * The rate that limits how long chunk requests can keep a snapshot in service once a newer one
+   * exists: only as long as a download at this rate takes.
    */
   private static final long MIN_BYTES_PER_SECOND = 64 << 10;
 
