@@ -34,7 +34,7 @@ import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
-import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.memory.MemoryNetwork;
@@ -60,7 +60,7 @@ class StakedStateTest {
   private static final String WRITER = "11".repeat(32);
   private static final String STAKER = "22".repeat(32);
 
-  private final Resources parts = new Resources(Assertions::fail);
+  private final CloseableStack parts = new CloseableStack(Assertions::fail);
   private final MemoryNetwork network = MemoryNetwork.create();
   private final List<KeyPair> keys =
       IntStream.range(0, 5).mapToObj(Ed25519::insecureKeyPair).toList();

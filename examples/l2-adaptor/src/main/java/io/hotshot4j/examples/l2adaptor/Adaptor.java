@@ -29,7 +29,7 @@ import io.hotshot4j.program.internal.seats.TableSettings;
 import io.hotshot4j.program.internal.seats.TableUrls;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.settlement.LightClientCalls;
-import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -48,8 +48,8 @@ public final class Adaptor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Adaptor.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private final Resources parts =
-      new Resources(
+  private final CloseableStack parts =
+      new CloseableStack(
           e ->
               LOG.warn(
                   "closing failed; the shutdown continues. Please report this bug with the stack trace",

@@ -15,7 +15,7 @@ import io.hotshot4j.crypto.Secp256k1;
 import io.hotshot4j.node.internal.MemberKeyParser;
 import io.hotshot4j.node.internal.PlatformServices;
 import io.hotshot4j.runtime.NodeBuilder;
-import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.Mutex;
@@ -47,7 +47,7 @@ public final class Node implements AutoCloseable {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(Node.class);
 
   private final NodeRunLifecycle.Plan plan;
-  private final Resources open;
+  private final CloseableStack open;
   private final Events events = new Events();
   private final Optional<DiskSpaceMonitor> disk;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -73,7 +73,10 @@ public final class Node implements AutoCloseable {
   private boolean closed;
 
   private Node(
-      NodeRunLifecycle.Plan plan, Optional<Genesis> genesis, Optional<Disk> space, Resources open) {
+      NodeRunLifecycle.Plan plan,
+      Optional<Genesis> genesis,
+      Optional<Disk> space,
+      CloseableStack open) {
     this.plan = plan;
     this.genesis = genesis;
     this.open = open;
@@ -293,7 +296,7 @@ public final class Node implements AutoCloseable {
   /** Configures and starts one node. Not thread-safe. */
   public static final class Builder {
     private final List<NodeExtension> extensions = new ArrayList<>();
-    private final Resources open = NodeRunLifecycle.resources();
+    private final CloseableStack open = NodeRunLifecycle.resources();
     private Optional<NodeHome> home = Optional.empty();
     private Optional<Genesis> genesis = Optional.empty();
     private Optional<Path> genesisFile = Optional.empty();

@@ -26,9 +26,9 @@ import io.hotshot4j.node.internal.TimingCacheFile;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.support.internal.chain.NoSkipAheadStorage;
-import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.text.CallbackFailureTagger;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import io.hotshot4j.support.internal.thread.Mutex;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
@@ -88,7 +88,7 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
   private final Plan plan;
   private final boolean wasDisplaced;
   private final Outcome outcome;
-  private final Resources open = resources();
+  private final CloseableStack open = resources();
 
   /**
    * Held during {@link #close}, so that a second caller waits and nothing is closed out of order.
@@ -120,8 +120,8 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
     this.closing = new Mutex(plan.time());
   }
 
-  static Resources resources() {
-    return new Resources(
+  static CloseableStack resources() {
+    return new CloseableStack(
         e ->
             LOG.get().warn("Failed to close a component of the node; the stored state is safe", e));
   }
@@ -273,7 +273,7 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
       ConsensusStorage ofHome =
           plan.home().isPresent()
               ? own(
-                  new HomeStorage(
+                  new HomeConsensusStorage(
                       plan.platform(), plan.home().get(), genesis(), crypto().signer().publicKey()))
               : null;
       return plan.storage().isPresent()
@@ -329,7 +329,7 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
   @Override
   public void fail(@Nullable Throwable cause) {
     if (cause != null && !isClosed()) {
-      outcome.failed(Futures.cause(cause));
+      outcome.failed(FutureFailures.cause(cause));
     }
   }
 

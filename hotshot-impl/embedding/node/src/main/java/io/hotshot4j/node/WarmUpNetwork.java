@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.warmup.WarmUpWorkload;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
@@ -40,7 +40,7 @@ import java.util.function.Function;
  * leader's and the voter's code run.
  */
 final class WarmUpNetwork implements WarmUpWorkload.Network, AutoCloseable {
-  private final Resources open = NodeRunLifecycle.resources();
+  private final CloseableStack open = NodeRunLifecycle.resources();
   private final List<Path> homes;
   private final List<KeyPair> keys;
   private final Genesis genesis;

@@ -12,9 +12,9 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.node.Node;
-import io.hotshot4j.state.internal.app.InitialStateCheck;
+import io.hotshot4j.state.internal.app.InitialStatePeerCheck;
 import io.hotshot4j.state.internal.backend.BackendOutageRetrier;
-import io.hotshot4j.state.internal.exec.OutdatedMachine;
+import io.hotshot4j.state.internal.exec.UnsupportedVersionFailure;
 import io.hotshot4j.state.internal.exec.VersionRegime;
 import io.hotshot4j.state.internal.front.ConsistentReads;
 import io.hotshot4j.state.internal.front.RequestFrontend;
@@ -44,7 +44,7 @@ import java.util.function.Function;
 /** Passes calls to the latest run of a node. */
 final class DelegatingStateNode<R> implements ReplicatedState<R>, ConsistentReads.Source {
   private final Node node;
-  private final StateRunFactory<R> runs;
+  private final PerRunComponentFactory<R> runs;
   private final BackendOutageRetrier outage;
   private final Subscriptions subscriptions;
   private final boolean keepsReceipts;
@@ -61,7 +61,7 @@ final class DelegatingStateNode<R> implements ReplicatedState<R>, ConsistentRead
 
   DelegatingStateNode(
       Node node,
-      StateRunFactory<R> runs,
+      PerRunComponentFactory<R> runs,
       BackendOutageRetrier outage,
       Subscriptions subscriptions,
       boolean keepsReceipts) {
@@ -184,7 +184,7 @@ final class DelegatingStateNode<R> implements ReplicatedState<R>, ConsistentRead
       return NodeReadiness.of(
           failure.get() instanceof DivergenceException
               ? NodeReadiness.Reason.DIVERGED
-              : failure.get() instanceof OutdatedMachine
+              : failure.get() instanceof UnsupportedVersionFailure
                   ? NodeReadiness.Reason.VERSION_UNKNOWN
                   : NodeReadiness.Reason.NOT_RUNNING,
           describe(failure.get()));
@@ -223,7 +223,7 @@ final class DelegatingStateNode<R> implements ReplicatedState<R>, ConsistentRead
     boolean isAtGenesis = runs.latest().application().decided().height().value() == 0;
     return failure.getMessage()
         + (failure instanceof DivergenceException && isAtGenesis
-            ? ". " + InitialStateCheck.REMEDY
+            ? ". " + InitialStatePeerCheck.REMEDY
             : "");
   }
 

@@ -63,7 +63,8 @@ public final class StateBuilder<R> {
   private final Node.Builder node = Node.builder();
   private final BackendOutageRetrier outage = new BackendOutageRetrier();
   private final Subscriptions subscriptions = new Subscriptions();
-  private final StateRunFactory<R> runs = new StateRunFactory<>(outage, subscriptions);
+  private final PerRunComponentFactory<R> runs =
+      new PerRunComponentFactory<>(outage, subscriptions);
 
   /** The configured storage, until the engine takes it over. */
   private final AtomicReference<@Nullable ConsensusStorage> storage = new AtomicReference<>();
@@ -163,7 +164,7 @@ public final class StateBuilder<R> {
               run,
               machine,
               backend,
-              new StateRunFactory.Settings(
+              new PerRunComponentFactory.Settings(
                   cacheBytes, lifetime, history, receiptBytes, startMode, tables));
           return factory.apply(run);
         });

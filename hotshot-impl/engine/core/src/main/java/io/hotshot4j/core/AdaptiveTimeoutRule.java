@@ -118,7 +118,8 @@ final class AdaptiveTimeoutRule {
    */
   private long minimumNanos(Turn turn, int failedViews) {
     long least =
-        ViewClock.HEARTBEAT_NANOS * 5 / 4 + 2 * TransitTime.certificateBroadcastNanos(turns.length);
+        ViewStopwatch.HEARTBEAT_NANOS * 5 / 4
+            + 2 * TransitTime.certificateBroadcastNanos(turns.length);
     long needed = Math.max(FACTOR * turn.durationNanos, least);
     return Math.max(halvedNanos(failedViews), Math.min(minimumNanos, needed));
   }

@@ -19,7 +19,7 @@ import java.util.OptionalLong;
 final class LateProposalReminders {
   private final ReplicaState state;
   private final ViewTimeoutSchedule schedule;
-  private final ProposalTime proposalTime;
+  private final ProposalDueTime proposalTime;
   private final BlockSynchronizer synchronizer;
   private final int self;
   private View view = View.GENESIS;
@@ -40,7 +40,7 @@ final class LateProposalReminders {
   LateProposalReminders(
       ReplicaState state,
       ViewTimeoutSchedule schedule,
-      ProposalTime proposalTime,
+      ProposalDueTime proposalTime,
       BlockSynchronizer synchronizer) {
     this.state = state;
     this.schedule = schedule;
@@ -119,7 +119,7 @@ final class LateProposalReminders {
           && state.pacemaker.failedViews() > 0) {
         sendHeartbeat(false); // A backlog may take longer to arrive than the halved timeout.
       }
-      nextHeartbeatNanos = OptionalLong.of(state.now + ViewClock.HEARTBEAT_NANOS);
+      nextHeartbeatNanos = OptionalLong.of(state.now + ViewStopwatch.HEARTBEAT_NANOS);
       state.setTimer(TimerKind.PROPOSE, nextHeartbeatNanos.getAsLong());
     }
   }
@@ -164,7 +164,8 @@ final class LateProposalReminders {
 
   private long nextReminderNanos(long dueNanos) {
     long halfTimeout = Math.max(schedule.timeoutNanos(), AdaptiveTimeoutRule.SHORTEST_NANOS) / 2;
-    long interval = state.votesGoToEveryone() ? ViewClock.HEARTBEAT_NANOS : schedule.overdueNanos();
+    long interval =
+        state.votesGoToEveryone() ? ViewStopwatch.HEARTBEAT_NANOS : schedule.overdueNanos();
     long most = state.isResponder(view.value(), 0) ? halfTimeout : interval;
     return dueNanos + (Math.min(interval, most) << doublings);
   }

@@ -22,13 +22,13 @@ final class Leader {
 
   private final ReplicaState state;
   private final BlockSynchronizer synchronizer;
-  private final ProposalTime time;
+  private final ProposalDueTime time;
   private final ProposalPipeline pipeline;
   private Stage stage = Stage.DONE;
   private long delayedUntil;
   private QuorumCertificate justify;
 
-  Leader(ReplicaState state, BlockSynchronizer synchronizer, ProposalTime time) {
+  Leader(ReplicaState state, BlockSynchronizer synchronizer, ProposalDueTime time) {
     this.state = state;
     this.synchronizer = synchronizer;
     this.time = time;

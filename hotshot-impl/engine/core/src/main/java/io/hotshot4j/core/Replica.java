@@ -10,7 +10,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.TraceEvent.EntryReason;
 import io.hotshot4j.core.internal.BlockPacing;
 import io.hotshot4j.core.internal.InternalEffect;
-import io.hotshot4j.core.internal.MessageEpoch;
+import io.hotshot4j.core.internal.MessageEpochLookup;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.CommitVote;
@@ -69,7 +69,7 @@ public final class Replica implements Input.Visitor {
   private final CatchUp catchUp;
   private final BlockSynchronizer synchronizer;
   private final Committer committer;
-  private final ObserverBlockFetcher observerBlockFetcher;
+  private final FetchFromObservers observerBlockFetcher;
   private final Leader leader;
   private final Voter voter;
   private final Certifier certifier;
@@ -77,7 +77,7 @@ public final class Replica implements Input.Visitor {
   private final TimeoutVoteHandler timeouts;
   private final Presence presence;
   private final ViewTimeoutSchedule schedule;
-  private final ProposalTime proposalTime;
+  private final ProposalDueTime proposalTime;
   private final VoteRouting routing;
   private final LateProposalReminders reminders;
   private final LeaderTurnSkipPolicy turns;
@@ -124,7 +124,7 @@ public final class Replica implements Input.Visitor {
     long maximumNanos = config.timing().viewTimeout().toNanos() * Timing.MAX_BACKOFF;
     AdaptiveTimeoutRule rule =
         new AdaptiveTimeoutRule(state.committee, state.leaders, maximumNanos);
-    proposalTime = new ProposalTime(state, rule, new BlockPacing(blockSpacing, trailingBlock));
+    proposalTime = new ProposalDueTime(state, rule, new BlockPacing(blockSpacing, trailingBlock));
     routing = new VoteRouting(state, presence, rule);
     schedule = new ViewTimeoutSchedule(state, presence, rule, proposalTime);
     synchronizer = new BlockSynchronizer(state, suppliers, catchUp, schedule);
@@ -132,7 +132,7 @@ public final class Replica implements Input.Visitor {
     certifier = new Certifier(state, synchronizer, schedule, routing, misbehaviour, this::enter);
     commitVotes = new CommitVoteHandler(state, misbehaviour);
     committer = new Committer(state, synchronizer, catchUp, commitVotes, certifier);
-    observerBlockFetcher = new ObserverBlockFetcher(state, suppliers, certifier);
+    observerBlockFetcher = new FetchFromObservers(state, suppliers, certifier);
     reminders = new LateProposalReminders(state, schedule, proposalTime, synchronizer);
     turns = new LeaderTurnSkipPolicy(state, rule);
     leader = new Leader(state, synchronizer, proposalTime);
@@ -422,7 +422,7 @@ public final class Replica implements Input.Visitor {
   @Override
   public void onReceived(Input.Received input) {
     Message message = input.message().message();
-    if (!MessageEpoch.of(message, state.epoch()).equals(state.epoch())) {
+    if (!MessageEpochLookup.of(message, state.epoch()).equals(state.epoch())) {
       return; // It was verified for another epoch, whose certificates do not count here.
     }
     presence.hear(message, state.leaders, state.view());

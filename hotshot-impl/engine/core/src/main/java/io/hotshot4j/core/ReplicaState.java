@@ -44,7 +44,7 @@ final class ReplicaState {
   final Pacemaker pacemaker;
   final LeafTree tree;
   final ForkDetector forkDetector = new ForkDetector(this);
-  final DoubleSignDetector own = new DoubleSignDetector(this);
+  final OwnDoubleSignDetector own = new OwnDoubleSignDetector(this);
   final EpochEndTracker ending = new EpochEndTracker(this);
   private final List<PeerId> peers;
   private final DaCommittee daCommittee;

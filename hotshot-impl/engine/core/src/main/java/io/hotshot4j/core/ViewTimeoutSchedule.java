@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 
 /**
  * Determines when the current view times out. An idle leader may use the configured view timeout.
- * Once its {@linkplain ProposalTime proposal is due}, {@link ViewClock} runs and {@link
+ * Once its {@linkplain ProposalDueTime proposal is due}, {@link ViewStopwatch} runs and {@link
  * AdaptiveTimeoutRule} applies.
  */
 final class ViewTimeoutSchedule {
@@ -27,9 +27,9 @@ final class ViewTimeoutSchedule {
 
   private final ReplicaState state;
   private final Presence presence;
-  private final ProposalTime proposal;
+  private final ProposalDueTime proposal;
   private final AdaptiveTimeoutRule rule;
-  private final ViewClock clock = new ViewClock();
+  private final ViewStopwatch clock = new ViewStopwatch();
 
   /** The validation time of the previous view's block, which the leader may still be validating. */
   private long parentValidationNanos;
@@ -74,7 +74,7 @@ final class ViewTimeoutSchedule {
   private boolean changed;
 
   ViewTimeoutSchedule(
-      ReplicaState state, Presence presence, AdaptiveTimeoutRule rule, ProposalTime proposal) {
+      ReplicaState state, Presence presence, AdaptiveTimeoutRule rule, ProposalDueTime proposal) {
     this.state = state;
     this.presence = presence;
     this.rule = rule;
@@ -143,14 +143,14 @@ final class ViewTimeoutSchedule {
       // Requires a second heartbeat unless views have failed: a single message may only be the
       // reply to a late message, and must not wake an idle network.
       if (late && (++heartbeats > 1 || state.pacemaker.failedViews() > 0)) {
-        changed |= proposal.demand(state.now - ViewClock.HEARTBEAT_NANOS);
+        changed |= proposal.demand(state.now - ViewStopwatch.HEARTBEAT_NANOS);
       }
     }
   }
 
   /** Whether messages that belong to the start of this view are still arriving. */
   boolean hasJustBegun() {
-    return state.now - state.pacemaker.enteredNanos() < ViewClock.HEARTBEAT_NANOS / 4;
+    return state.now - state.pacemaker.enteredNanos() < ViewStopwatch.HEARTBEAT_NANOS / 4;
   }
 
   /**
@@ -224,7 +224,7 @@ final class ViewTimeoutSchedule {
       // Subtracts the parent's validation time, because a faulty leader can make another member
       // validate the parent in this view.
       long nanos = Math.max(0, clock.elapsedNanos(state.now) - parentValidationNanos);
-      long build = isBuilding() ? heartbeats * ViewClock.HEARTBEAT_NANOS : 0;
+      long build = isBuilding() ? heartbeats * ViewStopwatch.HEARTBEAT_NANOS : 0;
       rule.payloadEnded(state.leader(), payloadBytes, Math.min(nanos, timeoutNanos()), state.now);
       rule.certified(view, nanos, build, Math.min(nanos, clock.votingNanos(state.now)));
     } else {
@@ -365,7 +365,7 @@ final class ViewTimeoutSchedule {
       forParent = Math.min(forParent, most);
       clock.limitSpread(most - forParent);
     }
-    long forHeartbeats = heartbeats > 0 ? ViewClock.HEARTBEAT_NANOS * 7 / 2 : 0;
+    long forHeartbeats = heartbeats > 0 ? ViewStopwatch.HEARTBEAT_NANOS * 7 / 2 : 0;
     clock.set(state.now, proposal.dueNanos(), Math.max(timeoutNanos(), forHeartbeats) + forParent);
   }
 

@@ -43,7 +43,8 @@ final class BatchEquationVerifier {
    *
    * @param done the signatures to leave out
    */
-  static BitSet accepted(KeyCache keys, List<Ed25519VerificationBatch.Signed> batch, BitSet done) {
+  static BitSet accepted(
+      DecodedPublicKeyCache keys, List<Ed25519VerificationBatch.Signed> batch, BitSet done) {
     if (batch.size() - done.cardinality() < FEWEST) {
       return new BitSet();
     }
@@ -59,7 +60,8 @@ final class BatchEquationVerifier {
     return parts.isEmpty() || holds(parts) ? included : new BitSet();
   }
 
-  private static @Nullable Part part(KeyCache keys, Ed25519VerificationBatch.Signed signed) {
+  private static @Nullable Part part(
+      DecodedPublicKeyCache keys, Ed25519VerificationBatch.Signed signed) {
     EdwardsSum key = keys.clients.find(signed.key());
     if (key == null || signed.signature().length() != Ed25519Verifier.SIGNATURE_LENGTH) {
       return null;

@@ -40,7 +40,7 @@ public final class Ed25519 {
 
   /** Returns the signer, verifier and quorum scheme for a node with this key. */
   public static CryptoSuite suite(KeyPair pair) {
-    KeyCache keys = new KeyCache();
+    DecodedPublicKeyCache keys = new DecodedPublicKeyCache();
     return new CryptoSuite(signer(pair), new Ed25519Verifier(keys), quorumScheme(keys));
   }
 
@@ -51,15 +51,15 @@ public final class Ed25519 {
 
   /** Returns a new verifier. Reuse it, since it caches decoded keys and recent signatures. */
   public static Verifier verifier() {
-    return new Ed25519Verifier(new KeyCache());
+    return new Ed25519Verifier(new DecodedPublicKeyCache());
   }
 
   /** Returns a scheme whose proofs are the 64-byte signatures in ascending member order. */
   public static QuorumScheme quorumScheme() {
-    return quorumScheme(new KeyCache());
+    return quorumScheme(new DecodedPublicKeyCache());
   }
 
-  private static QuorumScheme quorumScheme(KeyCache keys) {
+  private static QuorumScheme quorumScheme(DecodedPublicKeyCache keys) {
     return new SignatureList(Ed25519Verifier.SIGNATURE_LENGTH, new Ed25519Verifier(keys));
   }
 }

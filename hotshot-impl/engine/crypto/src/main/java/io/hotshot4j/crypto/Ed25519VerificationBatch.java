@@ -29,7 +29,7 @@ final class Ed25519VerificationBatch {
    * Returns the indices of the signatures that are certainly valid. The others must be verified
    * individually.
    */
-  static BitSet accepted(KeyCache keys, List<Signed> batch) {
+  static BitSet accepted(DecodedPublicKeyCache keys, List<Signed> batch) {
     BitSet accepted = new BitSet();
     List<Open> open = new ArrayList<>(batch.size());
     for (int i = 0; i < batch.size(); i++) {

@@ -16,9 +16,9 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519;
 final class Ed25519Verifier implements Verifier, SignatureList.Check {
   static final int SIGNATURE_LENGTH = Ed25519.SIGNATURE_SIZE;
 
-  private final KeyCache keys;
+  private final DecodedPublicKeyCache keys;
 
-  Ed25519Verifier(KeyCache keys) {
+  Ed25519Verifier(DecodedPublicKeyCache keys) {
     this.keys = keys;
   }
 
@@ -34,7 +34,7 @@ final class Ed25519Verifier implements Verifier, SignatureList.Check {
 
   @Override
   public Ed25519Verifier forClients() {
-    return new Ed25519Verifier(KeyCache.forClients());
+    return new Ed25519Verifier(DecodedPublicKeyCache.forClients());
   }
 
   @Override

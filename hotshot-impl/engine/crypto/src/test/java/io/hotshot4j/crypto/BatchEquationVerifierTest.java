@@ -31,7 +31,7 @@ class BatchEquationVerifierTest {
   private static final List<Ed25519VerificationBatch.Signed> HONEST =
       IntStream.range(0, 70).mapToObj(BatchEquationVerifierTest::honest).toList();
 
-  private final KeyCache keys = KeyCache.forClients();
+  private final DecodedPublicKeyCache keys = DecodedPublicKeyCache.forClients();
   private final Random random = new Random(SEED);
 
   private static Ed25519VerificationBatch.Signed honest(int index) {
@@ -67,7 +67,8 @@ class BatchEquationVerifierTest {
     for (int i = 0; i < batch.size(); i++) {
       Ed25519VerificationBatch.Signed each = batch.get(i);
       boolean alone =
-          new Ed25519Verifier(new KeyCache()).verify(each.key(), each.message(), each.signature());
+          new Ed25519Verifier(new DecodedPublicKeyCache())
+              .verify(each.key(), each.message(), each.signature());
       assertEquals(isValid || HONEST.contains(each), alone, "seed " + SEED);
       assertEquals(alone, valid.get(i), "seed " + SEED);
       assertTrue(alone || !combined.get(i), "seed " + SEED);

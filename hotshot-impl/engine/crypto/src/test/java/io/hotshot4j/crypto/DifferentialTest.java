@@ -129,7 +129,7 @@ class DifferentialTest {
   @Tag("slow")
   void memoryChangesNoAnswer(@ForAll long seed) {
     Random random = new Random(seed);
-    Ed25519Verifier verifier = new Ed25519Verifier(new KeyCache());
+    Ed25519Verifier verifier = new Ed25519Verifier(new DecodedPublicKeyCache());
     for (int step = 0; step < STEPS; step++) {
       Claim claim = altered(CLAIMS.get(random.nextInt(CLAIMS.size())), random);
       assertEquals(
@@ -150,9 +150,9 @@ class DifferentialTest {
   @Tag("slow")
   void aBatchSaysOfEachWhatBouncyCastleSays(@ForAll("seeds") long seed) {
     Random random = new Random(seed);
-    KeyCache keys = new KeyCache();
+    DecodedPublicKeyCache keys = new DecodedPublicKeyCache();
     // One signer gets the last large table, the others small ones.
-    for (int i = 1; i < KeyCache.LARGE_TABLES; i++) {
+    for (int i = 1; i < DecodedPublicKeyCache.LARGE_TABLES; i++) {
       keys.newTable(KEYS.get(0).encoded());
     }
     Ed25519Verifier verifier = new Ed25519Verifier(keys);
@@ -186,7 +186,7 @@ class DifferentialTest {
   @Property(tries = 5)
   void aBatchOfUsualSignaturesNeedsNoSecondOpinion(@ForAll long seed) {
     Random random = new Random(seed);
-    KeyCache keys = new KeyCache();
+    DecodedPublicKeyCache keys = new DecodedPublicKeyCache();
     List<Ed25519VerificationBatch.Signed> all =
         Stream.generate(() -> fresh(random))
             .limit(150)

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pins the variant of {@code doc/spec/protocol.md#ed25519-validation-rules}. */
 class Ed25519VectorsTest {
-  private final Ed25519Verifier verifier = new Ed25519Verifier(new KeyCache());
+  private final Ed25519Verifier verifier = new Ed25519Verifier(new DecodedPublicKeyCache());
   private final Ed25519Verifier forClients = verifier.forClients();
   private final KeyPair pair = Ed25519.insecureKeyPair(1);
   private final Bytes message = Bytes.ofUtf8("a message");

@@ -92,13 +92,13 @@ class SignatureListTest {
   @Test
   @Tag("slow")
   void cacheOfKeysIsBounded() {
-    KeyCache cache = new KeyCache();
+    DecodedPublicKeyCache cache = new DecodedPublicKeyCache();
     KeyPair pair = pairs.get(0);
     for (int i = 0; i < 100; i++) {
       cache.find(Ed25519.insecureKeyPair(i).publicKey());
     }
     assertEquals(100, cache.size());
-    for (int i = 0; i < KeyCache.MAX_TABLES; i++) {
+    for (int i = 0; i < DecodedPublicKeyCache.MAX_TABLES; i++) {
       assertTrue(hasRoom(cache), i + " tables");
     }
     assertFalse(hasRoom(cache));
@@ -106,7 +106,7 @@ class SignatureListTest {
     assertTrue(hasRoom(cache), "a key that has left frees its table");
     assertFalse(hasRoom(cache));
     assertTrue(new Ed25519Verifier(cache).isValidKey(pair.publicKey()));
-    for (int i = 100; i <= KeyCache.CAPACITY; i++) {
+    for (int i = 100; i <= DecodedPublicKeyCache.CAPACITY; i++) {
       cache.find(Ed25519.insecureKeyPair(i).publicKey());
     }
     assertEquals(1, cache.size());
@@ -132,7 +132,7 @@ class SignatureListTest {
     return Bytes.wrap(all);
   }
 
-  private static boolean hasRoom(KeyCache cache) {
+  private static boolean hasRoom(DecodedPublicKeyCache cache) {
     return cache.newTable(Ed25519.insecureKeyPair(0).publicKey().encoded()).isPresent();
   }
 }

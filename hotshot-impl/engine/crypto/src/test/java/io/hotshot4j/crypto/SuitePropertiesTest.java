@@ -63,7 +63,7 @@ class SuitePropertiesTest {
     Bytes message = Bytes.copyOf(text);
     Bytes signature = pair.sign(message).encoded();
     Bytes flipped = flip(message, Math.floorMod(at, 8 * text.length));
-    Ed25519Verifier verifier = new Ed25519Verifier(new KeyCache());
+    Ed25519Verifier verifier = new Ed25519Verifier(new DecodedPublicKeyCache());
     assertTrue(verifier.verify(pair.publicKey(), message, signature));
     assertFalse(verifier.verify(pair.publicKey(), flipped, signature));
   }

@@ -15,14 +15,14 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.core.Limits;
 import io.hotshot4j.runtime.internal.NodeRuntime;
+import io.hotshot4j.runtime.internal.context.BlockRetentionPolicy;
 import io.hotshot4j.runtime.internal.context.JointRecoveryPlan;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
-import io.hotshot4j.runtime.internal.context.RetainedHistory;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
-import io.hotshot4j.runtime.internal.net.DenyingTransport;
+import io.hotshot4j.runtime.internal.net.DenyListTransport;
 import io.hotshot4j.support.internal.time.BlockSpacingCodec;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
@@ -82,7 +82,7 @@ public final class NodeBuilder {
   private Set<PeerId> denied = Set.of();
   private Optional<SigningHold> hold = Optional.empty();
   private Consumer<String> onStartStep = step -> {};
-  private Optional<RetainedHistory> history = Optional.empty();
+  private Optional<BlockRetentionPolicy> history = Optional.empty();
   private boolean started;
 
   NodeBuilder(Genesis genesis) {
@@ -374,7 +374,7 @@ public final class NodeBuilder {
    *     it holds for a block, it must hold for all later ones. It must not block or throw
    */
   public NodeBuilder retainedHistory(BiPredicate<Block, Block> isKept) {
-    history = Optional.of(RetainedHistory.of(isKept));
+    history = Optional.of(BlockRetentionPolicy.of(isKept));
     return this;
   }
 
@@ -393,7 +393,7 @@ public final class NodeBuilder {
           "The limits of the retention must not be negative, but are %d blocks and %s"
               .formatted(blocks, age));
     }
-    history = Optional.of(new RetainedHistory(mayBeKept, blocks, age));
+    history = Optional.of(new BlockRetentionPolicy(mayBeKept, blocks, age));
     return this;
   }
 
@@ -436,7 +436,7 @@ public final class NodeBuilder {
         new NodeComponents(
                 genesis,
                 suite,
-                denied.isEmpty() ? frames : new DenyingTransport(frames, denied),
+                denied.isEmpty() ? frames : new DenyListTransport(frames, denied),
                 memory,
                 stateMachine,
                 options,

@@ -23,8 +23,8 @@ import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
-import io.hotshot4j.runtime.internal.wire.EpochFrames;
-import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
+import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.PeerId;
@@ -128,7 +128,7 @@ final class ChangingNetwork implements AutoCloseable {
     byte[] bytes = new byte[frame.remaining()];
     frame.duplicate().get(bytes);
     try {
-      return EpochFrames.decode(Bytes.wrap(bytes)) instanceof EpochMessage.Ready ready
+      return EpochMessageCodec.decode(Bytes.wrap(bytes)) instanceof EpochChangeMessage.Ready ready
           && ready.next().value() == 0;
     } catch (DecodeException e) {
       return false;

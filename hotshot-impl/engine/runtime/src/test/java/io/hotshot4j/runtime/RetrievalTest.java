@@ -39,7 +39,7 @@ import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Turn;
-import io.hotshot4j.runtime.internal.net.NonMemberLimits;
+import io.hotshot4j.runtime.internal.net.NonMemberSendLimits;
 import io.hotshot4j.runtime.internal.net.OutboundSender;
 import io.hotshot4j.runtime.internal.net.RequestServer;
 import io.hotshot4j.runtime.internal.net.ResponseBuilder;
@@ -48,13 +48,13 @@ import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.BlockRecord.StoredShare;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
 import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
-import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
 import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
-import io.hotshot4j.runtime.internal.verify.FrameReader;
+import io.hotshot4j.runtime.internal.verify.FrameVerifier;
+import io.hotshot4j.runtime.internal.verify.PayloadCommitmentCheck;
+import io.hotshot4j.runtime.internal.verify.PeerRequestSink;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
 import io.hotshot4j.runtime.internal.verify.RejectedFrameCounter;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
-import io.hotshot4j.runtime.internal.verify.RequestSink;
 import io.hotshot4j.runtime.internal.wire.Samples;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
@@ -105,7 +105,7 @@ class RetrievalTest {
   private String padding = "";
 
   /** A member's log, with the parts that serve and complete it. */
-  private final class Site implements Transport, PayloadRetrieval.Destination, RequestSink {
+  private final class Site implements Transport, PayloadRetrieval.Destination, PeerRequestSink {
     final MemoryStorage storage = MemoryStorage.create(0);
     final BlockLogReader log = new BlockLogReader(storage, genesis.block());
     final Map<Long, Payload> applied = new TreeMap<>();
@@ -116,7 +116,7 @@ class RetrievalTest {
     final PayloadAssignment assignment;
     final PayloadRetrieval retrieval;
     final RequestServer server;
-    final FrameReader reader;
+    final FrameVerifier reader;
     long latency = 5 * MILLI;
     boolean isSilent;
     int requests;
@@ -131,7 +131,7 @@ class RetrievalTest {
               genesis, Ed25519.quorumScheme(), storage, assignment, EpochSettings.defaults());
       var codec = new WireCodec(WireLimits.of(genesis, Ed25519.quorumScheme()));
       var pending = new PendingRequests();
-      var nonMembers = new NonMemberLimits(epochs.current().peers(), time::nanoTime);
+      var nonMembers = new NonMemberSendLimits(epochs.current().peers(), time::nanoTime);
       var outbound = new OutboundSender(this, codec, id, pending, nonMembers, () -> 0);
       Lane lane = time.lane("unused", Assertions::fail);
       var snapshots =
@@ -152,14 +152,14 @@ class RetrievalTest {
               log,
               outbound,
               peer -> true,
-              it -> CommitmentCheck.of(APPLICATION, genesis, it),
+              it -> PayloadCommitmentCheck.of(APPLICATION, genesis, it),
               time,
               this,
               it -> it.want(missing, false),
               Assertions::fail);
       View view = new View(10_000);
       var shared =
-          new FrameReader.Shared(
+          new FrameVerifier.Shared(
               epochs,
               codec,
               APPLICATION,
@@ -171,7 +171,7 @@ class RetrievalTest {
               () -> new ReplicaProgress(view, view, view, log.lastDecided()),
               this,
               new EpochMessageSink() {});
-      reader = new FrameReader(shared, max -> List.of());
+      reader = new FrameVerifier(shared, max -> List.of());
     }
 
     BlockRecord record(Block block) {

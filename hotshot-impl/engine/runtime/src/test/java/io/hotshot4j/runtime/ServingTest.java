@@ -21,7 +21,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.net.NonMemberLimits;
+import io.hotshot4j.runtime.internal.net.NonMemberSendLimits;
 import io.hotshot4j.runtime.internal.net.OutboundSender;
 import io.hotshot4j.runtime.internal.net.RequestServer;
 import io.hotshot4j.runtime.internal.net.ResponseBuilder;
@@ -69,8 +69,8 @@ class ServingTest {
   private final MemoryStorage storage = MemoryStorage.create(0);
   private final VirtualScheduling scheduling = new VirtualScheduling();
   private final Counting network = new Counting();
-  private final NonMemberLimits nonMembers =
-      new NonMemberLimits(
+  private final NonMemberSendLimits nonMembers =
+      new NonMemberSendLimits(
           keys.subList(0, MEMBERS).stream().map(ServingTest::peer).toList(), scheduling::nanoTime);
   private final OutboundSender outbound =
       new OutboundSender(

@@ -14,7 +14,7 @@ import io.hotshot4j.core.verify.CommitProofVerifier;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotDownloads;
-import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotPeerSearch;
 import io.hotshot4j.runtime.internal.snapshot.SourcePeers;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
@@ -140,9 +140,9 @@ final class SnapshotLinks {
   long fetch() {
     Map<PeerId, Long> stakes = new LinkedHashMap<>();
     members.keySet().forEach(member -> stakes.put(member, 1L));
-    SnapshotFetch[] fetch = new SnapshotFetch[1];
+    SnapshotPeerSearch[] fetch = new SnapshotPeerSearch[1];
     fetch[0] =
-        new SnapshotFetch(
+        new SnapshotPeerSearch(
             new SourcePeers(stakes, Math.max(1, stakes.size() / 3) + 1),
             true,
             BlockHeight.GENESIS,
@@ -179,7 +179,7 @@ final class SnapshotLinks {
     events.add(new Event(nanos, order++, action));
   }
 
-  private void serve(SnapshotFetch fetch, PeerId peer, SnapshotRequest request) {
+  private void serve(SnapshotPeerSearch fetch, PeerId peer, SnapshotRequest request) {
     Member member = Objects.requireNonNull(members.get(peer));
     long now = time.nanoTime();
     member.queued.removeIf(done -> done <= now);

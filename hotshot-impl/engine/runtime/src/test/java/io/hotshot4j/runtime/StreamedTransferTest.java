@@ -16,7 +16,7 @@ import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
-import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotPeerSearch;
 import io.hotshot4j.runtime.internal.snapshot.SourcePeers;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
@@ -145,8 +145,8 @@ class StreamedTransferTest {
   private long fetch(int maxSeconds, BooleanSupplier stop) throws IOException {
     Map<PeerId, Long> stakes = new LinkedHashMap<>();
     members.keySet().forEach(peer -> stakes.put(peer, 1L));
-    SnapshotFetch fetch =
-        new SnapshotFetch(
+    SnapshotPeerSearch fetch =
+        new SnapshotPeerSearch(
             new SourcePeers(stakes, 2),
             false,
             BlockHeight.GENESIS,

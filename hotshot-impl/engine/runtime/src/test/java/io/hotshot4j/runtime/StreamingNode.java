@@ -15,7 +15,7 @@ import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.SnapshotFileName;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotDownloads;
 import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshots;
-import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
+import io.hotshot4j.runtime.internal.verify.PayloadCommitmentCheck;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.storage.MemoryStorage;
@@ -166,6 +166,6 @@ final class StreamingNode {
     PayloadAssignment assignment =
         PayloadAssignment.of(NETWORK.genesis, NETWORK.keys.get(0).publicKey());
     return snapshots.downloads(
-        BlockHeight.GENESIS, CommitmentCheck.of(tally, NETWORK.genesis, assignment), 0);
+        BlockHeight.GENESIS, PayloadCommitmentCheck.of(tally, NETWORK.genesis, assignment), 0);
   }
 }

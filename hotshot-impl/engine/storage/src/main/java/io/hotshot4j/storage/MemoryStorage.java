@@ -10,9 +10,9 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.storage.internal.BatchRules;
 import io.hotshot4j.storage.internal.ByteQueue;
 import io.hotshot4j.storage.internal.MemorySnapshotStore;
+import io.hotshot4j.storage.internal.WriteBatchValidator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -156,7 +156,7 @@ public final class MemoryStorage implements ConsensusStorage {
     batch.blocks().forEach(this::add);
     if (!batch.blocks().isEmpty()
         && !decided.isEmpty()
-        && BatchRules.prepends(batch, decided.firstKey().value())) {
+        && WriteBatchValidator.prepends(batch, decided.firstKey().value())) {
       batch.decided().forEach(this::prepend);
     } else {
       batch.decided().forEach(this::decide);
@@ -180,7 +180,7 @@ public final class MemoryStorage implements ConsensusStorage {
     if (failure == null) {
       failure =
           open
-              ? BatchRules.problemWithBeginning(batch, lastHeight(), blocks::containsKey)
+              ? WriteBatchValidator.problemWithBeginning(batch, lastHeight(), blocks::containsKey)
               : notOpen();
     }
     if (failure != null) {
@@ -271,7 +271,9 @@ public final class MemoryStorage implements ConsensusStorage {
   }
 
   private @Nullable Throwable problemWith(WriteBatch batch) {
-    return open ? BatchRules.problemWith(batch, lastHeight(), blocks::containsKey) : notOpen();
+    return open
+        ? WriteBatchValidator.problemWith(batch, lastHeight(), blocks::containsKey)
+        : notOpen();
   }
 
   private static IllegalStateException notOpen() {
@@ -279,7 +281,7 @@ public final class MemoryStorage implements ConsensusStorage {
   }
 
   private long lastHeight() {
-    return lastDecided.map(BlockHeight::value).orElse(BatchRules.NONE);
+    return lastDecided.map(BlockHeight::value).orElse(WriteBatchValidator.NONE);
   }
 
   private void add(WriteBatch.BlockRecord block) {

@@ -9,14 +9,14 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
-import io.hotshot4j.ethereum.internal.l1.L1Setting;
+import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.shared.Ed25519Only;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.time.LongWaitLogger;
 import io.hotshot4j.support.internal.time.Scheduler;
-import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.support.internal.transport.SideChannels;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.Transport;
@@ -230,7 +230,7 @@ public final class L1Follower implements L1Source {
     private final HotShotNode engine;
     private final Signing run;
     private final Scheduler time;
-    private final WaitLog waits;
+    private final LongWaitLogger waits;
 
     private Optional<L1Position> polled = Optional.empty();
     private long polledNanos;
@@ -243,7 +243,7 @@ public final class L1Follower implements L1Source {
       this.run = run;
       this.time = time;
       waits =
-          new WaitLog(
+          new LongWaitLogger(
               time::nanoTime,
               cause -> LOG.info("waiting for L1: {}", cause),
               cause ->
@@ -366,6 +366,6 @@ public final class L1Follower implements L1Source {
 
   private static String needsVersion() {
     return "a network with a DA committee follows L1 only from protocol version 3 on; restart the members with "
-        + L1Setting.PROTOCOL_VERSION.with(3);
+        + L1SettingNames.PROTOCOL_VERSION.with(3);
   }
 }

@@ -14,7 +14,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -47,13 +47,13 @@ public final class Adaptor implements AutoCloseable {
 
   private static final Duration RESTART_WAIT = Duration.ofSeconds(2);
 
-  private final Resources parts;
+  private final CloseableStack parts;
   private final NetworkLink network;
   private final OpaqueOutbox outbox;
   private final NodeFeed feed;
   private final Optional<ContractLink> contract;
 
-  private Adaptor(Builder settings, Resources parts) throws IOException {
+  private Adaptor(Builder settings, CloseableStack parts) throws IOException {
     this.parts = parts;
     Hash genesis = settings.genesis;
     long namespace = settings.namespace;
@@ -62,7 +62,7 @@ public final class Adaptor implements AutoCloseable {
     }
     Optional<Position> position = settings.node.position();
     position.ifPresent(it -> NodeFeed.requireOwn(it, genesis, namespace));
-    Resources clients = parts.add(resources());
+    CloseableStack clients = parts.add(resources());
     network = new NetworkLink(settings.connector(clients, position.flatMap(Position::checkpoint)));
     Namespace source = Namespace.of(() -> network.client().orElseThrow(), namespace);
     contract =
@@ -117,7 +117,7 @@ public final class Adaptor implements AutoCloseable {
     Supplier<List<URI>> nodes = AdaptorClients.allNodes(settings.nodes, settings.further);
     Optional<Payer> payer = settings.payer;
     Optional<Path> storage = settings.storage;
-    Resources readers = parts.add(resources());
+    CloseableStack readers = parts.add(resources());
     parts
         .add(network)
         .start(
@@ -128,8 +128,8 @@ public final class Adaptor implements AutoCloseable {
     network.requireRightSettings(position.isEmpty() ? FIRST_START_WAIT : RESTART_WAIT);
   }
 
-  private static Resources resources() {
-    return new Resources(
+  private static CloseableStack resources() {
+    return new CloseableStack(
         e ->
             LOG.warn(
                 "closing failed; the shutdown continues. Please report this bug with the stack"
@@ -348,7 +348,7 @@ public final class Adaptor implements AutoCloseable {
     public Adaptor start() throws IOException {
       require(payer.isEmpty() || contract.isPresent(), "a payer needs a contract to write to");
       require(inbox.isEmpty() || payer.isPresent(), "confirming an inbox needs a payer");
-      Resources parts = resources();
+      CloseableStack parts = resources();
       try {
         return new Adaptor(this, parts);
       } catch (IOException | RuntimeException e) {
@@ -359,7 +359,7 @@ public final class Adaptor implements AutoCloseable {
     }
 
     /** The result does not see later changes of this builder. */
-    private Supplier<HotShotClient> connector(Resources parts, Optional<Checkpoint> stored) {
+    private Supplier<HotShotClient> connector(CloseableStack parts, Optional<Checkpoint> stored) {
       Supplier<List<URI>> more = further;
       UnaryOperator<HotShotClient> configure = client;
       return () -> {

@@ -18,7 +18,7 @@ import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.l1.WriterSettings;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.settlement.LightClientCalls;
-import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.net.URI;
@@ -121,7 +121,7 @@ final class ContractLink {
 
   /** Starts the poller and, with a payer, the writer. */
   void start(
-      Resources parts,
+      CloseableStack parts,
       HotShotClient hotshot,
       Optional<Payer> payer,
       Supplier<List<URI>> nodes,

@@ -3,7 +3,7 @@ package io.hotshot4j.adaptor;
 import io.hotshot4j.adaptor.internal.AdaptorClients;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
-import io.hotshot4j.ethereum.internal.l1.L1Setting;
+import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -67,7 +67,9 @@ final class NetworkLink implements AutoCloseable {
           (isOutage ? "waiting for" : "cannot use") + " HotShot: " + FailureText.text(e);
       if (!closed && !reason.equals(problem)) {
         LOG.warn(
-            "not ready: {}. If the sequencers are running, check {}", reason, L1Setting.NODE_URLS);
+            "not ready: {}. If the sequencers are running, check {}",
+            reason,
+            L1SettingNames.NODE_URLS);
       }
       problem = reason;
       firstAttempt.complete(isOutage ? Optional.empty() : Optional.of(e));

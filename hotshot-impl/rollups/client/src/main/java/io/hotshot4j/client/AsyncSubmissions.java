@@ -2,7 +2,7 @@ package io.hotshot4j.client;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -116,7 +116,7 @@ final class AsyncSubmissions {
                     room.release(bytes);
                     result.complete(hash);
                   } else {
-                    failed(Futures.cause(failure));
+                    failed(FutureFailures.cause(failure));
                   }
                 } catch (RuntimeException | Error e) {
                   fail(e); // From the listener.

@@ -3,8 +3,8 @@ package io.hotshot4j.client;
 import io.hotshot4j.ethereum.internal.http.BoundedBody;
 import io.hotshot4j.ethereum.internal.http.ClientThreads;
 import io.hotshot4j.ethereum.internal.http.ContainerHosts;
-import io.hotshot4j.support.internal.thread.Deadlines;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
+import io.hotshot4j.support.internal.thread.FutureTimeouts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class Connections implements AutoCloseable {
   private final ClientThreads own = new ClientThreads("hotshot-client");
   private final ExecutorService threads = Executors.newCachedThreadPool(own);
-  final Deadlines deadlines = new Deadlines(own);
+  final FutureTimeouts deadlines = new FutureTimeouts(own);
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
 
@@ -105,7 +105,7 @@ final class Connections implements AutoCloseable {
                 })
             .exceptionally(
                 failure -> {
-                  throw fault(Futures.cause(failure), timeout);
+                  throw fault(FutureFailures.cause(failure), timeout);
                 }));
   }
 

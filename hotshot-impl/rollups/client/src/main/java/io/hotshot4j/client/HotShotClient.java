@@ -12,7 +12,7 @@ import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
@@ -420,7 +420,7 @@ public final class HotShotClient implements AutoCloseable {
     } catch (CancellationException e) {
       throw unanswered(node, e);
     } catch (ExecutionException e) {
-      Throwable cause = Futures.cause(e);
+      Throwable cause = FutureFailures.cause(e);
       if (cause instanceof NodeFault fault) {
         throw fault;
       }

@@ -1,7 +1,7 @@
 package io.hotshot4j.client;
 
-import io.hotshot4j.support.internal.thread.Deadlines;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
+import io.hotshot4j.support.internal.thread.FutureTimeouts;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +20,7 @@ final class ProvenHeight {
 
   private final FailoverList failover;
   private final ClientTimeouts timeouts;
-  private final Deadlines deadlines;
+  private final FutureTimeouts deadlines;
   private final LongSupplier nanos;
 
   // Guarded by this.
@@ -41,7 +41,10 @@ final class ProvenHeight {
   private long askedOthersAt;
 
   ProvenHeight(
-      FailoverList failover, ClientTimeouts timeouts, Deadlines deadlines, LongSupplier nanos) {
+      FailoverList failover,
+      ClientTimeouts timeouts,
+      FutureTimeouts deadlines,
+      LongSupplier nanos) {
     this.deadlines = deadlines;
     this.failover = failover;
     this.timeouts = timeouts;
@@ -118,8 +121,8 @@ final class ProvenHeight {
                 proven(claim);
                 return claim;
               }
-              if (!(Futures.cause(failure) instanceof NodeFault fault)) {
-                throw new CompletionException(Futures.cause(failure));
+              if (!(FutureFailures.cause(failure) instanceof NodeFault fault)) {
+                throw new CompletionException(FutureFailures.cause(failure));
               }
               if (fault.needsUpgrade()) {
                 return claim; // No node could prove it to this release.

@@ -1,6 +1,6 @@
 package io.hotshot4j.client;
 
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +44,7 @@ final class Request {
     try {
       return answer.get(Math.max(0, nanos), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
-      Throwable cause = Futures.cause(e);
+      Throwable cause = FutureFailures.cause(e);
       if (cause instanceof NodeFault || cause instanceof CancellationException) {
         throw (RuntimeException) cause;
       }

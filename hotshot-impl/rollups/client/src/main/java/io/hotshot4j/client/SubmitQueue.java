@@ -3,7 +3,7 @@ package io.hotshot4j.client;
 import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ final class SubmitQueue {
                 if (failure == null) {
                   answered(load, results);
                 } else {
-                  failed(load, Futures.cause(failure));
+                  failed(load, FutureFailures.cause(failure));
                 }
               },
               completer);
@@ -128,7 +128,7 @@ final class SubmitQueue {
         .single(entry.transaction())
         .exceptionallyCompose(
             failure ->
-                Futures.cause(failure) instanceof NodeFault fault
+                FutureFailures.cause(failure) instanceof NodeFault fault
                         && fault.isRefusal()
                         && !entry.isOversized()
                     ? retryAsBatch(entry.transaction(), fault)
@@ -145,7 +145,7 @@ final class SubmitQueue {
   }
 
   private static boolean isUndelivered(Throwable failure) {
-    return Futures.cause(failure) instanceof NodeFault fault && fault.isUndelivered();
+    return FutureFailures.cause(failure) instanceof NodeFault fault && fault.isUndelivered();
   }
 
   /** Sends the next request first, because completing a result runs the caller's code. */

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -86,7 +86,8 @@ class SubmitQueueTest {
 
   private static NodeFault fault(CompletableFuture<Hash> result) {
     return (NodeFault)
-        Futures.cause(assertThrows(CompletionException.class, () -> result.getNow(Hash.ZERO)));
+        FutureFailures.cause(
+            assertThrows(CompletionException.class, () -> result.getNow(Hash.ZERO)));
   }
 
   private static void assertAccepted(String text, CompletableFuture<Hash> result) {

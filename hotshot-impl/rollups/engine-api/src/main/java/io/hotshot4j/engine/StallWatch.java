@@ -1,6 +1,6 @@
 package io.hotshot4j.engine;
 
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -30,7 +30,8 @@ final class StallWatch {
   }
 
   void onBuildFailed(Throwable failure) {
-    buildFailure = Optional.ofNullable(failure).map(Futures::cause).map(Throwable::getMessage);
+    buildFailure =
+        Optional.ofNullable(failure).map(FutureFailures::cause).map(Throwable::getMessage);
   }
 
   Optional<String> stall() {

@@ -4,7 +4,7 @@ import io.hotshot4j.api.DivergenceException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.support.internal.json.JsonException;
 import io.hotshot4j.support.internal.time.Backoff;
-import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.time.LongWaitLogger;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -196,7 +196,7 @@ final class Worker {
     long now = System.nanoTime();
     if (!thread.isShutdown() && (trouble.isEmpty() || now - loggedNanos >= LOG_INTERVAL_NANOS)) {
       // The client may start after the node.
-      boolean isExpected = !hasBeenUsable && now - beganNanos < WaitLog.AT_START.toNanos();
+      boolean isExpected = !hasBeenUsable && now - beganNanos < LongWaitLogger.AT_START.toNanos();
       LOG.atLevel(isExpected ? Level.INFO : Level.WARN)
           .log("{}{}", problem, isExpected ? "" : advice);
       loggedNanos = now;

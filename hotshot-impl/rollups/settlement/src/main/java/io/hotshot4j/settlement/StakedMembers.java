@@ -27,8 +27,8 @@ import io.hotshot4j.settlement.internal.seats.SeatChannel;
 import io.hotshot4j.settlement.internal.seats.TableReader;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.time.LongWaitLogger;
 import io.hotshot4j.support.internal.time.Scheduler;
-import io.hotshot4j.support.internal.time.WaitLog;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
 import java.net.URI;
@@ -183,14 +183,14 @@ public final class StakedMembers implements NodeExtension {
     private final Optional<Settlement> settlement;
     private final Agreement agreement;
     private final Scheduler time;
-    private final WaitLog problems;
+    private final LongWaitLogger problems;
     private long loggedNanos;
     private String logged = "";
 
     Rounds(Scheduler time, NodeRun run, HotShotNode engine, SeatChannel transport) {
       this.time = time;
       this.problems =
-          new WaitLog(
+          new LongWaitLogger(
               time::nanoTime,
               cause -> LOG.info("waiting for the stake table: {}", cause),
               cause ->

@@ -23,7 +23,7 @@ import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
 import io.hotshot4j.core.TimerKind;
-import io.hotshot4j.core.internal.MessageEpoch;
+import io.hotshot4j.core.internal.MessageEpochLookup;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Message;
@@ -266,7 +266,7 @@ final class Revival {
     }
 
     private void receive(Survivor from, Message message) {
-      if (!MessageEpoch.of(message, membership.epoch()).equals(membership.epoch())) {
+      if (!MessageEpochLookup.of(message, membership.epoch()).equals(membership.epoch())) {
         tellEnd(from);
         from.tellEnd(this); // This node has asked for it.
       } else if (message instanceof BlockRequest request) {

@@ -58,7 +58,7 @@ public final class KeyTableFuzz {
           4,
           1);
 
-  private static final Ed25519Verifier VERIFIER = new Ed25519Verifier(new KeyCache());
+  private static final Ed25519Verifier VERIFIER = new Ed25519Verifier(new DecodedPublicKeyCache());
 
   private KeyTableFuzz() {}
 

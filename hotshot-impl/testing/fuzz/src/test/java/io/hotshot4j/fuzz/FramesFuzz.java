@@ -4,8 +4,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Signature;
-import io.hotshot4j.runtime.internal.wire.EpochFrames;
-import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
+import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ public final class FramesFuzz {
 
   /** One execution. Protobuf has several encodings of a message, so only ours is unique. */
   public static void fuzzerTestOneInput(byte[] data) {
-    Laws.canonical(data, 64, EpochFrames::decode, EpochFrames::encode);
+    Laws.canonical(data, 64, EpochMessageCodec::decode, EpochMessageCodec::encode);
     Laws.stable(data, 64, CODEC::decode, CODEC::encode)
         .ifPresent(
             message ->
@@ -39,24 +39,26 @@ public final class FramesFuzz {
     // groups inside groups, which protobuf would follow as deep as it is allowed to.
     seeds.put("nested-groups", nested());
     epochMessages()
-        .forEach((name, message) -> seeds.put(name, EpochFrames.encode(message).toByteArray()));
+        .forEach(
+            (name, message) -> seeds.put(name, EpochMessageCodec.encode(message).toByteArray()));
     return seeds;
   }
 
-  private static Map<String, EpochMessage> epochMessages() {
+  private static Map<String, EpochChangeMessage> epochMessages() {
     EpochEnd end = EndSamples.END;
     Epoch next = end.epoch().next();
     var announcement =
-        new EpochMessage.Announcement(
+        new EpochChangeMessage.Announcement(
             end.next().committee().member(0).key(),
             end.next().committeeHash(),
             1,
             new Signature(Bytes.ofUtf8("signature")));
-    var piece = new EpochMessage.Piece(end.certificate(), end.closing(), Optional.of(end.block()));
+    var piece =
+        new EpochChangeMessage.Piece(end.certificate(), end.closing(), Optional.of(end.block()));
     return Map.of(
-        "ready", new EpochMessage.Ready(next, List.of(announcement)),
-        "ends-request", new EpochMessage.EndsRequest(next, end.block().height()),
-        "ends", new EpochMessage.Ends(next, List.of(piece)));
+        "ready", new EpochChangeMessage.Ready(next, List.of(announcement)),
+        "ends-request", new EpochChangeMessage.EndsRequest(next, end.block().height()),
+        "ends", new EpochChangeMessage.Ends(next, List.of(piece)));
   }
 
   private static byte[] nested() {

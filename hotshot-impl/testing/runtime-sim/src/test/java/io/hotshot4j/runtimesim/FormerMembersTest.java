@@ -17,9 +17,9 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.core.message.RangeRequest;
-import io.hotshot4j.runtime.internal.wire.EpochFrames;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
-import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ready;
+import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.PayloadStorageReceipt;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.runtimesim.kit.FakeSigner;
@@ -387,7 +387,7 @@ class FormerMembersTest {
                 .filter(
                     any ->
                         !List.of(nodes).contains(from)
-                            || EpochFrames.holdsOne(Bytes.wrap(frame))
+                            || EpochMessageCodec.holdsOne(Bytes.wrap(frame))
                             || !(assertDoesNotThrow(() -> codec.decode(Bytes.wrap(frame)))
                                     instanceof RangeRequest request
                                 && request.from().value() < snapshot));
@@ -450,10 +450,11 @@ class FormerMembersTest {
                 .filter(
                     any ->
                         to < 5
-                            || !EpochFrames.holdsOne(Bytes.wrap(frame))
-                            || !(assertDoesNotThrow(() -> EpochFrames.decode(Bytes.wrap(frame)))
+                            || !EpochMessageCodec.holdsOne(Bytes.wrap(frame))
+                            || !(assertDoesNotThrow(
+                                        () -> EpochMessageCodec.decode(Bytes.wrap(frame)))
                                     instanceof Ready ready
-                                && PayloadReceipt.isIn(ready)));
+                                && PayloadStorageReceipt.isIn(ready)));
     changeTo(SUCCESSORS);
     assertMustStay(network.key(5) + " has not answered, so it is down or needs an upgrade");
     stopWithholding();
@@ -473,28 +474,29 @@ class FormerMembersTest {
     }
 
     void ask(int member, long from) {
-      Ready request = PayloadReceipt.request(signer.publicKey(), Epoch.FIRST, from).message();
-      transport.send(network.key(member).toPeerId(), EpochFrames.encode(request).toFrame());
+      Ready request =
+          PayloadStorageReceipt.request(signer.publicKey(), Epoch.FIRST, from).message();
+      transport.send(network.key(member).toPeerId(), EpochMessageCodec.encode(request).toFrame());
     }
 
     @Override
     public Admission onFrame(PeerId from, ByteBuffer frame) {
       try {
-        if (EpochFrames.holdsOne(Bytes.wrap(frame))
-            && EpochFrames.decode(Bytes.wrap(frame)) instanceof Ready ready
-            && PayloadReceipt.isIn(ready)) {
-          PayloadReceipt request = PayloadReceipt.of(ready).orElseThrow();
+        if (EpochMessageCodec.holdsOne(Bytes.wrap(frame))
+            && EpochMessageCodec.decode(Bytes.wrap(frame)) instanceof Ready ready
+            && PayloadStorageReceipt.isIn(ready)) {
+          PayloadStorageReceipt request = PayloadStorageReceipt.of(ready).orElseThrow();
           if (!request.isRequest()) {
             receipts++;
             return Admission.ACCEPTED;
           }
-          PayloadReceipt lie = request.answer(signer.publicKey(), request.from(), 1_000_000);
+          PayloadStorageReceipt lie = request.answer(signer.publicKey(), request.from(), 1_000_000);
           Signature signature =
               signer
                   .sign(lie.statement(Membership.of(network.genesis).domain()))
                   .toCompletableFuture()
                   .join();
-          transport.send(from, EpochFrames.encode(lie.signed(signature).message()).toFrame());
+          transport.send(from, EpochMessageCodec.encode(lie.signed(signature).message()).toFrame());
         }
       } catch (DecodeException e) {
         throw new AssertionError(e);

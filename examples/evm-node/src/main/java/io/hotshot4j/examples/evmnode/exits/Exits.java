@@ -18,7 +18,7 @@ import io.hotshot4j.query.Pruner;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.time.LongWaitLogger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -65,8 +65,8 @@ public final class Exits implements Pruner.Guard {
   private final KeptPaths paths;
   private final Supplier<ChainReader> stored;
   private final Supplier<Optional<Bytes>> named;
-  private final WaitLog waits =
-      new WaitLog(
+  private final LongWaitLogger waits =
+      new LongWaitLogger(
           System::nanoTime,
           cause -> LOG.info("pruning waits: {}", cause),
           cause ->

@@ -20,7 +20,7 @@ import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.settlement.L1Contracts;
-import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.Worker;
 import java.io.IOException;
@@ -60,7 +60,8 @@ public final class FullDemo {
   /** The transactions that the rollup must execute. */
   private final Set<Hash> accepted = ConcurrentHashMap.newKeySet();
 
-  private FullDemo(Demo demo, Path bin, Path directory, Path anvil, int firstPort, Resources parts)
+  private FullDemo(
+      Demo demo, Path bin, Path directory, Path anvil, int firstPort, CloseableStack parts)
       throws IOException, InterruptedException {
     this.demo = demo;
     this.directory = directory;
@@ -102,7 +103,8 @@ public final class FullDemo {
         () ->
             Demo.attempt(
                 () -> {
-                  try (Resources parts = new Resources(e -> demo.say("closing failed: " + e))) {
+                  try (CloseableStack parts =
+                      new CloseableStack(e -> demo.say("closing failed: " + e))) {
                     new FullDemo(
                             demo,
                             bin,

@@ -21,7 +21,7 @@ import io.hotshot4j.program.internal.commands.StakesProgram;
 import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.StakeTable;
-import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.thread.Worker;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.testkit.FreePorts;
@@ -68,7 +68,7 @@ class ReplacedFoundersTest {
   private static final String STAKER = "11".repeat(32);
   private static final Wallet USER = new Wallet(3);
 
-  private final Resources parts = new Resources(Assertions::fail);
+  private final CloseableStack parts = new CloseableStack(Assertions::fail);
   private final AtomicLong sent = new AtomicLong();
   private final long began = System.nanoTime();
   private Path directory;

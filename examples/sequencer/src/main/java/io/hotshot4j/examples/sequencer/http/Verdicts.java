@@ -13,7 +13,7 @@ import io.hotshot4j.light.BlockProof;
 import io.hotshot4j.light.SettlementProof;
 import io.hotshot4j.program.internal.http.ApiError;
 import io.hotshot4j.settlement.types.SettlementTree;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,7 +135,7 @@ record Verdicts(Chain chain, NodeGateway node) {
                         throw ApiError.unavailable(
                             "no_certificate",
                             "this node has no certificate for block %s: %s"
-                                .formatted(height, Futures.cause(failure).getMessage()));
+                                .formatted(height, FutureFailures.cause(failure).getMessage()));
                       }
                       long latest =
                           Math.max(clientEpoch, chain.epochs().all().latest().epoch().value());

@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.sequencer.node;
 
-import io.hotshot4j.support.internal.time.TimeLeft;
+import io.hotshot4j.support.internal.time.EtaEstimator;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +80,6 @@ final class CatchUp {
     return ", "
         + pace
         + " blocks per second"
-        + (nearer > 0 ? ", " + TimeLeft.of(latest.rest(), nearer, time) + " left" : "");
+        + (nearer > 0 ? ", " + EtaEstimator.of(latest.rest(), nearer, time) + " left" : "");
   }
 }

@@ -7,7 +7,7 @@ import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
-import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.time.LongWaitLogger;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -78,7 +78,7 @@ final class Health {
     if (!engine.isReady()) {
       // Every member of a new network joins briefly, which needs no advice.
       String advice =
-          joining.isLongerThan(WaitLog.AT_START)
+          joining.isLongerThan(LongWaitLogger.AT_START)
               ? "; members with intact state must be running and connected"
               : "";
       return new Readiness(false, engine.detail() + advice + warning());

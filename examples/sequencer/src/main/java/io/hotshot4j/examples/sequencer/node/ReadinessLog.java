@@ -2,7 +2,7 @@ package io.hotshot4j.examples.sequencer.node;
 
 import io.hotshot4j.examples.sequencer.http.NodeGateway.Readiness;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
-import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.time.LongWaitLogger;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +20,7 @@ final class ReadinessLog implements Runnable, AutoCloseable {
 
   private final RunState state;
   private final LongSupplier nanoClock;
-  private final WaitLog waiting;
+  private final LongWaitLogger waiting;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("sequencer-readiness"));
 
@@ -31,7 +31,7 @@ final class ReadinessLog implements Runnable, AutoCloseable {
     this.state = state;
     this.nanoClock = nanoClock;
     this.waiting =
-        new WaitLog(
+        new LongWaitLogger(
             nanoClock,
             LOG::info,
             cause ->

@@ -12,7 +12,7 @@ import io.hotshot4j.program.internal.recovery.Reporter;
 import io.hotshot4j.query.store.QueryStore;
 import io.hotshot4j.server.internal.log.LogOutput;
 import io.hotshot4j.settlement.Ethereum;
-import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.transport.cdn.CdnRefusedException;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,8 +36,8 @@ public final class Sequencer implements AutoCloseable {
   private final SequencerGateway gateway;
   private final ApiServer api;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
-  private final Resources parts =
-      new Resources(
+  private final CloseableStack parts =
+      new CloseableStack(
           e -> LOG.warn("Failed to close a component of the node; the stored state is safe", e));
 
   private Sequencer(

@@ -94,7 +94,7 @@ class OwnershipTest {
   private void assertReportedOnce(PublicKey former) throws IOException {
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
-    Logger log = (Logger) LoggerFactory.getLogger("io.hotshot4j.node.HomeStorage");
+    Logger log = (Logger) LoggerFactory.getLogger("io.hotshot4j.node.HomeConsensusStorage");
     log.setLevel(Level.WARN);
     log.addAppender(lines);
     try {

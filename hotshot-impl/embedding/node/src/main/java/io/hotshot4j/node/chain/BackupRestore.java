@@ -34,7 +34,7 @@ record BackupRestore(
     requireNoState(home);
     boolean hadKey = Files.exists(home.keyFile());
     try (InputStream in = Files.newInputStream(file)) {
-      var reader = new ChainFileReader(file.toString(), in, ChainFile.Kind.BACKUP, settings);
+      var reader = new ChainFileReader(file.toString(), in, ChainFileFormat.Kind.BACKUP, settings);
       for (long done = 1; reader.next().isPresent(); done++) {
         settings.progress.at("backup blocks read", done, reader.last - reader.first + 1);
       }
@@ -46,8 +46,8 @@ record BackupRestore(
       throw new NodeException("cannot read " + file + ": " + FailureText.describe(e), e);
     }
     try (InputStream in = Files.newInputStream(file)) {
-      var reader = new ChainFileReader(file.toString(), in, ChainFile.Kind.BACKUP, settings);
-      Optional<Bytes> key = reader.extra(ChainFile.KEY);
+      var reader = new ChainFileReader(file.toString(), in, ChainFileFormat.Kind.BACKUP, settings);
+      Optional<Bytes> key = reader.extra(ChainFileFormat.KEY);
       ChainReport chain =
           ChainImport.run(
               home,
@@ -55,10 +55,10 @@ record BackupRestore(
               reader,
               () -> {
                 copyFiles(home, settings, file);
-                SettlementTreeRestore.install(
+                SettlementTreeFromBackup.install(
                     home.path(),
                     reader
-                        .extra(ChainFile.SNAPSHOT)
+                        .extra(ChainFileFormat.SNAPSHOT)
                         .filter(any -> reader.first > 1)
                         .flatMap(it -> StoredSnapshot.of(it).certifiedTree(reader.epochs)));
                 // Write the key last, because a node that finds only its key behaves as a new one.
@@ -100,11 +100,11 @@ record BackupRestore(
    * compared only if its password is known, or with a copy in the backup.
    */
   private static void requireSameKey(NodeHome home, ChainFileReader backup) throws IOException {
-    Optional<Bytes> copy = backup.extra(ChainFile.KEY);
+    Optional<Bytes> copy = backup.extra(ChainFileFormat.KEY);
     if (copy.isPresent() && copy.get().equals(Bytes.wrap(Files.readAllBytes(home.keyFile())))) {
       return;
     }
-    Optional<PublicKey> key = HomeFileReader.key(home);
+    Optional<PublicKey> key = AuxiliaryFileChecks.key(home);
     if (key.isEmpty() && copy.isPresent()) {
       throw new NodeException(
           "%s is encrypted and differs from the key file in %s: move it away to restore that one"
@@ -123,7 +123,7 @@ record BackupRestore(
       throws IOException {
     ChainFileReader.FileSink files =
         (name, content) -> {
-          Path file = home.path().toAbsolutePath().resolve(SettlementTreeRestore.placeOf(name));
+          Path file = home.path().toAbsolutePath().resolve(SettlementTreeFromBackup.placeOf(name));
           DurableFiles.createDirectories(file.resolveSibling(""));
           // Overwrite, because a file that was replaced during the backup may be listed twice. The
           // temporary file needs a unique name, because an extension may have a file NAME.new.
@@ -131,7 +131,7 @@ record BackupRestore(
         };
     try (InputStream in = Files.newInputStream(backup)) {
       var unused =
-          new ChainFileReader(backup.toString(), in, ChainFile.Kind.BACKUP, settings, files);
+          new ChainFileReader(backup.toString(), in, ChainFileFormat.Kind.BACKUP, settings, files);
     }
   }
 

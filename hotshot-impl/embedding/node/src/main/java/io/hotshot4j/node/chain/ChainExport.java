@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.NodeException;
-import io.hotshot4j.node.internal.NodeSetting;
+import io.hotshot4j.node.internal.NodeSettingNames;
 import io.hotshot4j.runtime.StoredRecords;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -47,7 +47,7 @@ final class ChainExport {
           "%s has blocks %s to %s, not %s to %s"
               .formatted(state.home.path(), state.first(), state.last(), first, last));
     }
-    file.begin(ChainFile.Kind.EXPORT, first, last);
+    file.begin(ChainFileFormat.Kind.EXPORT, first, last);
     return chain(first, last, StoredRecords.Kept::common);
   }
 
@@ -62,22 +62,22 @@ final class ChainExport {
           "%s begins with block %s and has no snapshot, so a backup could not rebuild the state"
               .formatted(state.home.path(), state.first()));
     }
-    file.begin(ChainFile.Kind.BACKUP, state.first(), state.last());
+    file.begin(ChainFileFormat.Kind.BACKUP, state.first(), state.last());
     Optional<PublicKey> member = StoredChainView.signed(state.storage).flatMap(it -> it.key());
     if (member.isPresent()) {
-      file.record(ChainFile.MEMBER, member.get().encoded());
+      file.record(ChainFileFormat.MEMBER, member.get().encoded());
     }
     if (withKey && Files.exists(state.home.keyFile())) {
       requireOwnKey();
     }
-    if (withKey && !copy(ChainFile.KEY, state.home.keyFile())) {
+    if (withKey && !copy(ChainFileFormat.KEY, state.home.keyFile())) {
       throw new NodeException(
           "%s does not exist: if the key is elsewhere, omit it (no %s) and back up that file separately"
-              .formatted(state.home.keyFile(), NodeSetting.BACKUP_WITH_KEY));
+              .formatted(state.home.keyFile(), NodeSettingNames.BACKUP_WITH_KEY));
     }
     HomeFileBackupPolicy.forEachCopied(state.home.path(), file::file);
     for (Bytes block : CertifiedBlocksBackup.toBackUp(state)) {
-      file.record(ChainFile.CERTIFIED, block);
+      file.record(ChainFileFormat.CERTIFIED, block);
     }
     return chain(state.first(), state.last(), StoredRecords.Kept::own);
   }
@@ -92,13 +92,13 @@ final class ChainExport {
     Optional<PublicKey> owner =
         StoredChainView.signed(state.storage).filter(it -> !it.lost()).flatMap(it -> it.key());
     Optional<PublicKey> stray =
-        HomeFileReader.key(state.home)
+        AuxiliaryFileChecks.key(state.home)
             .filter(key -> !settings.verifier.isValidKey(key) || !owner.orElse(key).equals(key));
     if (stray.isPresent()) {
       throw new NodeException(
           ("%s holds the key %s, which is not this node's: move it out of the directory, omit the"
                   + " key (no %s), and back up the node's key separately")
-              .formatted(state.home.keyFile(), stray.get(), NodeSetting.BACKUP_WITH_KEY));
+              .formatted(state.home.keyFile(), stray.get(), NodeSettingNames.BACKUP_WITH_KEY));
     }
   }
 
@@ -118,7 +118,7 @@ final class ChainExport {
    */
   private Optional<BlockTree> blockTree() {
     try {
-      return HomeFileReader.blockTree(state.home);
+      return AuxiliaryFileChecks.blockTree(state.home);
     } catch (IOException | DecodeException e) {
       return Optional.empty();
     }
@@ -128,7 +128,7 @@ final class ChainExport {
       throws IOException {
     for (EpochEnd end : state.epochs.ends(Epoch.FIRST, Integer.MAX_VALUE)) {
       if (end.block().height().value() <= last) {
-        file.record(ChainFile.END, end.encoded());
+        file.record(ChainFileFormat.END, end.encoded());
       }
     }
     // A node can begin with the snapshot only if it gets all later blocks too.
@@ -139,9 +139,9 @@ final class ChainExport {
       // only the last record of this type, so they skip the tree.
       Optional<BlockTree> tree = blockTree();
       if (tree.isPresent()) {
-        file.record(ChainFile.SNAPSHOT, tree.get().encoded());
+        file.record(ChainFileFormat.SNAPSHOT, tree.get().encoded());
       }
-      file.record(ChainFile.SNAPSHOT, snapshot.get().encoded());
+      file.record(ChainFileFormat.SNAPSHOT, snapshot.get().encoded());
     }
     ChainVerifier check = state.check(settings, first, snapshot);
     boolean hasSeenPayload = false;
@@ -156,7 +156,7 @@ final class ChainExport {
       settings.progress.at("blocks written", height - first + 1, last - first + 1);
     }
     if (snapshot.isPresent()) {
-      state.readChunks(settings, (offset, chunk) -> file.record(ChainFile.CHUNK, chunk));
+      state.readChunks(settings, (offset, chunk) -> file.record(ChainFileFormat.CHUNK, chunk));
     }
     return new BlockRange(first, last, file.written());
   }

@@ -36,7 +36,7 @@ final class ChainFileReader {
   private static final int MAX_GENESIS_BYTES = 4 << 20;
 
   final String name;
-  final ChainFile.Kind kind;
+  final ChainFileFormat.Kind kind;
   final Genesis genesis;
 
   /** The epochs that the file's ends declare. */
@@ -70,7 +70,8 @@ final class ChainFileReader {
   }
 
   /** Creates a reader that verifies the home files in a backup and discards them. */
-  ChainFileReader(String name, InputStream in, ChainFile.Kind kind, ChainToolSettings settings) {
+  ChainFileReader(
+      String name, InputStream in, ChainFileFormat.Kind kind, ChainToolSettings settings) {
     this(
         name,
         in,
@@ -88,7 +89,7 @@ final class ChainFileReader {
   ChainFileReader(
       String name,
       InputStream in,
-      ChainFile.Kind kind,
+      ChainFileFormat.Kind kind,
       ChainToolSettings settings,
       FileSink files) {
     this.files = files;
@@ -99,7 +100,7 @@ final class ChainFileReader {
     requireKind();
     record(null);
     try {
-      if (type != ChainFile.CHAIN) {
+      if (type != ChainFileFormat.CHAIN) {
         throw new DecodeException("it begins with a record of type " + type);
       }
       CanonicalReader head = new CanonicalReader(data);
@@ -115,7 +116,7 @@ final class ChainFileReader {
     }
     next = first;
     epochs = settings.firstEpoch(genesis);
-    for (record(genesis); type != ChainFile.BLOCK; record(genesis)) {
+    for (record(genesis); type != ChainFileFormat.BLOCK; record(genesis)) {
       keepExtra();
     }
   }
@@ -130,7 +131,7 @@ final class ChainFileReader {
       throw unreadable(e);
     }
     if (!Arrays.equals(magic, kind.magic())) {
-      for (ChainFile.Kind other : ChainFile.Kind.values()) {
+      for (ChainFileFormat.Kind other : ChainFileFormat.Kind.values()) {
         if (Arrays.equals(magic, other.magic())) {
           throw new NodeException(name + " is " + other.what + "; use '" + other.reader + "'");
         }
@@ -142,19 +143,19 @@ final class ChainFileReader {
 
   private void keepExtra() {
     switch (type) {
-      case ChainFile.MEMBER -> member = publicKey();
-      case ChainFile.KEY -> extras.put(type, data);
-      case ChainFile.END_SIGNATURES ->
-          file(ChainFile.END_SIGNATURES_FILE, out -> out.write(data.toByteArray()));
-      case ChainFile.FILE -> file();
-      case ChainFile.SNAPSHOT -> tree = extras.put(type, data);
-      case ChainFile.CERTIFIED -> {
+      case ChainFileFormat.MEMBER -> member = publicKey();
+      case ChainFileFormat.KEY -> extras.put(type, data);
+      case ChainFileFormat.END_SIGNATURES ->
+          file(ChainFileFormat.END_SIGNATURES_FILE, out -> out.write(data.toByteArray()));
+      case ChainFileFormat.FILE -> file();
+      case ChainFileFormat.SNAPSHOT -> tree = extras.put(type, data);
+      case ChainFileFormat.CERTIFIED -> {
         if (certified.size() == CommitProof.MAX_PATH) {
           throw damaged("it has more than " + CommitProof.MAX_PATH + " certified blocks");
         }
         certified.add(data);
       }
-      case ChainFile.END -> {
+      case ChainFileFormat.END -> {
         Optional<String> objection = EpochEndReader.append(epochs, data);
         if (objection.isPresent()) {
           throw new NodeException(name + " cannot be used: " + objection.get());
@@ -193,7 +194,7 @@ final class ChainFileReader {
   private void copyPieces(long length, OutputStream out) throws IOException {
     for (long left = length; left > 0; left -= data.length()) {
       record(genesis);
-      if (type != ChainFile.PIECE || data.length() > left) {
+      if (type != ChainFileFormat.PIECE || data.length() > left) {
         throw misplaced("the last " + left + " bytes of a file");
       }
       out.write(data.toByteArray());
@@ -246,7 +247,7 @@ final class ChainFileReader {
     if (next > first) {
       record(genesis);
     }
-    if (type != ChainFile.BLOCK) {
+    if (type != ChainFileFormat.BLOCK) {
       throw misplaced("a block");
     }
     try {
@@ -262,7 +263,7 @@ final class ChainFileReader {
 
   /** Reads the rest of the file after the blocks: the chunks of a streamed snapshot, if any. */
   void finish(StoredSnapshot.Sink chunks) throws IOException {
-    Bytes snapshot = extras.get(ChainFile.SNAPSHOT);
+    Bytes snapshot = extras.get(ChainFileFormat.SNAPSHOT);
     if (snapshot != null) {
       StoredSnapshot.of(snapshot).copyChunks(settings, this::nextChunk, chunks);
     }
@@ -273,7 +274,7 @@ final class ChainFileReader {
 
   private Bytes nextChunk() {
     record(genesis);
-    if (type != ChainFile.CHUNK) {
+    if (type != ChainFileFormat.CHUNK) {
       throw misplaced("a chunk of the snapshot");
     }
     return data;
@@ -283,15 +284,15 @@ final class ChainFileReader {
     try {
       type = in.readByte();
       int length = in.readInt();
-      long limit = known == null ? MAX_GENESIS_BYTES : ChainFile.limit(type, known, settings);
+      long limit = known == null ? MAX_GENESIS_BYTES : ChainFileFormat.limit(type, known, settings);
       if (limit == 0) {
         throw damaged("a record of type " + type + " is unknown to this version");
       }
       if (length < 0 || length > limit) {
-        throw damaged(ChainFile.tooLong(type, length, limit));
+        throw damaged(ChainFileFormat.tooLong(type, length, limit));
       }
       byte[] bytes = in.readNBytes(length);
-      CRC32C crc = ChainFile.checksum(type, length);
+      CRC32C crc = ChainFileFormat.checksum(type, length);
       crc.update(bytes);
       if (bytes.length < length) {
         throw new EOFException();

@@ -31,10 +31,12 @@ final class ChainFileWriter {
     this.settings = settings;
   }
 
-  void begin(ChainFile.Kind kind, long first, long last) throws IOException {
+  void begin(ChainFileFormat.Kind kind, long first, long last) throws IOException {
     out.write(kind.magic());
     Bytes text = Bytes.ofUtf8(GenesisFile.format(genesis));
-    record(ChainFile.CHAIN, List.of(new CanonicalWriter(16).i64(first).i64(last).toBytes(), text));
+    record(
+        ChainFileFormat.CHAIN,
+        List.of(new CanonicalWriter(16).i64(first).i64(last).toBytes(), text));
   }
 
   /** Writes the next block, given the parts of its record. */
@@ -42,7 +44,7 @@ final class ChainFileWriter {
     List<Bytes> all = new ArrayList<>(parts);
     all.add(0, new CanonicalWriter(4).i32(parts.stream().mapToInt(Bytes::length).sum()).toBytes());
     all.add(proof);
-    record(ChainFile.BLOCK, all);
+    record(ChainFileFormat.BLOCK, all);
   }
 
   /**
@@ -57,14 +59,16 @@ final class ChainFileWriter {
     }
     try (SeekableByteChannel channel = Files.newByteChannel(source)) {
       long length = channel.size();
-      record(ChainFile.FILE, new CanonicalWriter(64).i64(length).raw(Bytes.ofUtf8(name)).toBytes());
+      record(
+          ChainFileFormat.FILE,
+          new CanonicalWriter(64).i64(length).raw(Bytes.ofUtf8(name)).toBytes());
       InputStream in = Channels.newInputStream(channel);
       for (long left = length; left > 0; ) {
-        byte[] piece = in.readNBytes((int) Math.min(left, ChainFile.PIECE_BYTES));
+        byte[] piece = in.readNBytes((int) Math.min(left, ChainFileFormat.PIECE_BYTES));
         if (piece.length == 0) {
           throw new IOException(source + " has shrunk during the backup: try again");
         }
-        record(ChainFile.PIECE, Bytes.wrap(piece));
+        record(ChainFileFormat.PIECE, Bytes.wrap(piece));
         left -= piece.length;
       }
     } catch (NoSuchFileException e) {
@@ -74,16 +78,16 @@ final class ChainFileWriter {
 
   /** Writes a record. Throws if it exceeds the size that a reader accepts. */
   void record(byte type, Bytes data) throws IOException {
-    long limit = ChainFile.limit(type, genesis, settings);
+    long limit = ChainFileFormat.limit(type, genesis, settings);
     if (data.length() > limit) {
-      throw new NodeException(ChainFile.tooLong(type, data.length(), limit));
+      throw new NodeException(ChainFileFormat.tooLong(type, data.length(), limit));
     }
     record(type, List.of(data));
   }
 
   private void record(byte type, List<Bytes> parts) throws IOException {
     int length = parts.stream().mapToInt(Bytes::length).sum();
-    CRC32C crc = ChainFile.checksum(type, length);
+    CRC32C crc = ChainFileFormat.checksum(type, length);
     out.writeByte(type);
     out.writeInt(length);
     for (Bytes part : parts) {

@@ -203,7 +203,7 @@ final class ChainImport {
       }
       settings.progress.at("blocks imported", height - file.first, file.last - file.first + 1);
     }
-    if (!file.certified.isEmpty() && file.kind == ChainFile.Kind.BACKUP) {
+    if (!file.certified.isEmpty() && file.kind == ChainFileFormat.Kind.BACKUP) {
       long last = height - 1 - unproven.size();
       CommitProof proof = stored(last).orElseThrow(() -> fault(last, "it is missing")).proof();
       append(CertifiedBlocksBackup.toRestore(file.certified, proof, check), Durability.BUFFERED);
@@ -256,9 +256,10 @@ final class ChainImport {
     if (parent.isEmpty()) {
       // The stored blocks may be the beginning of the same file.
       boolean begins = present == 0 || stored(file.first).isPresent();
-      snapshot = file.extra(ChainFile.SNAPSHOT).filter(any -> begins).map(StoredSnapshot::of);
+      snapshot = file.extra(ChainFileFormat.SNAPSHOT).filter(any -> begins).map(StoredSnapshot::of);
       // A backup has no snapshot if the application keeps its own state.
-      if (snapshot.isEmpty() && (file.kind != ChainFile.Kind.BACKUP || settings.needsSnapshot)) {
+      if (snapshot.isEmpty()
+          && (file.kind != ChainFileFormat.Kind.BACKUP || settings.needsSnapshot)) {
         throw new NodeException(
             "the file begins with block %s, but %s%s: import the earlier blocks first"
                 .formatted(
@@ -327,7 +328,7 @@ final class ChainImport {
           height, "no proof of finality for it or the " + MAX_UNPROVEN + " blocks before it");
     }
     List<Bytes> parts =
-        file.kind == ChainFile.Kind.BACKUP ? next.kept().own() : next.kept().common();
+        file.kind == ChainFileFormat.Kind.BACKUP ? next.kept().own() : next.kept().common();
     append(
         new WriteBatch(
             Optional.empty(),
@@ -384,7 +385,7 @@ final class ChainImport {
       Optional<BlockTree> tree = file.tree();
       if (tree.isPresent()) {
         DurableFiles.write(
-            place.resolve(ChainFile.BLOCK_TREE_FILE), tree.get().encoded().toByteArray());
+            place.resolve(ChainFileFormat.BLOCK_TREE_FILE), tree.get().encoded().toByteArray());
       }
       storage.keepSnapshot(snapshot.get().encoded());
       snapshot = Optional.empty();

@@ -203,7 +203,7 @@ public final class ChainTools {
    * @param name the name of the stream, for messages
    */
   public ChainReport importChain(InputStream in, String name) {
-    var file = new ChainFileReader(name, in, ChainFile.Kind.EXPORT, settings);
+    var file = new ChainFileReader(name, in, ChainFileFormat.Kind.EXPORT, settings);
     return run(1, () -> ChainImport.run(home, settings, file, () -> {}));
   }
 

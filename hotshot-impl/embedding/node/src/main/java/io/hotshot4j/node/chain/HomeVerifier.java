@@ -57,7 +57,7 @@ final class HomeVerifier {
     }
     state.readChunks(settings, (offset, chunk) -> {});
     checkSnapshot(state, settings);
-    HomeFileReader.check(
+    AuxiliaryFileChecks.check(
         StoredChainView.signed(state.storage),
         state.home,
         height ->

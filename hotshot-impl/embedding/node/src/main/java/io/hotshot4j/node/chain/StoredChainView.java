@@ -60,7 +60,7 @@ final class StoredChainView implements Closeable {
     this.snapshot = snapshot;
     Optional<StoredRecords.Signed> signed = signed(storage);
     if (signed.isPresent()) {
-      HomeFileReader.ownership(home).requireGenesis(signed.get(), genesis);
+      AuxiliaryFileChecks.ownership(home).requireGenesis(signed.get(), genesis);
     }
     this.epochs = EpochEndReader.read(home, genesis, settings, storage);
     Optional<Path> file =

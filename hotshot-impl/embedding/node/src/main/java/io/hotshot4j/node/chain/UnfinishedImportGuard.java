@@ -46,10 +46,10 @@ final class UnfinishedImportGuard {
    *
    * @throws NodeException if it holds an unfinished import that this one would not confirm
    */
-  UnfinishedImportGuard(NodeHome home, Optional<Checkpoint> checkpoint, ChainFile.Kind kind)
+  UnfinishedImportGuard(NodeHome home, Optional<Checkpoint> checkpoint, ChainFileFormat.Kind kind)
       throws IOException {
     this.mark =
-        kind == ChainFile.Kind.BACKUP
+        kind == ChainFileFormat.Kind.BACKUP
             ? Optional.of(HomeFileNames.RESTORE_MARK)
             : checkpoint.map(Checkpoint::toString);
     this.home = home;
@@ -77,7 +77,7 @@ final class UnfinishedImportGuard {
               .formatted(file.name, trusted));
     }
     if (file.first > 1) {
-      file.extra(ChainFile.SNAPSHOT)
+      file.extra(ChainFileFormat.SNAPSHOT)
           .ifPresent(
               record -> requireLinked(file, trusted, StoredSnapshot.of(record).block().height()));
     }
@@ -155,7 +155,7 @@ final class UnfinishedImportGuard {
     if (!foreign.isEmpty()) {
       DurableFiles.syncDirectory(home.consensus());
     }
-    Files.deleteIfExists(home.path().resolve(ChainFile.BLOCK_TREE_FILE));
+    Files.deleteIfExists(home.path().resolve(ChainFileFormat.BLOCK_TREE_FILE));
     if (!hadGenesis) {
       Files.deleteIfExists(home.genesisFile());
     }

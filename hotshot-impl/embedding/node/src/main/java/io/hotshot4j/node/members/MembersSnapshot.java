@@ -47,7 +47,7 @@ final class MembersSnapshot {
   static Bytes of(Bytes tree, MembersState state) {
     CanonicalWriter writer = new CanonicalWriter(tree.length()).raw(tree);
     state.base().unlisted().forEach(roster -> roster.writeAddresses(writer));
-    if (state.latest().isPresent() || !state.transfer().equals(ChangeAssembly.NONE)) {
+    if (state.latest().isPresent() || !state.transfer().equals(PartlyReceivedChanges.NONE)) {
       writer.u8(state.latest().isPresent() ? 1 : 0);
       state
           .latest()
@@ -163,8 +163,8 @@ final class MembersSnapshot {
                 new MembersState.Complete(
                     ChangeDescriptor.read(reader), new Roster(Seat.readAll(reader))));
     long link = summary.installment().isPresent() ? at.height().value() : summary.link();
-    ChangeAssembly assembly =
-        isSettled ? ChangeAssembly.NONE : ChangeAssembly.read(reader, members);
+    PartlyReceivedChanges assembly =
+        isSettled ? PartlyReceivedChanges.NONE : PartlyReceivedChanges.read(reader, members);
     MembersState state = new MembersState(first.base(), summary.number(), link, latest, assembly);
     if (!state.summary(summary.link(), summary.installment()).equals(summary)
         || latest.filter(it -> !it.roster().hash().equals(it.descriptor().roster())).isPresent()) {

@@ -51,13 +51,17 @@ final class MembersState {
   private final long number;
   private final long link;
   private final Optional<Complete> latest;
-  private final ChangeAssembly assembly;
+  private final PartlyReceivedChanges assembly;
   private final Optional<L1Position> position;
   private final Hash changeHash;
   private final Hash transferHash;
 
   MembersState(
-      Base base, long number, long link, Optional<Complete> latest, ChangeAssembly assembly) {
+      Base base,
+      long number,
+      long link,
+      Optional<Complete> latest,
+      PartlyReceivedChanges assembly) {
     this(base, number, link, latest, assembly, Optional.empty());
   }
 
@@ -66,7 +70,7 @@ final class MembersState {
       long number,
       long link,
       Optional<Complete> latest,
-      ChangeAssembly assembly,
+      PartlyReceivedChanges assembly,
       Optional<L1Position> position) {
     this.position = position;
     this.base = base;
@@ -85,7 +89,7 @@ final class MembersState {
         () ->
             Objects.requireNonNull(cache.updateAndGet(it -> it == null ? Roster.of(genesis) : it));
     Base base = new Base(format, Membership.of(genesis), first, first, List.of());
-    return new MembersState(base, 0, 0, Optional.empty(), ChangeAssembly.NONE);
+    return new MembersState(base, 0, 0, Optional.empty(), PartlyReceivedChanges.NONE);
   }
 
   Base base() {
@@ -122,7 +126,7 @@ final class MembersState {
     return due().map(next -> List.of(roster(), next.roster())).orElseGet(() -> List.of(roster()));
   }
 
-  ChangeAssembly transfer() {
+  PartlyReceivedChanges transfer() {
     return assembly;
   }
 
@@ -194,7 +198,7 @@ final class MembersState {
 
   private Installment nextInstallment(Change change, int proposer) {
     ChangeDescriptor descriptor = change.descriptor();
-    Optional<ChangeAssembly.PartialChange> arriving = assembly.arriving(descriptor);
+    Optional<PartlyReceivedChanges.PartialChange> arriving = assembly.arriving(descriptor);
     if (arriving.isPresent()) {
       return Installment.of(change, List.of(), arriving.get().seats().size());
     }
@@ -298,7 +302,7 @@ final class MembersState {
             lastNumber,
             ending.height().value(),
             Optional.empty(),
-            ChangeAssembly.NONE)
+            PartlyReceivedChanges.NONE)
         .at(ending);
   }
 
@@ -310,7 +314,7 @@ final class MembersState {
       @Nullable Verifier verifier) {
     ChangeDescriptor descriptor = installment.descriptor();
     descriptor.requireUnexpired(timeMillis);
-    Optional<ChangeAssembly.PartialChange> begun = assembly.arriving(descriptor);
+    Optional<PartlyReceivedChanges.PartialChange> begun = assembly.arriving(descriptor);
     if (begun.isPresent()) {
       if (!installment.approvals().isEmpty() || installment.seats().isEmpty()) {
         throw ChangeException.invalid("an approved change must continue with members only");
@@ -338,22 +342,23 @@ final class MembersState {
           verifier);
     }
     if (!isQuorum) {
-      ChangeAssembly tallied = assembly.with(proposer, new ChangeAssembly.Tally(descriptor, all));
+      PartlyReceivedChanges tallied =
+          assembly.with(proposer, new PartlyReceivedChanges.Tally(descriptor, all));
       return new MembersState(base, number, height, latest, tallied);
     }
-    ChangeAssembly.PartialChange approved =
-        new ChangeAssembly.PartialChange(descriptor, List.of(), descriptor.roster());
-    return withSeats(installment, ChangeAssembly.NONE, approved, height, verifier);
+    PartlyReceivedChanges.PartialChange approved =
+        new PartlyReceivedChanges.PartialChange(descriptor, List.of(), descriptor.roster());
+    return withSeats(installment, PartlyReceivedChanges.NONE, approved, height, verifier);
   }
 
   private MembersState withSeats(
       Installment installment,
-      ChangeAssembly others,
-      ChangeAssembly.PartialChange before,
+      PartlyReceivedChanges others,
+      PartlyReceivedChanges.PartialChange before,
       long height,
       @Nullable Verifier verifier) {
     ChangeDescriptor descriptor = installment.descriptor();
-    ChangeAssembly.PartialChange arriving = before.with(installment);
+    PartlyReceivedChanges.PartialChange arriving = before.with(installment);
     if (verifier != null) {
       roster().verifyNew(installment.seats(), verifier);
     }

@@ -315,7 +315,8 @@ class ChainToolsTest {
 
   private Path withFile(String name, long length) throws IOException {
     return with(
-        ChainFile.FILE, new CanonicalWriter(64).i64(length).raw(Bytes.ofUtf8(name)).toBytes());
+        ChainFileFormat.FILE,
+        new CanonicalWriter(64).i64(length).raw(Bytes.ofUtf8(name)).toBytes());
   }
 
   @Test
@@ -343,7 +344,7 @@ class ChainToolsTest {
     assertRefused("bytes of a file", () -> tools(empty).restore(withFile("exits/a", 1L << 40)));
     assertTrue(empty.isUnused());
 
-    tools(empty).restore(with(ChainFile.END_SIGNATURES, Bytes.ofUtf8("of release 4")));
+    tools(empty).restore(with(ChainFileFormat.END_SIGNATURES, Bytes.ofUtf8("of release 4")));
     assertEquals("of release 4", Files.readString(empty.path().resolve("end-signatures")));
   }
 

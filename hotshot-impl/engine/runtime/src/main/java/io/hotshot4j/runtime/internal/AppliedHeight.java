@@ -8,7 +8,7 @@ import io.hotshot4j.runtime.internal.apply.ApplyCursor;
 import io.hotshot4j.runtime.internal.boundary.PendingEpochChange;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.health.StallDetector;
-import io.hotshot4j.runtime.internal.loop.VoteDelay;
+import io.hotshot4j.runtime.internal.loop.VoteBackpressure;
 import java.util.concurrent.CompletableFuture;
 
 /** Records the applied height, and notifies the parts that depend on it. */
@@ -17,7 +17,7 @@ final class AppliedHeight implements ApplyCursor.Listener {
   private final ApplicationLane application;
   private final StallDetector stalls;
   private final PendingEpochChange change;
-  private final VoteDelay votes;
+  private final VoteBackpressure votes;
   private final BlockHeight replayTo;
   private final CompletableFuture<Void> replayed = new CompletableFuture<>();
   private volatile BlockHeight applied;
@@ -27,7 +27,7 @@ final class AppliedHeight implements ApplyCursor.Listener {
       ApplicationLane application,
       StallDetector stalls,
       PendingEpochChange change,
-      VoteDelay votes,
+      VoteBackpressure votes,
       BlockHeight applied,
       BlockHeight replayTo) {
     this.node = node;

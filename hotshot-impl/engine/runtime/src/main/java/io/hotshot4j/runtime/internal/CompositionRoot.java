@@ -16,12 +16,12 @@ import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplicationStatesByBlock;
 import io.hotshot4j.runtime.internal.apply.ApplyCursor;
 import io.hotshot4j.runtime.internal.apply.DivergenceCheck;
-import io.hotshot4j.runtime.internal.apply.PreparationRunner;
+import io.hotshot4j.runtime.internal.apply.TransactionPreparer;
 import io.hotshot4j.runtime.internal.apply.WholeBlockExecution;
 import io.hotshot4j.runtime.internal.attest.AttestationSender;
 import io.hotshot4j.runtime.internal.boundary.EpochSwitch;
-import io.hotshot4j.runtime.internal.boundary.PayloadHandover;
-import io.hotshot4j.runtime.internal.boundary.PayloadTakeover;
+import io.hotshot4j.runtime.internal.boundary.LeavingMemberHandover;
+import io.hotshot4j.runtime.internal.boundary.PastPayloadTakeover;
 import io.hotshot4j.runtime.internal.boundary.PendingEpochChange;
 import io.hotshot4j.runtime.internal.boundary.TransactionHandover;
 import io.hotshot4j.runtime.internal.commit.BlockLogWriter;
@@ -30,10 +30,10 @@ import io.hotshot4j.runtime.internal.commit.RecentTransactionLoader;
 import io.hotshot4j.runtime.internal.commit.RepairRequests;
 import io.hotshot4j.runtime.internal.commit.SnapshotSync;
 import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
-import io.hotshot4j.runtime.internal.context.Networking;
+import io.hotshot4j.runtime.internal.context.NetworkComponents;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.context.PeerPositions;
+import io.hotshot4j.runtime.internal.context.PeerProgressClaims;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.custody.RetrievalSink;
@@ -51,26 +51,26 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.loop.TransactionForwarder;
-import io.hotshot4j.runtime.internal.loop.VoteDelay;
+import io.hotshot4j.runtime.internal.loop.VoteBackpressure;
 import io.hotshot4j.runtime.internal.net.ForwardedTransactionLimiter;
-import io.hotshot4j.runtime.internal.net.NonMemberLimits;
+import io.hotshot4j.runtime.internal.net.NonMemberSendLimits;
 import io.hotshot4j.runtime.internal.net.RequestServer;
 import io.hotshot4j.runtime.internal.net.ResponseBuilder;
 import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
-import io.hotshot4j.runtime.internal.start.Startup;
+import io.hotshot4j.runtime.internal.start.ApplicationStartup;
 import io.hotshot4j.runtime.internal.start.StartupRecovery;
 import io.hotshot4j.runtime.internal.start.StartupStateCheck;
 import io.hotshot4j.runtime.internal.verify.EpochContext;
 import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
-import io.hotshot4j.runtime.internal.verify.FrameReader;
+import io.hotshot4j.runtime.internal.verify.FrameVerifier;
 import io.hotshot4j.runtime.internal.verify.InlineVerifyingInbox;
 import io.hotshot4j.runtime.internal.verify.ParallelVerifyingInbox;
-import io.hotshot4j.runtime.internal.verify.RequestSink;
+import io.hotshot4j.runtime.internal.verify.PeerRequestSink;
 import io.hotshot4j.runtime.internal.verify.VerifyingInbox;
-import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
 import java.util.Collections;
@@ -92,7 +92,7 @@ final class CompositionRoot {
   /** The stored chain, with the replica and the pool that resume from it. */
   static final class Base {
     final Lane applicationLane;
-    final Startup startup;
+    final ApplicationStartup startup;
     final EpochHistory history;
     final SafetyGuard guard;
     final BlockLogReader log;
@@ -117,7 +117,7 @@ final class CompositionRoot {
       application.setEpochHistory(history);
       Lane io = node.lane("io");
       applicationLane = node.lane("app");
-      startup = new Startup(node, io, applicationLane);
+      startup = new ApplicationStartup(node, io, applicationLane);
       StartupRecovery.Resume resume = new StartupRecovery(node, startup).resume();
       guard = resume.guard();
       log = resume.log();
@@ -174,14 +174,14 @@ final class CompositionRoot {
 
   /** The parts that call the application or follow its state. */
   static final class Applying {
-    final AvailabilityMode mode;
+    final AvailabilityStrategy mode;
     final PendingEpochChange change;
     final ApplicationLane application;
-    final VoteDelay votes;
+    final VoteBackpressure votes;
     final StallDetector stalls;
     final AppliedHeight applied;
     final ApplyCursor cursor;
-    final PeerPositions positions;
+    final PeerProgressClaims positions;
     final ReadinessTracker readiness;
     final HistoryBackfill history;
 
@@ -195,7 +195,7 @@ final class CompositionRoot {
       ApplicationStatesByBlock states = new ApplicationStatesByBlock(log.last(), height);
       mode =
           own.assignment().isDispersed()
-              ? new DispersedMode(
+              ? new DispersalStrategy(
                       node,
                       (DispersedApplication) app,
                       log,
@@ -204,7 +204,7 @@ final class CompositionRoot {
                       base.pool,
                       base.startup.snapshots())
                   .assemble(height)
-              : AvailabilityMode.replicated(
+              : AvailabilityStrategy.replicated(
                   node.net().outbound(),
                   new WholeBlockExecution(
                       app,
@@ -212,7 +212,7 @@ final class CompositionRoot {
                       states,
                       lane,
                       app.screening()
-                          .map(it -> new PreparationRunner(it, lane, preparingLanes(node)))));
+                          .map(it -> new TransactionPreparer(it, lane, preparingLanes(node)))));
       var setting =
           new StartupStateCheck(node, log).run(height, base.startup.knownCommitment(), lane);
       var execution = new DivergenceCheck(mode.execution(), states, lane, setting);
@@ -221,7 +221,7 @@ final class CompositionRoot {
       change =
           new PendingEpochChange(
               node, base.loop, base.forwarder, base.guard, base.attestations, named);
-      Consumer<EpochMessage> broadcast =
+      Consumer<EpochChangeMessage> broadcast =
           message -> node.net().outbound().send(Recipients.EVERYONE, message);
       var endings = new EndingBlockPolicy(node.epochs().history(), named, change::book, broadcast);
       Timing timing = own.options().timing();
@@ -237,7 +237,7 @@ final class CompositionRoot {
               node.steps()::onSkipped,
               Collections.max(List.of(delay, own.pacing().spacing())),
               node.steps().delays()::takeProbe);
-      votes = new VoteDelay(base.loop, node::nanoTime, timing.viewTimeout(), height);
+      votes = new VoteBackpressure(base.loop, node::nanoTime, timing.viewTimeout(), height);
       Membership epoch = node.epochs().current().membership();
       application =
           new ApplicationLane(
@@ -270,7 +270,7 @@ final class CompositionRoot {
               repairsPruned,
               applied);
 
-      positions = new PeerPositions(epoch.committee(), own.self());
+      positions = new PeerProgressClaims(epoch.committee(), own.self());
       readiness = new ReadinessTracker(positions, applied::get, execution::doubt, node::nanoTime);
       history =
           new HistoryBackfill(
@@ -306,7 +306,7 @@ final class CompositionRoot {
     Consensus(NodeContext node, Base base, Applying applying) {
       ReplicaLoop loop = base.loop;
       ApplicationLane application = applying.application;
-      AvailabilityMode mode = applying.mode;
+      AvailabilityStrategy mode = applying.mode;
       SnapshotManager snapshots = base.startup.snapshots();
       LongSupplier retainedFrom = () -> retainedFrom(node, applying.applied.get(), snapshots);
       epochSwitch =
@@ -315,8 +315,8 @@ final class CompositionRoot {
               loop,
               base.guard,
               applying.change,
-              new PayloadHandover(node, loop, base.log, mode.scanner(), retainedFrom),
-              new PayloadTakeover(
+              new LeavingMemberHandover(node, loop, base.log, mode.scanner(), retainedFrom),
+              new PastPayloadTakeover(
                   node, loop, base.log, applying.history, mode.scanner(), base.attestations));
       logWriter =
           new BlockLogWriter(
@@ -418,10 +418,10 @@ final class CompositionRoot {
       NodeContext node,
       Base base,
       RetrievalSink retrieval,
-      RequestSink requests,
+      PeerRequestSink requests,
       EpochMessageSink epochs) {
-    FrameReader.Shared shared =
-        new FrameReader.Shared(
+    FrameVerifier.Shared shared =
+        new FrameVerifier.Shared(
             node.epochs(),
             node.net().codec(),
             node.components().application(),
@@ -449,7 +449,7 @@ final class CompositionRoot {
     return lanes;
   }
 
-  private static MessageInbox newInbox(Networking net) {
+  private static MessageInbox newInbox(NetworkComponents net) {
     IntFunction<InboxLimits> limits =
         members -> InboxLimits.of(members + 1, net.codec().limits().frameBytes());
     MessageInbox inbox = new MessageInbox(List.of(), limits.apply(0), net.nonMembers()::account);
@@ -458,9 +458,10 @@ final class CompositionRoot {
   }
 
   /** Creates the handler of the requests and forwards that bypass the replica. */
-  private static RequestSink newRequests(NodeContext node, Base base, PeerPositions positions) {
+  private static PeerRequestSink newRequests(
+      NodeContext node, Base base, PeerProgressClaims positions) {
     EpochTable epochs = node.epochs();
-    NonMemberLimits nonMembers = node.net().nonMembers();
+    NonMemberSendLimits nonMembers = node.net().nonMembers();
     SnapshotManager snapshots = base.startup.snapshots();
     var answers =
         new ResponseBuilder(

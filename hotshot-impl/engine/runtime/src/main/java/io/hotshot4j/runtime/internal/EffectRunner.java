@@ -15,8 +15,8 @@ import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
-import io.hotshot4j.runtime.internal.apply.DispersalDelay;
 import io.hotshot4j.runtime.internal.apply.EmptyBlockFallback;
+import io.hotshot4j.runtime.internal.apply.LargePayloadBackoff;
 import io.hotshot4j.runtime.internal.apply.PendingBuild;
 import io.hotshot4j.runtime.internal.attest.AttestationSender;
 import io.hotshot4j.runtime.internal.commit.BlockLogWriter;
@@ -29,7 +29,7 @@ import io.hotshot4j.runtime.internal.health.LocalSlownessMonitor;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.loop.Timers;
 import io.hotshot4j.runtime.internal.loop.TransactionForwarder;
-import io.hotshot4j.runtime.internal.loop.VoteDelay;
+import io.hotshot4j.runtime.internal.loop.VoteBackpressure;
 import io.hotshot4j.runtime.internal.start.SafetyRollbackDetector;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
 import io.hotshot4j.runtime.internal.verify.ReplicaWorkItem;
@@ -55,7 +55,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   private final ReplicaLoop loop;
   private final PayloadAndShareCache memory;
   private final ApplicationLane application;
-  private final VoteDelay votes;
+  private final VoteBackpressure votes;
   private final BlockLogWriter logWriter;
   private final TransactionForwarder forwarder;
   private final LocalSlownessMonitor slownessMonitor;
@@ -63,7 +63,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   private final AttestationSender attestationSender;
   private final SnapshotSync snapshotSync;
   private final EmptyBlockFallback attempts;
-  private final DispersalDelay dispersals;
+  private final LargePayloadBackoff dispersals;
 
   private View currentView;
   private StepTimer.Span viewSpan = StepTimer.Span.NONE;
@@ -85,7 +85,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
       ReplicaLoop loop,
       PayloadAndShareCache memory,
       ApplicationLane application,
-      VoteDelay votes,
+      VoteBackpressure votes,
       BlockLogWriter logWriter,
       TransactionForwarder forwarder,
       LocalSlownessMonitor slownessMonitor,
@@ -106,7 +106,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
     this.currentView = node.epochs().current().membership().root().view();
     this.attempts =
         new EmptyBlockFallback(node.components().options().timing().viewTimeout(), node::nanoTime);
-    this.dispersals = new DispersalDelay(node::nanoTime);
+    this.dispersals = new LargePayloadBackoff(node::nanoTime);
   }
 
   /** Begins another epoch, and drops the build of the previous one. */

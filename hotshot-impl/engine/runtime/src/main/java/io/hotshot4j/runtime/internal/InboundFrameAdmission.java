@@ -5,13 +5,13 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.runtime.internal.commit.SnapshotSync;
-import io.hotshot4j.runtime.internal.context.Networking;
+import io.hotshot4j.runtime.internal.context.NetworkComponents;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.context.SubmitterPolicy;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.net.ForwardedTransactionLimiter;
 import io.hotshot4j.runtime.internal.net.RequestServer;
-import io.hotshot4j.runtime.internal.verify.RequestSink;
+import io.hotshot4j.runtime.internal.verify.PeerRequestSink;
 import io.hotshot4j.runtime.internal.verify.VerifyingInbox;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.Admission;
@@ -22,7 +22,7 @@ import java.util.function.BiConsumer;
 
 /** Admits or refuses incoming frames, on transport threads. */
 record InboundFrameAdmission(
-    Networking net,
+    NetworkComponents net,
     SnapshotSync snapshotSync,
     VerifyingInbox verifyingInbox,
     ReplicaLoop loop,
@@ -68,7 +68,7 @@ record InboundFrameAdmission(
       SubmitterPolicy submitterPolicy,
       BiConsumer<PeerId, Payload> pool,
       BiConsumer<PeerId, Message> observer)
-      implements RequestSink {
+      implements PeerRequestSink {
     @Override
     public void onMessage(PeerId from, Message message) {
       observer.accept(from, message);

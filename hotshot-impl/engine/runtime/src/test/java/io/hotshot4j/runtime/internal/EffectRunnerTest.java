@@ -26,7 +26,7 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.context.Contexts;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.loop.TransactionForwarder;
-import io.hotshot4j.runtime.internal.loop.VoteDelay;
+import io.hotshot4j.runtime.internal.loop.VoteBackpressure;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.storage.MemoryStorage;
 import java.time.Duration;
@@ -66,7 +66,7 @@ class EffectRunnerTest {
             false,
             () -> 0,
             null);
-    var votes = new VoteDelay(null, () -> 0, Duration.ZERO, BlockHeight.GENESIS);
+    var votes = new VoteBackpressure(null, () -> 0, Duration.ZERO, BlockHeight.GENESIS);
     return new EffectRunner(node, null, null, null, votes, null, forwarder, null, null, null, null);
   }
 

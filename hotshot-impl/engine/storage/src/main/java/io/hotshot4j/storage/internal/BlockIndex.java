@@ -31,7 +31,7 @@ final class BlockIndex {
 
   private final TreeMap<Long, SegmentLiveRecords> uses = new TreeMap<>();
   private long prunedHeight;
-  private long lastDecided = BatchRules.NONE;
+  private long lastDecided = WriteBatchValidator.NONE;
 
   /**
    * The lowest retained decided height. Blocks below it count as pruned, even if an index file
@@ -42,7 +42,7 @@ final class BlockIndex {
   /** A lower bound on the decided heights in the in-memory maps. */
   private long lowestInHeap = Long.MAX_VALUE;
 
-  private long lastView = BatchRules.NONE;
+  private long lastView = WriteBatchValidator.NONE;
   private long keptFrom;
 
   BlockIndex(Disk disk) {
@@ -252,7 +252,7 @@ final class BlockIndex {
    */
   void finish(LogEnd end, long size) throws IOException {
     long lowest = Long.MAX_VALUE;
-    long highest = BatchRules.NONE;
+    long highest = WriteBatchValidator.NONE;
     Collection<BlockIndexEntry> entries = new ArrayList<>(byLeaf.values());
     entries.addAll(withoutBlock.values());
     for (BlockIndexEntry entry : entries) {

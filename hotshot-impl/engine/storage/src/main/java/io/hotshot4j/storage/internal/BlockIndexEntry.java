@@ -15,11 +15,11 @@ import io.hotshot4j.api.types.Hash;
 record BlockIndexEntry(
     Hash leaf, long view, RecordLocation block, long height, RecordLocation proof) {
   static BlockIndexEntry undecided(Hash leaf, long view, RecordLocation block) {
-    return new BlockIndexEntry(leaf, view, block, BatchRules.NONE, RecordLocation.NONE);
+    return new BlockIndexEntry(leaf, view, block, WriteBatchValidator.NONE, RecordLocation.NONE);
   }
 
   boolean isDecided() {
-    return height != BatchRules.NONE;
+    return height != WriteBatchValidator.NONE;
   }
 
   BlockIndexEntry decided(long at, RecordLocation why) {

@@ -192,7 +192,7 @@ final class ClosedSegmentIndex {
   private long lastView(long below) {
     Closed[] all = segments;
     int count = below(all, below);
-    return count == 0 ? BatchRules.NONE : all[count - 1].summary.lastView();
+    return count == 0 ? WriteBatchValidator.NONE : all[count - 1].summary.lastView();
   }
 
   /**
@@ -289,10 +289,10 @@ final class ClosedSegmentIndex {
 
   private void makeAgain(long segment, IOException why) throws IOException {
     long lastView = lastView(segment);
-    SegmentScan scan;
+    SegmentIndexRebuilder scan;
     try {
       scan =
-          new SegmentScan(
+          new SegmentIndexRebuilder(
               disk, segment, (leaf, view) -> view <= lastView ? block(leaf, segment) : null);
     } catch (IOException e) {
       throw LogRecovery.withRemedy(e, "");

@@ -318,7 +318,7 @@ public final class DiskStorage implements ConsensusStorage {
     return new RecoveredState(
         safety.current().record(),
         undecided,
-        last == BatchRules.NONE ? Optional.empty() : Optional.of(new BlockHeight(last)),
+        last == WriteBatchValidator.NONE ? Optional.empty() : Optional.of(new BlockHeight(last)),
         notes);
   }
 

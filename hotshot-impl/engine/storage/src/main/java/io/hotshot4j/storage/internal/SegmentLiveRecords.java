@@ -9,7 +9,7 @@ final class SegmentLiveRecords {
   int decided;
 
   /** The highest height of the records counted in {@code decided}. */
-  long neededTo = BatchRules.NONE;
+  long neededTo = WriteBatchValidator.NONE;
 
   void addDecided(long height) {
     decided++;

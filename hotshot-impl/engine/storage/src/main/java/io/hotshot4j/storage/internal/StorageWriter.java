@@ -77,7 +77,7 @@ final class StorageWriter {
   }
 
   void prune(long view, long height) {
-    PruneMark mark = new PruneMark(view, height, BatchRules.NONE, 0);
+    PruneMark mark = new PruneMark(view, height, WriteBatchValidator.NONE, 0);
     enqueue(new Operation(null, false, mark, Durability.BUFFERED, new CompletableFuture<>()));
   }
 
@@ -208,8 +208,8 @@ final class StorageWriter {
   private void write(WriteBatch batch, boolean beginsAnew) throws IOException {
     IllegalArgumentException problem =
         beginsAnew
-            ? BatchRules.problemWithBeginning(batch, index.lastDecided(), this::isStored)
-            : BatchRules.problemWith(batch, index.lastDecided(), this::isStored);
+            ? WriteBatchValidator.problemWithBeginning(batch, index.lastDecided(), this::isStored)
+            : WriteBatchValidator.problemWith(batch, index.lastDecided(), this::isStored);
     if (problem != null) {
       throw problem;
     }
@@ -270,7 +270,7 @@ final class StorageWriter {
       }
     }
     long lowest = index.lowestDecided();
-    if (lowest <= index.lastDecided() && BatchRules.prepends(batch, lowest)) {
+    if (lowest <= index.lastDecided() && WriteBatchValidator.prepends(batch, lowest)) {
       // Prepend the decisions in descending order of height, so that readers never see a gap.
       for (int i = batch.decided().size() - 1; i >= 0; i--) {
         items.add(PendingLogRecord.of(batch.decided().get(i)));
@@ -291,7 +291,7 @@ final class StorageWriter {
    */
   private boolean repairsProof(WriteBatch batch, WriteBatch.DecidedRecord decided)
       throws IOException {
-    if (!BatchRules.supersedes(batch, decided.leaf())) {
+    if (!WriteBatchValidator.supersedes(batch, decided.leaf())) {
       return false;
     }
     BlockIndexEntry entry = index.block(decided.leaf());

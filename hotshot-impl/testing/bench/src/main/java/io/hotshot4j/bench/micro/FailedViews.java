@@ -28,12 +28,12 @@ import io.hotshot4j.runtime.internal.inbox.InboxFrame;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
-import io.hotshot4j.runtime.internal.verify.FrameReader;
+import io.hotshot4j.runtime.internal.verify.FrameVerifier;
+import io.hotshot4j.runtime.internal.verify.PeerRequestSink;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
 import io.hotshot4j.runtime.internal.verify.RejectedFrameCounter;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
 import io.hotshot4j.runtime.internal.verify.ReplicaWorkItem;
-import io.hotshot4j.runtime.internal.verify.RequestSink;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.storage.MemoryStorage;
@@ -127,7 +127,7 @@ final class FailedViews {
   final class Member {
     private final MessageInbox inbox =
         new MessageInbox(List.of(), InboxLimits.of(1, codec.limits().frameBytes()));
-    private final FrameReader reader;
+    private final FrameVerifier reader;
     private View view = FIRST;
 
     private Member() {
@@ -136,8 +136,8 @@ final class FailedViews {
       PayloadAssignment assignment =
           PayloadAssignment.of(members.genesis, members.keys.get(0).publicKey());
       reader =
-          new FrameReader(
-              new FrameReader.Shared(
+          new FrameVerifier(
+              new FrameVerifier.Shared(
                   new EpochTable(
                       members.genesis,
                       crypto.quorums(),
@@ -189,7 +189,7 @@ final class FailedViews {
     }
   }
 
-  private static final class NoRequests implements RequestSink {
+  private static final class NoRequests implements PeerRequestSink {
     @Override
     public void onRequest(PeerId from, Message request) {
       throw new IllegalStateException("unexpected request");

@@ -3,7 +3,7 @@ package io.hotshot4j.runtimesim.kit;
 import io.hotshot4j.runtimesim.kit.Dispatcher.Job;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
-import io.hotshot4j.support.internal.lifecycle.Resources;
+import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -29,7 +29,7 @@ public final class SimScheduler implements Scheduler {
 
   private final Universe universe;
   private final Dispatcher dispatcher;
-  private final Resources resources;
+  private final CloseableStack resources;
   private final SplittableRandom random;
   private final String name;
 
@@ -56,7 +56,7 @@ public final class SimScheduler implements Scheduler {
   private SimScheduler(
       Universe universe,
       Dispatcher dispatcher,
-      Resources resources,
+      CloseableStack resources,
       SplittableRandom random,
       String name) {
     this.universe = universe;
@@ -73,8 +73,8 @@ public final class SimScheduler implements Scheduler {
 
   static void run(Universe universe, Dice dice, Duration patience, Body body) {
     Dispatcher dispatcher = new Dispatcher(universe);
-    try (Resources resources =
-        new Resources(e -> universe.found("exception", "cleaning up threw " + e, e))) {
+    try (CloseableStack resources =
+        new CloseableStack(e -> universe.found("exception", "cleaning up threw " + e, e))) {
       var time =
           new SimScheduler(
               universe,

@@ -11,9 +11,9 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.runtime.internal.NodeRuntime;
+import io.hotshot4j.runtime.internal.context.BlockRetentionPolicy;
 import io.hotshot4j.runtime.internal.context.JointRecoveryPlan;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
-import io.hotshot4j.runtime.internal.context.RetainedHistory;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtimesim.disk.DiskFaults;
@@ -151,7 +151,7 @@ public final class SimProcess {
                 epochs)
             .withPacing(blockSpacing, !blockSpacing.isZero())
             .withRecovery(recovery)
-            .withHistory(history.map(RetainedHistory::of)),
+            .withHistory(history.map(BlockRetentionPolicy::of)),
         scheduling,
         hold);
   }

@@ -19,7 +19,7 @@ import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.state.internal.app.StateApplication;
-import io.hotshot4j.state.internal.exec.OutdatedMachine;
+import io.hotshot4j.state.internal.exec.UnsupportedVersionFailure;
 import io.hotshot4j.state.internal.exec.VersionRegime;
 import io.hotshot4j.state.internal.front.FrontendContext;
 import io.hotshot4j.state.internal.front.RequestFrontend;
@@ -173,7 +173,7 @@ final class Server {
     lastStop = cause.map(Throwable::toString).orElse("closed");
     log(() -> "stops: " + lastStop);
     if (Stream.iterate(cause.orElse(null), Objects::nonNull, Throwable::getCause)
-            .anyMatch(OutdatedMachine.class::isInstance)
+            .anyMatch(UnsupportedVersionFailure.class::isInstance)
         && machineVersion == 1
         && cluster.upgrades.hasNewVersion()) {
       cluster.count(Event.STOPPED_AS_OUTDATED);

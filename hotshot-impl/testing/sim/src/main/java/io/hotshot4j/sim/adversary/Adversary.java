@@ -2,7 +2,7 @@ package io.hotshot4j.sim.adversary;
 
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.core.internal.MessageEpoch;
+import io.hotshot4j.core.internal.MessageEpochLookup;
 import io.hotshot4j.core.message.CommitVote;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.sim.kit.Dice;
@@ -84,7 +84,7 @@ public final class Adversary {
 
   /** Returns whether the network drops a message on the adversary's behalf. */
   public boolean drops(int to, Message message) {
-    return campaign(MessageEpoch.of(message, fronts.lastKey())).drops(to, message);
+    return campaign(MessageEpochLookup.of(message, fronts.lastKey())).drops(to, message);
   }
 
   /** Handles a message addressed to a Byzantine member. */
@@ -119,7 +119,7 @@ public final class Adversary {
   /** Returns the epoch that a message names, or else that of its sender. */
   private Epoch epochOf(int from, Message message) {
     Incarnation running = world.nodes.get(from).running();
-    return MessageEpoch.of(message, running == null ? fronts.lastKey() : running.epoch());
+    return MessageEpochLookup.of(message, running == null ? fronts.lastKey() : running.epoch());
   }
 
   private Campaign campaign(Epoch epoch) {

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Input;
-import io.hotshot4j.core.internal.MessageEpoch;
+import io.hotshot4j.core.internal.MessageEpochLookup;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.DaProposal;
@@ -102,7 +102,7 @@ final class Reception {
   }
 
   private Outcome handle(int from, Message message) {
-    Epoch claimed = MessageEpoch.of(message, epoch);
+    Epoch claimed = MessageEpochLookup.of(message, epoch);
     if (!claimed.equals(epoch)) {
       handover.onOtherEpoch(world.nodes.get(from), claimed);
       return Outcome.STALE;

@@ -3,7 +3,7 @@ package io.hotshot4j.transport.cdn;
 import io.hotshot4j.api.LocalNode;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.time.LongWaitLogger;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.InboundHandler;
@@ -205,7 +205,7 @@ final class CdnConnectionMonitor implements CdnClientListener {
   synchronized void onNotice(Notice cause, String reason) {
     String text = describe(cause, reason);
     boolean isDown = cause == Notice.UNREACHABLE;
-    if (isDown && nanoClock.getAsLong() - beganNanos < WaitLog.AT_START.toNanos()) {
+    if (isDown && nanoClock.getAsLong() - beganNanos < LongWaitLogger.AT_START.toNanos()) {
       // The server may start after the node. The client repeats the notice if it does not.
       LOG.get().info("waiting for the CDN server at {}: {}", options.address(), text);
     } else {

@@ -11,7 +11,7 @@ import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.netty.internal.EventLoops;
 import io.hotshot4j.transport.netty.internal.OutboundFrameChecks;
-import io.hotshot4j.transport.tcp.internal.ConnectionProblem;
+import io.hotshot4j.transport.tcp.internal.DisconnectReasonHolder;
 import io.hotshot4j.transport.tcp.internal.PeerDiscovery;
 import io.hotshot4j.transport.tcp.internal.fallback.Router;
 import java.nio.ByteBuffer;
@@ -53,7 +53,7 @@ public final class FallbackTransport implements ReportingTransport {
   private final Transport first;
   private final Transport second;
   private final EventLoops timer = new EventLoops(1, "hotshot-fallback");
-  private final ConnectionProblem problem = new ConnectionProblem();
+  private final DisconnectReasonHolder problem = new DisconnectReasonHolder();
   private final Map<Path, String> problems = new EnumMap<>(Path.class); // Guarded by itself.
   private volatile @Nullable Router router;
   private volatile boolean isClosed;

@@ -102,7 +102,7 @@ final class BlockAssembler<R> {
             .collect(Collectors.partitioningBy(each -> each.calls().isEmpty()));
     Job job =
         new Job(begin, quarantine.awaitsDecision() ? Optional.empty() : entries.get(), context);
-    boolean hasMessages = BlockAttempt.hasMessages(job.entry);
+    boolean hasMessages = ProposedBlockSummary.hasMessages(job.entry);
     job.take(isBarrier.getOrDefault(true, List.of()), MAX_BARRIERS);
     boolean allowsCalls = !hasMessages || !l1.areSuspect();
     for (var group :
@@ -114,7 +114,8 @@ final class BlockAssembler<R> {
     }
     requestAdmission.onDrafted(blockContext.height(), job.hasCalled && job.isAtLimit(context));
     SpeculativeState<R> layer = job.run.finish();
-    quarantine.onAttempt(new BlockAttempt(blockContext, hasMessages, job.taken, job.skipped, true));
+    quarantine.onAttempt(
+        new ProposedBlockSummary(blockContext, hasMessages, job.taken, job.skipped, true));
     Payload payload =
         Payload.of(
             Stream.concat(

@@ -10,7 +10,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.l1.internal.L1Step;
 import io.hotshot4j.state.internal.exec.BlockContext;
-import io.hotshot4j.state.internal.exec.L1Table;
+import io.hotshot4j.state.internal.exec.L1ProgressTable;
 import io.hotshot4j.state.internal.exec.NodeLocalFailure;
 import io.hotshot4j.state.internal.exec.VersionRegime;
 import io.hotshot4j.state.internal.trie.Trie;
@@ -177,8 +177,8 @@ public final class L1EntrySelector {
     if (hasFirstRules) {
       return; // The source stays idle, and asks for no blocks.
     }
-    Optional<L1Position> after = L1Table.position(state);
-    List<Long> agreed = L1Table.skips(state);
+    Optional<L1Position> after = L1ProgressTable.position(state);
+    List<Long> agreed = L1ProgressTable.skips(state);
     if (!after.equals(position) || !agreed.equals(skips)) {
       failedHeight = 0;
       ownFailures = 0;
@@ -208,7 +208,7 @@ public final class L1EntrySelector {
       return Optional.empty();
     }
     Optional<L1Entry> chosen =
-        new L1Step(L1Table.position(parent), blockContext.epoch().committee(), endsEpoch)
+        new L1Step(L1ProgressTable.position(parent), blockContext.epoch().committee(), endsEpoch)
             .choose(source);
     chosen.ifPresent(this::onCertified);
     // Offer no entry while a consent lacks its quorum: a slow message handler must not keep the
@@ -239,7 +239,7 @@ public final class L1EntrySelector {
    * Records that a block with L1 messages was not decided. Proposing messages pauses only if the
    * block was this node's own and had no requests, so a faulty leader cannot censor messages.
    */
-  void onFailed(BlockAttempt block) {
+  void onFailed(ProposedBlockSummary block) {
     failedHeight = block.slot().height().value();
     if (block.isOwn() && block.requests().isEmpty()) {
       pause();
@@ -269,13 +269,13 @@ public final class L1EntrySelector {
   private String remedy(String index) {
     return "a quorum of operators calls %s%s, which refunds that message"
         .formatted(
-            hasThirdRules ? "" : StateSetting.APPROVE_RULES.with(3) + " and then ",
-            StateSetting.APPROVE_REFUND.with(index));
+            hasThirdRules ? "" : StateSettingNames.APPROVE_RULES.with(3) + " and then ",
+            StateSettingNames.APPROVE_REFUND.with(index));
   }
 
   private static String needsSecondRules() {
     return "following L1 needs the second state rules or later; create the genesis with %s, or call %s on the members"
-        .formatted(StateSetting.ROLLUP_GENESIS, StateSetting.APPROVE_RULES.with(3));
+        .formatted(StateSettingNames.ROLLUP_GENESIS, StateSettingNames.APPROVE_RULES.with(3));
   }
 
   /** Notes that this node cannot put the next entry into a block. */

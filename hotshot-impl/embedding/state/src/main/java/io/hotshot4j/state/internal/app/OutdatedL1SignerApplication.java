@@ -12,9 +12,9 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.state.internal.exec.OutdatedMachine;
+import io.hotshot4j.state.internal.exec.UnsupportedVersionFailure;
 import io.hotshot4j.support.internal.chain.ForwardingApplication;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.util.Optional;
@@ -41,7 +41,7 @@ public final class OutdatedL1SignerApplication extends ForwardingApplication
     state.outdated().ifPresent(OutdatedL1SignerApplication::report);
   }
 
-  private static void report(OutdatedMachine why) {
+  private static void report(UnsupportedVersionFailure why) {
     LOG.get().error("{}. Until then it only follows the chain and signs for L1", why.getMessage());
   }
 
@@ -78,7 +78,7 @@ public final class OutdatedL1SignerApplication extends ForwardingApplication
         .onDecide(block)
         .exceptionallyCompose(
             failure -> {
-              if (Futures.cause(failure) instanceof OutdatedMachine why) {
+              if (FutureFailures.cause(failure) instanceof UnsupportedVersionFailure why) {
                 report(why);
                 return CompletableFuture.completedStage(null);
               }

@@ -109,7 +109,7 @@ final class RequestQuarantine {
   private final LruCache<Hash, String> causes = new LruCache<>(CAPACITY, any -> 1);
   private final LruCache<PublicKey, Long> heavySince = new LruCache<>(MAX_REQUESTS, any -> 1);
   private final long[] lastTurnOfLane = new long[Lane.values().length];
-  private @Nullable BlockAttempt latest;
+  private @Nullable ProposedBlockSummary latest;
   private long turns;
   private int failedBlocks;
   private long nextTrialNanos;
@@ -208,7 +208,7 @@ final class RequestQuarantine {
    * has not proposed that call before, and the call's leaders so far, with this one, have enough
    * stake to include an honest member.
    */
-  boolean hasHonestLeader(BlockAttempt block) {
+  boolean hasHonestLeader(ProposedBlockSummary block) {
     FailureHistory history =
         block.isLoneCall() ? histories.get(block.requests().get(0).id()) : null;
     PublicKey current = block.slot().proposer().key();
@@ -220,7 +220,8 @@ final class RequestQuarantine {
     return includesAnHonestLeader(block, history);
   }
 
-  private static boolean includesAnHonestLeader(BlockAttempt block, FailureHistory history) {
+  private static boolean includesAnHonestLeader(
+      ProposedBlockSummary block, FailureHistory history) {
     PublicKey current = block.slot().proposer().key();
     Committee committee = block.slot().epoch().committee();
     return committee.members().stream()
@@ -238,14 +239,14 @@ final class RequestQuarantine {
    * counts as failed unless the new block has a greater height.
    */
   void onProposing(BlockContext blockContext) {
-    BlockAttempt before = latest;
+    ProposedBlockSummary before = latest;
     latest = null;
     if (before != null && !blockContext.height().isAfter(before.slot().height())) {
       onFailed(before);
     }
   }
 
-  void onAttempt(BlockAttempt block) {
+  void onAttempt(ProposedBlockSummary block) {
     if (block.hasMessages()) {
       latest = block;
     } else if (!block.requests().isEmpty()) {
@@ -267,7 +268,7 @@ final class RequestQuarantine {
    * attempt counts as failed if this block replaces it at the same height.
    */
   void onExecuting(BlockContext blockContext) {
-    BlockAttempt before = latest;
+    ProposedBlockSummary before = latest;
     if (before != null
         && before.slot().height().equals(blockContext.height())
         && (before.isOwn() || !before.slot().equals(blockContext))) {
@@ -279,7 +280,7 @@ final class RequestQuarantine {
     failedBlocks = 0;
   }
 
-  private void onFailed(BlockAttempt block) {
+  private void onFailed(ProposedBlockSummary block) {
     failedBlocks++;
     if (block.hasMessages()) {
       l1.onFailed(block); // If its requests are at fault, they fail again without the messages.
@@ -309,7 +310,8 @@ final class RequestQuarantine {
     }
   }
 
-  private void onFailedTrial(BlockAttempt block, RequestEnvelope request, FailureHistory history) {
+  private void onFailedTrial(
+      ProposedBlockSummary block, RequestEnvelope request, FailureHistory history) {
     nextTrialNanos = nanoTime.getAsLong() + TRIAL_PAUSE_NANOS;
     Optional<String> known = cause(request.id());
     if (++history.ownTrials >= TRIALS || known.isPresent()) {

@@ -143,7 +143,7 @@ public final class RulesUpgradeProposer {
               what,
               height,
               count,
-              StateSetting.APPROVE_RULES.with(3));
+              StateSettingNames.APPROVE_RULES.with(3));
     }
   }
 }

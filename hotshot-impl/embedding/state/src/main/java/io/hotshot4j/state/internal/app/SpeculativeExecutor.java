@@ -218,8 +218,9 @@ final class SpeculativeExecutor<R> {
       budget.beforeRequest(requests.size());
       requests.add(signatures.open(each));
     }
-    BlockAttempt attempt =
-        new BlockAttempt(blockContext, BlockAttempt.hasMessages(entry), requests, skipped, false);
+    ProposedBlockSummary attempt =
+        new ProposedBlockSummary(
+            blockContext, ProposedBlockSummary.hasMessages(entry), requests, skipped, false);
     quarantine.onAttempt(attempt);
     if (quarantine.hasHonestLeader(attempt)) {
       budget.onProvenCall();

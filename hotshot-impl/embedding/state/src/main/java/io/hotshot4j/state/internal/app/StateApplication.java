@@ -36,9 +36,9 @@ import io.hotshot4j.state.internal.exec.BlockExecutor;
 import io.hotshot4j.state.internal.exec.CallResult;
 import io.hotshot4j.state.internal.exec.CommitteeTable;
 import io.hotshot4j.state.internal.exec.ExecutedRequest;
-import io.hotshot4j.state.internal.exec.OutdatedMachine;
 import io.hotshot4j.state.internal.exec.ReadOnlyStateView;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
+import io.hotshot4j.state.internal.exec.UnsupportedVersionFailure;
 import io.hotshot4j.state.internal.exec.VersionRegime;
 import io.hotshot4j.state.internal.receipt.ReceiptLog;
 import io.hotshot4j.state.internal.store.BackendException;
@@ -107,8 +107,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private final DecidedState<R> decided;
   private final LongSupplier nanoTime;
   private final ArrayDeque<Runnable> postponed = new ArrayDeque<>();
-  private final InitialStateCheck initialStateCheck;
-  private final InitialState initial;
+  private final InitialStatePeerCheck initialStateCheck;
+  private final InitialStateBuilder initial;
   private final VersionRegimeTracker regime;
   private volatile @Nullable EpochHistory epochs;
   private volatile @Nullable Host<R> host;
@@ -162,10 +162,12 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
             nanoTime);
     this.decided = new DecidedState<>(versions);
     this.machine = machine;
-    this.initialStateCheck = new InitialStateCheck(genesis, machine.machineVersion());
+    this.initialStateCheck = new InitialStatePeerCheck(genesis, machine.machineVersion());
     this.receipts = new ReceiptLog(versions.records(), decided.height());
     this.nanoTime = nanoTime;
-    this.initial = new InitialState(machine, verifier, genesis, versions, InitialState.PART_BYTES);
+    this.initial =
+        new InitialStateBuilder(
+            machine, verifier, genesis, versions, InitialStateBuilder.PART_BYTES);
     regime =
         new VersionRegimeTracker(
             versions,
@@ -300,11 +302,11 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   }
 
   /** Returns why this node cannot execute the next block, if it lacks the code. Any thread. */
-  public Optional<OutdatedMachine> outdated() {
+  public Optional<UnsupportedVersionFailure> outdated() {
     try {
       regime().requireImplementedBy(machine, decided.height());
       return Optional.empty();
-    } catch (OutdatedMachine e) {
+    } catch (UnsupportedVersionFailure e) {
       return Optional.of(e);
     }
   }

@@ -27,7 +27,7 @@ final class JdbcConnections {
       Set.of(
           "org.sqlite.jdbc4.JDBC4Connection",
           "org.h2.jdbc.JdbcConnection",
-          "org.postgresql.jdbc.PgConnection");
+          "org.postgresql.jdbc.PgDriverAccess");
 
   interface Source {
     Connection open() throws SQLException;

@@ -2,7 +2,7 @@ package io.hotshot4j.state.internal.backend;
 
 import io.hotshot4j.support.internal.jdbc.ConnectionWatchdog;
 import io.hotshot4j.support.internal.jdbc.DatabaseAddress;
-import io.hotshot4j.support.internal.jdbc.PgConnection;
+import io.hotshot4j.support.internal.jdbc.PgDriverAccess;
 import io.hotshot4j.support.internal.jdbc.PostgresSession;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.sql.Connection;
@@ -18,7 +18,7 @@ final class PostgresConnectionGuard {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(PostgresConnectionGuard.class);
 
   private final ConnectionWatchdog watchdog;
-  private final PgConnection.Finder drivers = new PgConnection.Finder();
+  private final PgDriverAccess.Finder drivers = new PgDriverAccess.Finder();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   /**
@@ -52,12 +52,12 @@ final class PostgresConnectionGuard {
       lease.atEnd(() -> connection.setNetworkTimeout(Runnable::run, 0));
       connection.setNetworkTimeout(Runnable::run, watchdog.millis());
     }
-    Optional<PgConnection> driver = drivers.find(connection);
+    Optional<PgDriverAccess> driver = drivers.find(connection);
     if (driver.isPresent()) {
       int threshold = driver.get().prepareThreshold();
       lease.atEnd(() -> driver.get().setPrepareThreshold(threshold));
     }
-    Object identity = driver.map(PgConnection::identity).orElse(connection);
+    Object identity = driver.map(PgDriverAccess::identity).orElse(connection);
     PostgresSession session = admitted.get(identity);
     if (session == null) {
       admitted.put(identity, admit(connection));

@@ -10,7 +10,7 @@ import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.state.internal.exec.BridgeAccount;
 import io.hotshot4j.state.internal.exec.KeyProofs;
-import io.hotshot4j.state.internal.exec.L1Table;
+import io.hotshot4j.state.internal.exec.L1ProgressTable;
 import io.hotshot4j.state.internal.front.ConsistentReads;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
@@ -51,7 +51,7 @@ public record BridgeReads(ConsistentReads.Source node) implements BridgeAccess {
   private static Account prove(Block block, Trie state) {
     return new Account(
         block,
-        L1Table.position(state),
+        L1ProgressTable.position(state),
         BridgeAccount.of(state).count(),
         KeyProofs.position(state),
         KeyProofs.account(state));

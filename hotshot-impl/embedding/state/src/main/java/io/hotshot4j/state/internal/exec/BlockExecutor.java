@@ -106,7 +106,7 @@ public final class BlockExecutor<R> {
    * @param hasMembers whether the network has the Members extension
    * @param isAbandoned asked every few store operations; if true, the run ends with {@link
    *     ExecutionAbandoned}
-   * @throws OutdatedMachine if the block needs a later version of the machine
+   * @throws UnsupportedVersionFailure if the block needs a later version of the machine
    */
   public BlockExecutor(
       StateMachine<R> machine,
@@ -188,12 +188,13 @@ public final class BlockExecutor<R> {
     }
     // Passes false for the end of an epoch: Speculation has already rejected an entry in an epoch's
     // last block, before any hook ran.
-    L1Step step = new L1Step(L1Table.position(state), blockContext.epoch().committee(), false);
+    L1Step step =
+        new L1Step(L1ProgressTable.position(state), blockContext.epoch().committee(), false);
     Optional<String> objection =
         step.objectionTo(entry, new L1Rules(blockContext.epoch().genesis(), keys));
     if (objection.isEmpty()) {
       L1Batch batch = entry.batch();
-      L1Table.advance(state, batch.position());
+      L1ProgressTable.advance(state, batch.position());
       List<CallResult<Boolean>> results = new ArrayList<>();
       batch.messages().forEach(message -> results.add(deliver(message)));
       deliveredBatch = Optional.of(new DeliveredL1Batch(batch, results));
@@ -208,7 +209,7 @@ public final class BlockExecutor<R> {
 
   private CallResult<Boolean> deliver(L1Message message) {
     lastMessage = message.index();
-    if (L1Table.takeSkip(state, message.index())) {
+    if (L1ProgressTable.takeSkip(state, message.index())) {
       return fail(message, new HotShotException("the operators have agreed to fail this message"));
     }
     String what = "L1 message " + message.index();
@@ -245,7 +246,7 @@ public final class BlockExecutor<R> {
   }
 
   private CallResult<Boolean> fail(L1Message message, Throwable cause) {
-    L1Table.addFailure(state, message.index(), blockContext.height());
+    L1ProgressTable.addFailure(state, message.index(), blockContext.height());
     CallResult<Boolean> failed = CallResult.threw(cause);
     return message.gwei() > 0
         ? DeliveredL1Batch.refunded(failed, store.account.refund(message))
@@ -294,7 +295,7 @@ public final class BlockExecutor<R> {
       nextRegime = regime.next();
     }
     MemberDeclaration.completedSkip(request, state, regime, blockContext.epoch().committee())
-        .ifPresent(index -> L1Table.addSkip(state, index));
+        .ifPresent(index -> L1ProgressTable.addSkip(state, index));
     return Optional.empty();
   }
 

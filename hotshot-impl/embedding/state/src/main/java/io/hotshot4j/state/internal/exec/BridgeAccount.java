@@ -74,7 +74,7 @@ public final class BridgeAccount {
 
   /** Returns whether this is the address of the bridge that the chain follows. */
   boolean isBridge(Bytes to) {
-    return L1Table.position(state).filter(at -> at.inbox().equals(to)).isPresent();
+    return L1ProgressTable.position(state).filter(at -> at.inbox().equals(to)).isPresent();
   }
 
   /** Deducts an amount from the balance and appends a withdrawal of it (rule W3). */

@@ -138,7 +138,7 @@ public class ReadOnlyStateView implements StateView {
   @Override
   public Optional<L1Position> l1Position() {
     dependOnAll();
-    Optional<L1Position> position = L1Table.position(overlay);
+    Optional<L1Position> position = L1ProgressTable.position(overlay);
     meter.read(0);
     return position;
   }
@@ -146,7 +146,7 @@ public class ReadOnlyStateView implements StateView {
   @Override
   public Optional<BlockHeight> l1Failure(long index) {
     dependOnAll();
-    Optional<BlockHeight> height = L1Table.failure(overlay, index);
+    Optional<BlockHeight> height = L1ProgressTable.failure(overlay, index);
     meter.read(0);
     return height;
   }
@@ -163,13 +163,13 @@ public class ReadOnlyStateView implements StateView {
   public Optional<String> objectionToRecipient(Bytes to) {
     // No dependOnAll() here: only the inbox address is used, which stays the same when the L1
     // position changes.
-    return recipients.objectionTo(to, L1Table.position(overlay).map(L1Position::inbox));
+    return recipients.objectionTo(to, L1ProgressTable.position(overlay).map(L1Position::inbox));
   }
 
   @Override
   public Optional<String> objectionToAccount(Bytes account) {
     return recipients.objectionToAccount(
-        account, L1Table.position(overlay).map(L1Position::inbox), Ed25519.verifier());
+        account, L1ProgressTable.position(overlay).map(L1Position::inbox), Ed25519.verifier());
   }
 
   @Override

@@ -94,13 +94,13 @@ public record VersionRegime(int rules, int machineVersion, boolean isMigrating) 
   /** Throws unless this release and a machine can execute the blocks after this height. */
   public void requireImplementedBy(StateMachine<?> machine, BlockHeight height) {
     if (rules > GenesisStateVersions.LATEST) {
-      throw new OutdatedMachine(
+      throw new UnsupportedVersionFailure(
           ("The network runs state rules version %s after height %s, but this release of hotshot4j has"
                   + " only versions 1 to %s. The node's state is intact: start it again with a later release")
               .formatted(rules, height, GenesisStateVersions.LATEST));
     }
     if (machineVersion > machine.machineVersion()) {
-      throw new OutdatedMachine(
+      throw new UnsupportedVersionFailure(
           ("The network runs version %s of the state machine after height %s, but this node has"
                   + " version %s. Its state is intact: start it again with version %1$s or later")
               .formatted(machineVersion, height, machine.machineVersion()));

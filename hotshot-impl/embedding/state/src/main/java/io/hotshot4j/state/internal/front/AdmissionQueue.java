@@ -17,7 +17,7 @@ final class AdmissionQueue<R> {
           Comparator.comparing((PendingRequest<R> pending) -> pending.rank())
               .thenComparingLong(pending -> pending.entry().number));
   private final FrontendContext<R> node;
-  private final CongestionClock congestion;
+  private final CongestedTimeCounter congestion;
 
   // Heavy clients, which have recently slowed down a block, have their own queue. Leaders alternate
   // between them and the others, so each kind has its own delay.
@@ -41,7 +41,7 @@ final class AdmissionQueue<R> {
      * The value of the congestion clock after which the calls count as crowded out, or {@code
      * NEVER} if they wait for something other than block space.
      */
-    private long mark = CongestionClock.NEVER;
+    private long mark = CongestedTimeCounter.NEVER;
 
     EvictionRank rank() {
       return rank;
@@ -64,7 +64,7 @@ final class AdmissionQueue<R> {
 
   AdmissionQueue(FrontendContext<R> node) {
     this.node = node;
-    this.congestion = new CongestionClock(node.scheduler()::nanoTime, node.lifetime());
+    this.congestion = new CongestedTimeCounter(node.scheduler()::nanoTime, node.lifetime());
     this.ordinary = new BlockSpaceWaitQueue<>(node.scheduler(), congestion);
     this.heavy = new BlockSpaceWaitQueue<>(node.scheduler(), congestion);
   }
@@ -156,7 +156,7 @@ final class AdmissionQueue<R> {
     BlockSpaceWaitQueue<R> queue = queueOf(pending);
     boolean leaves = isPostponed || queue.isOvertaken(pending);
     if (leaves) {
-      pending.entry().mark = CongestionClock.NEVER;
+      pending.entry().mark = CongestedTimeCounter.NEVER;
     }
     if (at != null
         && (leaves || at.queue() != queue || at.priority() != pending.rank().priority())

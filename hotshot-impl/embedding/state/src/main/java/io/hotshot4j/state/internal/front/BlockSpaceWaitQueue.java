@@ -38,7 +38,7 @@ final class BlockSpaceWaitQueue<R> {
 
   record Position<R>(BlockSpaceWaitQueue<R> queue, long ticket, long priority, long number) {}
 
-  BlockSpaceWaitQueue(FrontendScheduler scheduler, CongestionClock congestion) {
+  BlockSpaceWaitQueue(FrontendScheduler scheduler, CongestedTimeCounter congestion) {
     this.scheduler = scheduler;
     this.quickSubmittedNanos = scheduler.nanoTime();
     this.refusals = new TokenBucket(REFUSAL_NANOS, REFUSAL_NANOS, scheduler::nanoTime);

@@ -5,8 +5,8 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.light.CertifiedStateProof;
-import io.hotshot4j.state.internal.exec.OutdatedMachine;
 import io.hotshot4j.state.internal.exec.ReadOnlyStateView;
+import io.hotshot4j.state.internal.exec.UnsupportedVersionFailure;
 import io.hotshot4j.state.internal.exec.VersionRegime;
 import io.hotshot4j.state.internal.store.BackendException;
 import io.hotshot4j.state.internal.store.VersionedStore;
@@ -31,7 +31,7 @@ public final class ConsistentReads {
   private final FrontendContext<?> node;
   private final PendingCallLimiter limiter = new PendingCallLimiter();
   private final Executor threads;
-  private final CongestionClock congestion;
+  private final CongestedTimeCounter congestion;
   private final QueueDelayEstimator queries;
   private final RequestFrontend<?> frontend;
   private final Set<Read<?>> pending = ConcurrentHashMap.newKeySet();
@@ -58,7 +58,7 @@ public final class ConsistentReads {
   ConsistentReads(FrontendContext<?> node, Executor threads, RequestFrontend<?> frontend) {
     this.node = node;
     this.threads = threads;
-    this.congestion = new CongestionClock(node.scheduler()::nanoTime, node.lifetime());
+    this.congestion = new CongestedTimeCounter(node.scheduler()::nanoTime, node.lifetime());
     this.queries = new QueueDelayEstimator(node.scheduler()::nanoTime, congestion);
     this.frontend = frontend;
     this.waits = new HeightWaits(node);
@@ -177,7 +177,7 @@ public final class ConsistentReads {
    */
   private <T> Function<StateView, T> migrated(Function<StateView, T> query) {
     return state -> {
-      Optional<OutdatedMachine> outdated = node.application().outdated();
+      Optional<UnsupportedVersionFailure> outdated = node.application().outdated();
       if (outdated.isPresent()) {
         throw unavailable(String.valueOf(outdated.get().getMessage()));
       }
@@ -243,7 +243,7 @@ public final class ConsistentReads {
      * The value of the congestion clock after which this read fails as busy; {@code NEVER} unless
      * it is queued behind other queries.
      */
-    private volatile long mark = CongestionClock.NEVER;
+    private volatile long mark = CongestedTimeCounter.NEVER;
 
     Read(Supplier<T> work) {
       this.work = work;
@@ -259,7 +259,7 @@ public final class ConsistentReads {
                   Runnable onServed = queries.enter(1);
                   threads.execute(
                       () -> {
-                        mark = CongestionClock.NEVER;
+                        mark = CongestedTimeCounter.NEVER;
                         onServed.run();
                         run();
                       });

@@ -30,7 +30,7 @@ final class PendingRequest<R> {
   private final AdmissionQueue.Entry<R> entry;
   private @Nullable RequestEnvelope request;
   private boolean isUnobserved;
-  private long checkMark = CongestionClock.NEVER;
+  private long checkMark = CongestedTimeCounter.NEVER;
   private long submittedNanos;
   private long submittedHeight;
 
@@ -75,7 +75,7 @@ final class PendingRequest<R> {
    * first check, or {@code NEVER} once it is signed or verified.
    */
   long checkMark() {
-    return request == null ? checkMark : CongestionClock.NEVER;
+    return request == null ? checkMark : CongestedTimeCounter.NEVER;
   }
 
   void onChecked(KeyChangeTracker.@Nullable ReadSet keys, long nowNanos) {

@@ -37,7 +37,7 @@ final class QueueDelayEstimator {
   private static final double AVERAGE_NANOS = 10e9;
 
   private final LongSupplier nanoTime;
-  private final CongestionClock congestion;
+  private final CongestedTimeCounter congestion;
 
   /** The number of waiting entries by ticket, which is the service time at their arrival. */
   private final TreeMap<Long, Integer> tickets = new TreeMap<>();
@@ -51,7 +51,7 @@ final class QueueDelayEstimator {
   private double recentCount;
   private double recentNanos;
 
-  QueueDelayEstimator(LongSupplier nanoTime, CongestionClock congestion) {
+  QueueDelayEstimator(LongSupplier nanoTime, CongestedTimeCounter congestion) {
     this.nanoTime = nanoTime;
     this.congestion = congestion;
     this.refusingUntilNanos = nanoTime.getAsLong();

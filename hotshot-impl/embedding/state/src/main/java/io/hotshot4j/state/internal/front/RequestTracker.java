@@ -15,7 +15,7 @@ import io.hotshot4j.state.internal.wire.RequestEnvelope;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.request.RequestException.Reason;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Signs and submits requests, and follows each until it has run or cannot run any more. */
-final class RequestTracker<R> implements RequestChecker.Listener<R> {
+final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
   /** How long after its expiry a request waits for a block that confirms that. */
   static final long GRACE_NANOS = 10_000_000_000L;
 
@@ -59,7 +59,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
   private final FrontendContext<R> node;
   private final SigningDomain domain;
   private final RequestAdmission requestAdmission;
-  private final RequestChecker<R> checker;
+  private final RequestCheckRunner<R> checker;
   private final AdmissionQueue<R> admitted;
   private final Set<PendingRequest<R>> open = new LinkedHashSet<>();
   private final Map<Hash, Set<PendingRequest<R>>> byRequest = new HashMap<>();
@@ -84,7 +84,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
     this.domain = node.genesis().domain();
     this.requestAdmission = node.application().admissions();
     this.admitted = new AdmissionQueue<>(node);
-    this.checker = new RequestChecker<>(node, this, admitted::queueOf);
+    this.checker = new RequestCheckRunner<>(node, this, admitted::queueOf);
     this.seen = node.genesis().block();
     this.idleSince = node.scheduler().nanoTime();
     this.lastCallNanos = idleSince;
@@ -318,7 +318,7 @@ final class RequestTracker<R> implements RequestChecker.Listener<R> {
       RequestEnvelope request,
       @Nullable SubmitResult result,
       @Nullable Throwable failure) {
-    Throwable cause = failure == null ? null : Futures.cause(failure);
+    Throwable cause = failure == null ? null : FutureFailures.cause(failure);
     if (cause instanceof NotAdmittedException) {
       fail(pending, Reason.UNAVAILABLE, pending.isShared(), String.valueOf(cause.getMessage()));
     } else if (result == SubmitResult.TOO_LARGE) {

@@ -6,8 +6,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.state.internal.backend.PermanentFailure;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
-import io.hotshot4j.state.internal.store.AuxiliaryRecordChanges;
 import io.hotshot4j.state.internal.store.BackendException;
+import io.hotshot4j.state.internal.store.NonStateRecordChanges;
 import io.hotshot4j.state.internal.store.RecordSource;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ public final class ReceiptLog {
    * @param write stores the block's state together with these changes
    */
   public void append(
-      Payload payload, SpeculativeState<?> layer, Consumer<AuxiliaryRecordChanges> write) {
+      Payload payload, SpeculativeState<?> layer, Consumer<NonStateRecordChanges> write) {
     List<Range> removed =
         new ArrayList<>(mayHaveLeftovers ? List.of(ReceiptLogEntry.ALL) : List.of());
     ReceiptLogEntry next = ReceiptLogEntry.empty(layer.slot().height().value());
@@ -88,7 +88,7 @@ public final class ReceiptLog {
       added = next.records(receipt);
     }
     oldest = Math.max(oldest, next.oldest());
-    write.accept(new AuxiliaryRecordChanges(removed, added));
+    write.accept(new NonStateRecordChanges(removed, added));
     mayHaveLeftovers = false;
     latest = next;
     onChange.run();

@@ -6,7 +6,7 @@ import io.hotshot4j.state.receipt.ReceiptHandler;
 import io.hotshot4j.state.receipt.Subscription;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.util.List;
@@ -77,7 +77,7 @@ public final class Subscriptions {
   public synchronized void stop(@Nullable Throwable failure) {
     if (!isStopped) {
       isStopped = true;
-      Throwable cause = failure == null ? null : Futures.cause(failure);
+      Throwable cause = failure == null ? null : FutureFailures.cause(failure);
       open.forEach(follower -> follower.stop(cause));
     }
   }

@@ -24,7 +24,7 @@ final class BackendWriter {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(BackendWriter.class);
 
   /** The flush that waits to be written, or is being written. */
-  private volatile @Nullable Flush begun;
+  private volatile @Nullable FlushBatch begun;
 
   private final StateBackend backend;
   private final CachingTrieNodeLoader nodes;
@@ -79,13 +79,13 @@ final class BackendWriter {
   }
 
   /** Queues a flush for {@link #writeBegun}. The caller ensures that the writer is idle. */
-  void begin(Flush next) {
+  void begin(FlushBatch next) {
     begun = next;
   }
 
   /** Returns a record, other than a node, that the unwritten flush adds. Any thread. */
   @Nullable Bytes unwrittenRecord(Long id) {
-    Flush next = begun;
+    FlushBatch next = begun;
     return next == null ? null : next.changes().record(id);
   }
 
@@ -93,7 +93,7 @@ final class BackendWriter {
     writing.lock();
     try {
       requireNoFailure();
-      Flush next = begun;
+      FlushBatch next = begun;
       if (next != null) {
         write(next);
         begun = null;
@@ -124,7 +124,7 @@ final class BackendWriter {
     }
   }
 
-  void write(Flush flush) {
+  void write(FlushBatch flush) {
     Map<Long, Bytes> added = flush.changes().copyOfAdded();
     for (SubtreeRef ref : flush.nodes()) {
       added.put(ref.id(), nodes.load(ref).record());

@@ -277,7 +277,7 @@ public final class VersionedStore {
       Trie trie,
       List<SubtreeRef> replaced,
       SortedMap<Bytes, Optional<Bytes>> writes,
-      AuxiliaryRecordChanges others) {
+      NonStateRecordChanges others) {
     writer.requireUsable();
     Optional<Bytes> record = history.isKept() ? BlockWritesRecord.encode(writes) : Optional.empty();
     boolean isFirst;
@@ -357,7 +357,7 @@ public final class VersionedStore {
         history
             .recordsBetween(head.version().height().value(), current.height().value())
             .forEach(unflushed::markStale);
-        Flush next =
+        FlushBatch next =
             plan(current, head.nextId(), unflushed, batching.stripes(current.trie().size()));
         sweep = next.after();
         head = next.head();
@@ -369,9 +369,10 @@ public final class VersionedStore {
   }
 
   /** Numbers the new nodes and the lists of stale records, and chooses the lists to delete. */
-  private Flush plan(StateVersion version, long firstId, UnflushedChanges changes, int stripes) {
+  private FlushBatch plan(
+      StateVersion version, long firstId, UnflushedChanges changes, int stripes) {
     List<SubtreeRef> created = new ArrayList<>();
-    Flush.number(version.trie().root(), firstId, created);
+    FlushBatch.number(version.trie().root(), firstId, created);
     long nextStale = changes.addStaleLists(head.nextStale());
     sweepLists += 2 * (nextStale - head.nextStale()) + 2;
     long needed = firstNeeded();
@@ -380,7 +381,7 @@ public final class VersionedStore {
     boolean isBacklog = until < needed && sweep.oldest() == sweep.newest();
     StaleRecordSweep after = sweep.advance(isBacklog ? StaleRecordSweep.STRIPES : stripes, until);
     sweepLists = 0;
-    return new Flush(
+    return new FlushBatch(
         head.next(version, firstId + created.size(), after.oldest(), nextStale),
         created,
         changes,
@@ -444,7 +445,7 @@ public final class VersionedStore {
    * and only then makes it visible to readers.
    */
   private void switchTo(StateVersion version, long firstId, UnflushedChanges changes) {
-    Flush next;
+    FlushBatch next;
     synchronized (lock) {
       sweepLists += head.nextStale() - firstRetained();
       history.clear();

@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.Withdrawal;
-import io.hotshot4j.state.internal.exec.L1Table;
+import io.hotshot4j.state.internal.exec.L1ProgressTable;
 import io.hotshot4j.state.internal.exec.MemberDeclaration;
 import io.hotshot4j.state.machine.StateView;
 import java.util.List;
@@ -63,7 +63,7 @@ class FailedMessagesTest {
     assertEquals(4, node.get("a"));
     assertEquals(List.of(11L, 13L), refunds());
     assertEquals(10 + 12 + 14 + 15, node.application.decided().read(StateView::bridgedGwei));
-    assertEquals(List.of(), L1Table.skips(node.application.decided().version().trie()));
+    assertEquals(List.of(), L1ProgressTable.skips(node.application.decided().version().trie()));
   }
 
   @Test
@@ -79,7 +79,7 @@ class FailedMessagesTest {
     l1.consentToFail(0, members);
     consent(16, 0, 1, 2);
     mentions(l1.problem(), "has consented", "failL1Message(0)");
-    assertEquals(List.of(), L1Table.skips(node.application.decided().version().trie()));
+    assertEquals(List.of(), L1ProgressTable.skips(node.application.decided().version().trie()));
     consent(0, 0, 1, 2);
     assertEquals(List.of(10L), refunds());
     assertEquals(0, node.machine.executions.get());

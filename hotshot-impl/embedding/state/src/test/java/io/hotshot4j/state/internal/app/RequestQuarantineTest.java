@@ -147,11 +147,11 @@ class RequestQuarantineTest {
     assertNotEquals(quarantine.skips(batch), quarantine.skips(batch));
   }
 
-  private static BlockAttempt lone(RequestEnvelope batch, long view, int call) {
+  private static ProposedBlockSummary lone(RequestEnvelope batch, long view, int call) {
     BlockContext blockContext =
         new BlockContext(
             Hash.ZERO, new BlockHeight(1), 0, Membership.of(Driver.GENESIS), new View(view));
-    return new BlockAttempt(
+    return new ProposedBlockSummary(
         blockContext, false, List.of(batch), BitSet.valueOf(new long[] {call == 0 ? 2 : 1}), false);
   }
 

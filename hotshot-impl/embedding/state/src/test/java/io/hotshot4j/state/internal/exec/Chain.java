@@ -93,7 +93,7 @@ final class Chain {
   SpeculativeState<Object> block(RequestEnvelope... requests) {
     BlockExecutor<Object> run = begin(() -> false);
     inbox
-        .entry(L1Table.position(state), genesis.committee())
+        .entry(L1ProgressTable.position(state), genesis.committee())
         .ifPresent(entry -> assertEquals(Optional.empty(), run.deliver(entry)));
     for (RequestEnvelope request : requests) {
       assertEquals(Optional.empty(), run.add(request, call -> false));

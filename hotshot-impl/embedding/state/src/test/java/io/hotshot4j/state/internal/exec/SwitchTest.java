@@ -122,7 +122,7 @@ class SwitchTest {
     Chain chain = new Chain(Chain.SECOND, new Versioned(1));
     declare(chain, MemberDeclaration.APPROVED, 0, 1, 2);
     Driver.mentions(
-        assertThrows(OutdatedMachine.class, chain::block),
+        assertThrows(UnsupportedVersionFailure.class, chain::block),
         "after height 1",
         "with version 2 or later");
   }
@@ -142,7 +142,7 @@ class SwitchTest {
     assertEquals(1, new Chain(Chain.SECOND, new Versioned(5)).get("first"));
     Genesis later = StateRules.second(Chain.SECOND, 4);
     assertEquals(4, new Chain(later, new Versioned(5)).get("first"));
-    assertThrows(OutdatedMachine.class, () -> new Chain(later, new Versioned(3)));
+    assertThrows(UnsupportedVersionFailure.class, () -> new Chain(later, new Versioned(3)));
   }
 
   @Test

@@ -38,18 +38,18 @@ public final class ApplicationLane {
   private final BlockExecution execution;
   private final UnaryOperator<Payload> effective;
   private final BlockBuilder builder;
-  private final BlockValidator validator;
+  private final ProtocolBlockChecks validator;
   private final EpochEndRules epochs;
-  private volatile NetworkTime time;
+  private volatile PeerClockEstimator time;
   private final PoolRecheck recheck;
   private final PayloadAndShareCache memory;
   private final boolean dispersed;
 
   // Accessed only on the application lane.
   private final ApplicationStatesByBlock states;
-  private final PendingStateReads reads;
+  private final UnfinishedCallbacks reads;
   private final UnappliedPayloads unapplied;
-  private final FailureReporter failures;
+  private final CallbackFailureReporter failures;
 
   private record Vote(long failedViews, BooleanSupplier abandoned) implements VoteContext {
     @Override
@@ -81,16 +81,17 @@ public final class ApplicationLane {
     this.scheduling = scheduling;
     this.pool = context.pool();
     this.states = states;
-    this.reads = new PendingStateReads(lane);
+    this.reads = new UnfinishedCallbacks(lane);
     this.unapplied = new UnappliedPayloads(genesis);
     this.replica = replica;
     this.trouble = context.trouble();
-    this.failures = new FailureReporter(trouble, scheduling::nanoTime);
+    this.failures = new CallbackFailureReporter(trouble, scheduling::nanoTime);
     this.execution = execution;
     this.effective = effective(context.application());
     this.recheck = new PoolRecheck(context);
-    this.validator = new BlockValidator(genesis, memory.emptyCommitment());
-    this.time = new NetworkTime(membership, memory.assignment().self(), states.decidedView());
+    this.validator = new ProtocolBlockChecks(genesis, memory.emptyCommitment());
+    this.time =
+        new PeerClockEstimator(membership, memory.assignment().self(), states.decidedView());
     this.builder =
         new BlockBuilder(
             context, execution::validate, genesis, scheduling, memory, () -> time, epochs, reads);

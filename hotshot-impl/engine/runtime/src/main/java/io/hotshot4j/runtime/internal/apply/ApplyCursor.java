@@ -48,7 +48,7 @@ public final class ApplyCursor {
 
   private final BlockExecution execution;
   private final BlockLogReader log;
-  private final BlockRepair repair;
+  private final UnreadableBlockSource repair;
   private final ParentLeafLookup parents;
   private final Lane lane;
   private final Listener listener;
@@ -81,7 +81,7 @@ public final class ApplyCursor {
   public ApplyCursor(
       BlockExecution execution,
       BlockLogReader log,
-      BlockRepair repair,
+      UnreadableBlockSource repair,
       ParentLeafLookup parents,
       Lane lane,
       BlockHeight applied,

@@ -59,8 +59,8 @@ final class BlockBuilder {
   private final Validation validation;
   private final Genesis genesis;
   private final Scheduling scheduling;
-  private final Supplier<NetworkTime> time;
-  private final PendingStateReads reads;
+  private final Supplier<PeerClockEstimator> time;
+  private final UnfinishedCallbacks reads;
   private final DraftToBlockConverter maker;
   private final EpochEndRules epochs;
   private final CommitmentChangeTracker changes = new CommitmentChangeTracker();
@@ -83,9 +83,9 @@ final class BlockBuilder {
       Genesis genesis,
       Scheduling scheduling,
       PayloadAndShareCache memory,
-      Supplier<NetworkTime> time,
+      Supplier<PeerClockEstimator> time,
       EpochEndRules epochs,
-      PendingStateReads reads) {
+      UnfinishedCallbacks reads) {
     this.reads = reads;
     this.context = context;
     this.drafts = new DraftRequester(context, scheduling::nanoTime);
@@ -99,8 +99,8 @@ final class BlockBuilder {
   }
 
   /**
-   * Runs the validation of any member's block, like {@link PendingStateReads#call}, and records its
-   * duration and verdict for later drafts.
+   * Runs the validation of any member's block, like {@link UnfinishedCallbacks#call}, and records
+   * its duration and verdict for later drafts.
    */
   void validate(
       BlockHeader header,

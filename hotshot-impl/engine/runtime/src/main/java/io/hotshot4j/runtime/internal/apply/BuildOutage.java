@@ -13,14 +13,14 @@ public final class BuildOutage {
    */
   private static final long EXPIRY_NANOS = 10_000_000_000L;
 
-  private final FailureReporter reporter;
+  private final CallbackFailureReporter reporter;
   private final LongSupplier nanoTime;
   private DraftOutcome.@Nullable Failed failure;
   private long failedNanos;
   private boolean othersProceed;
 
   BuildOutage(Consumer<String> trouble, LongSupplier nanoTime) {
-    this.reporter = new FailureReporter(trouble, nanoTime);
+    this.reporter = new CallbackFailureReporter(trouble, nanoTime);
     this.nanoTime = nanoTime;
   }
 

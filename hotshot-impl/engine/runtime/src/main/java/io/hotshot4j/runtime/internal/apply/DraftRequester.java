@@ -48,8 +48,8 @@ final class DraftRequester {
   private final ApplicationContext context;
   private final TransactionPool pool;
   private final LongSupplier nanoTime;
-  private final FailureReporter reductions;
-  private final FailureReporter skips;
+  private final CallbackFailureReporter reductions;
+  private final CallbackFailureReporter skips;
 
   /**
    * The number of proposals since this leader's last turn whose validation has begun and has not
@@ -106,8 +106,8 @@ final class DraftRequester {
     this.nanoTime = nanoTime;
     size = new BuildSizeLimiter(context);
     outage = new BuildOutage(context.trouble(), nanoTime);
-    reductions = new FailureReporter(context.trouble(), nanoTime);
-    skips = new FailureReporter(context.trouble(), nanoTime, MAX_NAMED);
+    reductions = new CallbackFailureReporter(context.trouble(), nanoTime);
+    skips = new CallbackFailureReporter(context.trouble(), nanoTime, MAX_NAMED);
   }
 
   /** Finds a draft for a block with these limits. */

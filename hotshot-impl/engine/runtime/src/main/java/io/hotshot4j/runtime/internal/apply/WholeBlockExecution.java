@@ -29,7 +29,7 @@ public record WholeBlockExecution(
     SnapshotManager snapshots,
     ApplicationStatesByBlock states,
     Lane lane,
-    Optional<PreparationRunner> preparations)
+    Optional<TransactionPreparer> preparations)
     implements BlockExecution {
   @Override
   public CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parentState) {

@@ -30,8 +30,8 @@ import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.start.SecondBootstrapDetector;
 import io.hotshot4j.runtime.internal.verify.EpochContext;
 import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
-import io.hotshot4j.runtime.internal.wire.EpochMessage;
-import io.hotshot4j.runtime.internal.wire.PayloadReceipt;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
+import io.hotshot4j.runtime.internal.wire.PayloadStorageReceipt;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
@@ -62,8 +62,8 @@ public final class EpochSwitch implements EpochMessageSink {
   private final PendingEpochChange change;
   private final SecondBootstrapDetector bootstrapDetector;
   private final NonMemberFreshnessCheck freshness;
-  private final PayloadHandover handover;
-  private final PayloadTakeover takeover;
+  private final LeavingMemberHandover handover;
+  private final PastPayloadTakeover takeover;
 
   /** The members that have sent a message about epochs. Any thread. */
   private final Set<PeerId> supporters = ConcurrentHashMap.newKeySet();
@@ -83,8 +83,8 @@ public final class EpochSwitch implements EpochMessageSink {
       ReplicaLoop loop,
       SafetyGuard guard,
       PendingEpochChange change,
-      PayloadHandover handover,
-      PayloadTakeover takeover) {
+      LeavingMemberHandover handover,
+      PastPayloadTakeover takeover) {
     this.node = node;
     this.epochs = node.epochs();
     this.loop = loop;
@@ -286,22 +286,23 @@ public final class EpochSwitch implements EpochMessageSink {
   }
 
   @Override
-  public void onEpochMessage(PeerId from, EpochMessage message) {
+  public void onEpochMessage(PeerId from, EpochChangeMessage message) {
     if (epochs.latest().equals(Epoch.FIRST) && epochs.current().peers().contains(from)) {
       supporters.add(from);
     }
-    if (message instanceof EpochMessage.Ends ends) {
+    if (message instanceof EpochChangeMessage.Ends ends) {
       bootstrapDetector.compareFirstEnds(from, ends);
       freshness.onEnds(from, ends);
       if (ends.pieces().isEmpty()) {
         node.net().roundTrips().onPeer(from);
       }
       node.net().ends().onEnds(from, ends);
-    } else if (message instanceof EpochMessage.EndsRequest request) {
+    } else if (message instanceof EpochChangeMessage.EndsRequest request) {
       node.net().ends().answer(from, request).ifPresent(answer -> send(from, request, answer));
-    } else if (message instanceof EpochMessage.Ready ready && PayloadReceipt.isIn(ready)) {
-      PayloadReceipt.of(ready).ifPresent(receipt -> onReceipt(from, receipt));
-    } else if (message instanceof EpochMessage.Ready ready) {
+    } else if (message instanceof EpochChangeMessage.Ready ready
+        && PayloadStorageReceipt.isIn(ready)) {
+      PayloadStorageReceipt.of(ready).ifPresent(receipt -> onReceipt(from, receipt));
+    } else if (message instanceof EpochChangeMessage.Ready ready) {
       onEpochSeen(from, new Epoch(Math.max(0, ready.next().value() - 1)));
       change.onReady(from, ready);
     }
@@ -313,7 +314,8 @@ public final class EpochSwitch implements EpochMessageSink {
    * network exists, and an observer learns how far to catch up. A member that may be out of date
    * itself does not confirm that there are no more ends.
    */
-  private void send(PeerId to, EpochMessage.EndsRequest request, EpochMessage.Ends answer) {
+  private void send(
+      PeerId to, EpochChangeMessage.EndsRequest request, EpochChangeMessage.Ends answer) {
     if (request.from().equals(epochs.latest()) && hasCertified()) {
       QuorumCertificate highQc = loop.status().record().highQc();
       node.net().outbound().send(to, new Certificates(highQc, Optional.empty()));
@@ -323,7 +325,7 @@ public final class EpochSwitch implements EpochMessageSink {
         .send(Recipients.only(to), freshness.mayConfirm() ? answer : answer.unconfirmed());
   }
 
-  private void onReceipt(PeerId from, PayloadReceipt receipt) {
+  private void onReceipt(PeerId from, PayloadStorageReceipt receipt) {
     if (receipt.isRequest()) {
       takeover.onRequest(from, receipt);
     } else {

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
-import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.transport.PeerId;
 import java.util.HashMap;
@@ -154,7 +154,7 @@ final class NonMemberFreshnessCheck {
    * Counts a member's answer as a confirmation if it contains no epoch ends and names this node's
    * epoch as the latest.
    */
-  void onEnds(PeerId from, EpochMessage.Ends ends) {
+  void onEnds(PeerId from, EpochChangeMessage.Ends ends) {
     if (ends.pieces().isEmpty() && ends.latest().equals(node.epochs().current().epoch())) {
       rejoining.remove(from);
       Optional.ofNullable(stakes.get(from)).ifPresent(stake -> answered.put(from, stake));

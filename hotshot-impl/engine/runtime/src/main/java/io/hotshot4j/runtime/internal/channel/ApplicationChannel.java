@@ -4,7 +4,7 @@ import io.hotshot4j.api.MessageChannel;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.runtime.internal.apply.FailureReporter;
+import io.hotshot4j.runtime.internal.apply.CallbackFailureReporter;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.inbox.InboxFrame;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
@@ -45,7 +45,7 @@ final class ApplicationChannel implements MessageChannel {
   private final int rate;
   private final BiConsumer<PublicKey, Bytes> receiver;
   private final MessageInbox inbox;
-  private final FailureReporter failures;
+  private final CallbackFailureReporter failures;
   private final TokenBucket own;
   private final TokenBucket observers;
   private final Map<PeerId, TokenBucket> members = new ConcurrentHashMap<>();
@@ -57,7 +57,7 @@ final class ApplicationChannel implements MessageChannel {
     this.rate = rate;
     this.receiver = receiver;
     inbox = new MessageInbox(List.of(), limits(0), node.net().nonMembers()::account);
-    failures = new FailureReporter(node.reporter()::trouble, node::nanoTime);
+    failures = new CallbackFailureReporter(node.reporter()::trouble, node::nanoTime);
     own = new TokenBucket(rate, rate, node::nanoTime);
     observers = allowance();
     loop = node.scheduling().loop("channel" + number, this::deliver, node::fail);

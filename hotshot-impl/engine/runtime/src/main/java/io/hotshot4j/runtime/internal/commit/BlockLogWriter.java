@@ -14,8 +14,8 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplyCursor;
-import io.hotshot4j.runtime.internal.apply.BlockRepair;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
+import io.hotshot4j.runtime.internal.apply.UnreadableBlockSource;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.lane.CompletionStages;
@@ -54,7 +54,7 @@ public final class BlockLogWriter {
   private final PayloadAndShareCache memory;
   private final ApplicationLane application;
   private final ApplyCursor cursor;
-  private final BlockRepair repair;
+  private final UnreadableBlockSource repair;
   private final Executor replicaThread;
   private final LongSupplier keptFrom;
   private final BiConsumer<Block, CommitProof> onDurable;
@@ -95,7 +95,7 @@ public final class BlockLogWriter {
       PayloadAndShareCache memory,
       ApplicationLane application,
       ApplyCursor cursor,
-      BlockRepair repair,
+      UnreadableBlockSource repair,
       Executor replicaThread,
       LongSupplier keptFrom,
       BiConsumer<Block, CommitProof> onDurable) {

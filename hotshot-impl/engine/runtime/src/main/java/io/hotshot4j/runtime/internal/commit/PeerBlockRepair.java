@@ -10,7 +10,7 @@ import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
-import io.hotshot4j.runtime.internal.range.RangeProofs;
+import io.hotshot4j.runtime.internal.range.BlockProofDeriver;
 import io.hotshot4j.runtime.internal.range.RangeSearch;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.repair.BlockSearch;
@@ -210,12 +210,13 @@ public final class PeerBlockRepair {
     if (!log.isDamaged(next)) {
       proof =
           log.readable(next)
-              .map(it -> RangeProofs.shortest(range, index, it.record().block(), it.proof()));
+              .map(it -> BlockProofDeriver.shortest(range, index, it.record().block(), it.proof()));
     } else if (index + 1 < confirmed) {
       Block child = range.blocks().get(index + 1).block();
-      proof = proofOf(range, index + 1).map(it -> RangeProofs.shortest(range, index, child, it));
+      proof =
+          proofOf(range, index + 1).map(it -> BlockProofDeriver.shortest(range, index, child, it));
     }
-    proof = proof.or(() -> RangeProofs.of(range, index));
+    proof = proof.or(() -> BlockProofDeriver.of(range, index));
     proof.ifPresent(it -> proofs.put(index, it));
     return proof;
   }

@@ -1,8 +1,8 @@
 package io.hotshot4j.runtime.internal.commit;
 
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.runtime.internal.apply.BlockRepair;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
+import io.hotshot4j.runtime.internal.apply.UnreadableBlockSource;
 import io.hotshot4j.runtime.internal.context.NodeEventReporter;
 import io.hotshot4j.runtime.internal.disperse.StoredPayloadScanner;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Passes requests for unreadable blocks to the replica thread, for {@link PeerBlockRepair}. */
-public final class RepairRequests implements BlockRepair {
+public final class RepairRequests implements UnreadableBlockSource {
   private final ReplicaLoop loop;
   private final NodeEventReporter reporter;
   private final CompletableFuture<Void> needed = new CompletableFuture<>();

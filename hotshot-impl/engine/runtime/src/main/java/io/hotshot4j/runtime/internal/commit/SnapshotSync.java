@@ -13,9 +13,9 @@ import io.hotshot4j.runtime.internal.history.HistoryBackfill;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
-import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
-import io.hotshot4j.runtime.internal.start.Startup;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotPeerSearch;
+import io.hotshot4j.runtime.internal.start.ApplicationStartup;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
@@ -40,7 +40,7 @@ public final class SnapshotSync {
 
   private final Optional<String> objection;
   private final NodeContext node;
-  private final Startup startup;
+  private final ApplicationStartup startup;
   private final SnapshotManager snapshots;
   private final ApplicationLane application;
   private final ApplyCursor cursor;
@@ -50,7 +50,7 @@ public final class SnapshotSync {
   private final HistoryBackfill history;
   private final ReadinessTracker readiness;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
-  private volatile @Nullable SnapshotFetch fetch;
+  private volatile @Nullable SnapshotPeerSearch fetch;
 
   // On the replica thread.
   private boolean underway;
@@ -61,7 +61,7 @@ public final class SnapshotSync {
 
   public SnapshotSync(
       NodeContext node,
-      Startup startup,
+      ApplicationStartup startup,
       ApplicationLane application,
       ApplyCursor cursor,
       BlockLogWriter logWriter,
@@ -147,7 +147,7 @@ public final class SnapshotSync {
    * Passes a snapshot frame to the running search, and returns whether there is one. Any thread.
    */
   public boolean takes(PeerId from, Bytes frame) {
-    SnapshotFetch waiting = fetch;
+    SnapshotPeerSearch waiting = fetch;
     if (waiting == null) {
       return false;
     }
@@ -163,7 +163,7 @@ public final class SnapshotSync {
   // ---------------------------------------------------------------- on a thread of its own
 
   private void run(BlockHeight decided, CompletableFuture<?> needless) {
-    SnapshotFetch search = startup.fetch(decided, false);
+    SnapshotPeerSearch search = startup.fetch(decided, false);
     fetch = search;
     boolean found = false;
     try {

@@ -57,7 +57,7 @@ public record NodeComponents(
     EpochSettings epochSettings,
     BlockPacing pacing,
     Optional<JointRecoveryPlan> recovery,
-    Optional<RetainedHistory> history) {
+    Optional<BlockRetentionPolicy> history) {
   /** Uses the custody that the genesis specifies, and no pacing. */
   public NodeComponents(
       Genesis genesis,
@@ -132,7 +132,7 @@ public record NodeComponents(
   }
 
   /** Returns a copy with this retention of the application. */
-  public NodeComponents withHistory(Optional<RetainedHistory> kept) {
+  public NodeComponents withHistory(Optional<BlockRetentionPolicy> kept) {
     return copy(transport, application, options, pacing, recovery, kept);
   }
 
@@ -142,7 +142,7 @@ public record NodeComponents(
       NodeOptions settings,
       BlockPacing pace,
       Optional<JointRecoveryPlan> plan,
-      Optional<RetainedHistory> kept) {
+      Optional<BlockRetentionPolicy> kept) {
     return new NodeComponents(
         genesis,
         crypto,

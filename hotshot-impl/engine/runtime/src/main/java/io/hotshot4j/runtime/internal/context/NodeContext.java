@@ -36,7 +36,7 @@ public record NodeContext(
     EventStream events,
     NodeEventReporter reporter,
     EpochTable epochs,
-    Networking net,
+    NetworkComponents net,
     StepTimer steps,
     ParentLeafLookup parents) {
 
@@ -65,7 +65,7 @@ public record NodeContext(
     QuorumConnectivity connectivity =
         new QuorumConnectivity(
             committee, components.self(), events, reporter, scheduling::nanoTime);
-    Networking net = Networking.of(components, epochs, connectivity, scheduling);
+    NetworkComponents net = NetworkComponents.of(components, epochs, connectivity, scheduling);
     var node =
         new NodeContext(
             components,

@@ -18,7 +18,7 @@ import io.hotshot4j.core.TraceEvent;
 import io.hotshot4j.runtime.internal.event.EventStream;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.Setting;
-import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.time.LongWaitLogger;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class NodeEventReporter {
   private volatile Committee committee;
   private final EventStream events;
   private final LongSupplier nanoClock;
-  private final WaitLog rejoining;
+  private final LongWaitLogger rejoining;
   private final AtomicLong viewsTimedOut = new AtomicLong();
   private final AtomicLong decidedByCommitVotes = new AtomicLong();
 
@@ -62,11 +62,11 @@ public final class NodeEventReporter {
     this.committee = committee;
     this.events = events;
     this.nanoClock = nanoClock;
-    this.rejoining = new WaitLog(nanoClock, LOG.get()::info, LOG.get()::warn);
+    this.rejoining = new LongWaitLogger(nanoClock, LOG.get()::info, LOG.get()::warn);
   }
 
-  WaitLog waitLog() {
-    return new WaitLog(nanoClock, this::info, this::warn);
+  LongWaitLogger waitLog() {
+    return new LongWaitLogger(nanoClock, this::info, this::warn);
   }
 
   /** Reports an event of the replica, on its thread. */

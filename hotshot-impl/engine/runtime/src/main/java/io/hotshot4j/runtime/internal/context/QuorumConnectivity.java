@@ -4,7 +4,7 @@ import io.hotshot4j.api.NodeEvent;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.runtime.internal.event.EventStream;
-import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.time.LongWaitLogger;
 import io.hotshot4j.transport.PeerId;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,7 +20,7 @@ public final class QuorumConnectivity {
   private final PeerId self;
   private final EventStream events;
   private final NodeEventReporter reporter;
-  private final WaitLog waiting;
+  private final LongWaitLogger waiting;
   private final LongSupplier nanoClock;
 
   // Guarded by this.

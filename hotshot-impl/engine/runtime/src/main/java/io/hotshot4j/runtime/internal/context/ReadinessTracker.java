@@ -29,7 +29,7 @@ public final class ReadinessTracker {
   /** How long a node may wait for a certified block, without a decision, and still be ready. */
   private static final long UNSUPPLIED_NANOS = 60_000_000_000L;
 
-  private final PeerPositions positions;
+  private final PeerProgressClaims positions;
   private final Supplier<BlockHeight> applied;
   private final Supplier<Optional<String>> doubt;
   private final LongSupplier nanoClock;
@@ -51,7 +51,7 @@ public final class ReadinessTracker {
   private @Nullable ApplicationLag lag;
 
   public ReadinessTracker(
-      PeerPositions positions,
+      PeerProgressClaims positions,
       Supplier<BlockHeight> applied,
       Supplier<Optional<String>> doubt,
       LongSupplier nanoClock) {

@@ -7,9 +7,9 @@ import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.runtime.internal.apply.EpochEndRules;
-import io.hotshot4j.runtime.internal.wire.EpochMessage;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.Announcement;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Announcement;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ready;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,7 +22,7 @@ public final class EndingBlockPolicy implements EpochEndRules {
   private final EpochHistory epochs;
   private final NextCommitteeQuery named;
   private final Supplier<EpochChangeReadiness> books;
-  private final Consumer<EpochMessage> broadcast;
+  private final Consumer<EpochChangeMessage> broadcast;
 
   // Exponential backoff for proposing the epoch's end. Voters may wait longer for unready
   // members than this leader does, so it does not propose the end in every turn.
@@ -35,7 +35,7 @@ public final class EndingBlockPolicy implements EpochEndRules {
       EpochHistory epochs,
       NextCommitteeQuery named,
       Supplier<EpochChangeReadiness> books,
-      Consumer<EpochMessage> broadcast) {
+      Consumer<EpochChangeMessage> broadcast) {
     this.epochs = epochs;
     this.named = named;
     this.books = books;

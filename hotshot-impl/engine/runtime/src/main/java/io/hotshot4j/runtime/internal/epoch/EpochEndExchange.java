@@ -5,11 +5,11 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.core.Recipients;
-import io.hotshot4j.runtime.internal.wire.EpochFrames;
-import io.hotshot4j.runtime.internal.wire.EpochMessage;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.Ends;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.EndsRequest;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.Piece;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ends;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.EndsRequest;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Piece;
+import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ public final class EpochEndExchange {
   private static final int MAX_PEERS = 2 * Committee.MAX_MEMBERS;
 
   private final EpochTable epochs;
-  private final BiConsumer<Recipients, EpochMessage> outbound;
+  private final BiConsumer<Recipients, EpochChangeMessage> outbound;
   private final BiConsumer<PeerId, String> rejections;
   private final LongSupplier nanoTime;
   private final EpochEndFragments pieces;
@@ -49,7 +49,7 @@ public final class EpochEndExchange {
   /** Creates the exchange of one node. */
   public EpochEndExchange(
       EpochTable epochs,
-      BiConsumer<Recipients, EpochMessage> outbound,
+      BiConsumer<Recipients, EpochChangeMessage> outbound,
       BiConsumer<PeerId, String> rejections,
       LongSupplier nanoTime) {
     this.epochs = epochs;
@@ -147,7 +147,7 @@ public final class EpochEndExchange {
     for (EpochEnd end : epochs.history().ends(request.from(), Ends.MAX_PIECES)) {
       Piece piece =
           EpochEndFragments.piece(end, answer.isEmpty() ? request.below() : BlockHeight.GENESIS);
-      bytes += EpochFrames.encode(piece).length();
+      bytes += EpochMessageCodec.encode(piece).length();
       if (!answer.isEmpty() && bytes > ANSWER_BYTES) {
         break;
       }

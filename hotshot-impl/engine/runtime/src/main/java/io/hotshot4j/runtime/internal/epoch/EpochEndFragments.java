@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.Piece;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Piece;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

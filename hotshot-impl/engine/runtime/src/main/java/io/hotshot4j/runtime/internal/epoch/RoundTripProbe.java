@@ -6,8 +6,8 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.internal.ResponderSelector;
-import io.hotshot4j.runtime.internal.wire.EpochMessage;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.EndsRequest;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.EndsRequest;
 import io.hotshot4j.transport.PeerId;
 import java.util.HashMap;
 import java.util.Map;
@@ -53,7 +53,7 @@ public final class RoundTripProbe {
 
   private final Supplier<Membership> membership;
   private final Predicate<PeerId> isPresent;
-  private final BiConsumer<Recipients, EpochMessage> outbound;
+  private final BiConsumer<Recipients, EpochChangeMessage> outbound;
   private final LongSupplier nanoTime;
 
   /** The stakes of the members that have yet to answer. */
@@ -76,7 +76,7 @@ public final class RoundTripProbe {
       PeerId self,
       Supplier<Membership> membership,
       Predicate<PeerId> isPresent,
-      BiConsumer<Recipients, EpochMessage> outbound,
+      BiConsumer<Recipients, EpochChangeMessage> outbound,
       LongSupplier nanoTime) {
     this.membership = membership;
     this.isPresent = isPresent;

@@ -76,7 +76,7 @@ public final class StepTimer {
 
   public Span begin(Step step) {
     // Check for a recorder first, to avoid the cost of loading the event class without one.
-    boolean isRecorded = mayRecord && FlightRecorder.isInitialized() && StepEvent.isWanted();
+    boolean isRecorded = mayRecord && FlightRecorder.isInitialized() && StepJfrEvent.isWanted();
     if (!isRecorded && listeners.isEmpty()) {
       return Span.NONE;
     }
@@ -87,7 +87,7 @@ public final class StepTimer {
       }
       sampledMillis = began / SAMPLE_NANOS;
     }
-    Span event = isRecorded ? StepEvent.start(node, step) : Span.NONE;
+    Span event = isRecorded ? StepJfrEvent.start(node, step) : Span.NONE;
     return () -> {
       long nanos = nanoTime.getAsLong() - began;
       event.end();
@@ -97,7 +97,7 @@ public final class StepTimer {
 
   public void onVote(PublicKey member, View view) {
     if (mayRecord && FlightRecorder.isInitialized()) {
-      VoteEvent.record(node, member, view);
+      VoteJfrEvent.record(node, member, view);
     }
     tell(listener -> listener.onVote(member));
   }

@@ -13,7 +13,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.support.internal.chain.SnapshotWithAttachment;
 import io.hotshot4j.support.internal.text.CallbackFailureTagger;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -132,7 +132,7 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
     return stage.whenComplete(
         (value, failure) -> {
           if (failure != null) {
-            CallbackFailureTagger.blame(method.getName(), Futures.cause(failure));
+            CallbackFailureTagger.blame(method.getName(), FutureFailures.cause(failure));
           }
         });
   }

@@ -3,8 +3,8 @@ package io.hotshot4j.runtime.internal.history;
 import io.hotshot4j.core.internal.TransitTime;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.range.BlockProofDeriver;
 import io.hotshot4j.runtime.internal.range.RangeFetcher;
-import io.hotshot4j.runtime.internal.range.RangeProofs;
 import io.hotshot4j.runtime.internal.range.RangeSearch;
 import io.hotshot4j.runtime.internal.range.RangeSearch.Answer;
 import java.util.ArrayDeque;
@@ -87,7 +87,7 @@ final class BackfillRangePipeline {
   /** Takes the answers that have arrived. */
   void receive() {
     for (Answer answer : search.takeAnswers()) {
-      long first = RangeProofs.first(answer.range());
+      long first = BlockProofDeriver.first(answer.range());
       if (pathLength(answer) <= MAX_USUAL_PATH) {
         keep(answer);
       } else if (!received.containsKey(first)) {
@@ -97,7 +97,7 @@ final class BackfillRangePipeline {
       }
     }
     for (Answer best : List.copyOf(padded.values())) {
-      long first = RangeProofs.first(best.range());
+      long first = BlockProofDeriver.first(best.range());
       if (search.isExhausted(first) || node.sources().includeHonest(search.suppliersOf(first))) {
         keep(best);
       }
@@ -115,7 +115,7 @@ final class BackfillRangePipeline {
   }
 
   private void keep(Answer answer) {
-    long first = RangeProofs.first(answer.range());
+    long first = BlockProofDeriver.first(answer.range());
     cancel(first);
     received.put(first, answer);
     while (received.size() > 1
@@ -142,7 +142,7 @@ final class BackfillRangePipeline {
   Optional<RangeResponse> next(LogStart start) {
     for (Answer answer : List.copyOf(received.headMap(start.height()).values())) {
       if (above(answer) >= start.height()) {
-        received.remove(RangeProofs.first(answer.range()));
+        received.remove(BlockProofDeriver.first(answer.range()));
         if (start.hasParentIn(answer.range())) {
           attempts = 0;
           return Optional.of(answer.range());
@@ -154,7 +154,7 @@ final class BackfillRangePipeline {
   }
 
   private static long above(Answer answer) {
-    return RangeProofs.first(answer.range()) + answer.range().blocks().size();
+    return BlockProofDeriver.first(answer.range()) + answer.range().blocks().size();
   }
 
   /** Sends the requests that are due for the blocks below a height. */

@@ -17,7 +17,7 @@ import io.hotshot4j.runtime.internal.record.BackfillProgressMarker.Heights;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.time.TimeLeft;
+import io.hotshot4j.support.internal.time.EtaEstimator;
 import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -403,7 +403,8 @@ public final class HistoryBackfill implements DataCompleteness {
     measured = since;
     Duration time = Duration.ofNanos(node.nanoTime() - since.nanos());
     long done = since.height() - first.height();
-    timeLeft = done > 0 ? ", about " + TimeLeft.of(first.remaining(), done, time) + " left" : "";
+    timeLeft =
+        done > 0 ? ", about " + EtaEstimator.of(first.remaining(), done, time) + " left" : "";
   }
 
   /** Returns the members of the latest epoch and the one before, and other former members. */

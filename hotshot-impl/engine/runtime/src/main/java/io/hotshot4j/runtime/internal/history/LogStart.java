@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
-import io.hotshot4j.runtime.internal.range.RangeProofs;
+import io.hotshot4j.runtime.internal.range.BlockProofDeriver;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
@@ -135,12 +135,14 @@ final class LogStart {
    * downwards, and lowers the start accordingly.
    */
   void extend(RangeResponse range) {
-    for (int i = (int) (height() - 1 - RangeProofs.first(range)); i >= 0 && needsParent(); i--) {
+    for (int i = (int) (height() - 1 - BlockProofDeriver.first(range));
+        i >= 0 && needsParent();
+        i--) {
       RangeResponse.Entry entry = range.blocks().get(i);
       CommitProof best =
           lowestProof.isPresent()
-              ? RangeProofs.shortest(range, i, lowest, lowestProof.get())
-              : RangeProofs.of(range, i).orElseThrow();
+              ? BlockProofDeriver.shortest(range, i, lowest, lowestProof.get())
+              : BlockProofDeriver.of(range, i).orElseThrow();
       lowestProof = Optional.of(best);
       lowest = entry.block();
       payloadBytes += lowest.header().payloadLength();

@@ -25,10 +25,10 @@ import io.hotshot4j.runtime.internal.context.NodeEventReporter;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
-import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.Setting;
-import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.time.LongWaitLogger;
 import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
 import java.util.BitSet;
@@ -58,7 +58,7 @@ public final class JointRecovery implements EpochMessageSink {
   private final ReadinessTracker readiness;
   private final RestoredBlockCertifier restored;
   private final EpochMessageSink others;
-  private final WaitLog log;
+  private final LongWaitLogger log;
   private final Hash start;
   private final long startNanos;
 
@@ -93,7 +93,7 @@ public final class JointRecovery implements EpochMessageSink {
     this.readiness = readiness;
     this.restored = restored;
     this.others = others;
-    log = new WaitLog(node::nanoTime, node.reporter()::info, node.reporter()::warn);
+    log = new LongWaitLogger(node::nanoTime, node.reporter()::info, node.reporter()::warn);
     start = node.scheduling().nonce();
     nonce = node.scheduling().nonce();
     startNanos = node.nanoTime();
@@ -257,14 +257,14 @@ public final class JointRecovery implements EpochMessageSink {
   }
 
   @Override
-  public void onEpochMessage(PeerId from, EpochMessage message) {
+  public void onEpochMessage(PeerId from, EpochChangeMessage message) {
     others.onEpochMessage(from, message);
-    if (message instanceof EpochMessage.Ready frame && !isOver() && node.isMember()) {
+    if (message instanceof EpochChangeMessage.Ready frame && !isOver() && node.isMember()) {
       RecoveryMessage.in(frame).ifPresent(content -> onMessage(from, content, frame));
     }
   }
 
-  private void onMessage(PeerId from, RecoveryMessage message, EpochMessage.Ready frame) {
+  private void onMessage(PeerId from, RecoveryMessage message, EpochChangeMessage.Ready frame) {
     int member = node.epochs().current().peers().indexOf(from);
     if (member < 0 || plan.absent().contains(key(member)) || !message.plan().equals(planHash())) {
       return;

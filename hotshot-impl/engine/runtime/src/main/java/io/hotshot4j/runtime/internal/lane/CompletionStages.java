@@ -1,6 +1,6 @@
 package io.hotshot4j.runtime.internal.lane;
 
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -62,6 +62,6 @@ public final class CompletionStages {
   }
 
   private static @Nullable Throwable unwrapped(@Nullable Throwable failure) {
-    return failure == null ? null : Futures.cause(failure);
+    return failure == null ? null : FutureFailures.cause(failure);
   }
 }

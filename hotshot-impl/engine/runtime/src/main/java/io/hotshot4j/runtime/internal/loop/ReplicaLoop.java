@@ -9,8 +9,8 @@ import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.internal.EffectList;
 import io.hotshot4j.core.internal.InternalEffect;
+import io.hotshot4j.runtime.internal.context.ConnectedPeerSet;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.context.PeerTable;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Turn;
@@ -64,7 +64,7 @@ public final class ReplicaLoop implements Executor {
 
   private final Scheduling scheduling;
   private final Timers timers = new Timers();
-  private final PeerTable peers;
+  private final ConnectedPeerSet peers;
   private final Loop loop;
   private final ConcurrentLinkedQueue<Runnable> completions = new ConcurrentLinkedQueue<>();
   private final ArrayDeque<Input> inputs = new ArrayDeque<>();

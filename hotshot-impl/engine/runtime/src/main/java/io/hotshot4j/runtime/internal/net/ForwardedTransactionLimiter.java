@@ -51,7 +51,7 @@ public final class ForwardedTransactionLimiter {
    */
   private static final long ACTIVE_NANOS = 10_000_000_000L;
 
-  private final NonMemberLimits nonMembers;
+  private final NonMemberSendLimits nonMembers;
   private final Supplier<View> currentView;
   private final LongSupplier nanoTime;
 
@@ -87,7 +87,7 @@ public final class ForwardedTransactionLimiter {
 
   /** Creates the limit for one node. */
   public ForwardedTransactionLimiter(
-      NonMemberLimits nonMembers, Supplier<View> currentView, LongSupplier nanoTime) {
+      NonMemberSendLimits nonMembers, Supplier<View> currentView, LongSupplier nanoTime) {
     this.nonMembers = nonMembers;
     this.currentView = currentView;
     this.nanoTime = nanoTime;

@@ -6,8 +6,8 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
-import io.hotshot4j.runtime.internal.wire.EpochFrames;
-import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
+import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.PeerId;
@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Encodes a message once and hands it to the transport. A frame for a single non-member counts
- * against the rate limit of {@link NonMemberLimits}. Any thread.
+ * against the rate limit of {@link NonMemberSendLimits}. Any thread.
  */
 public final class OutboundSender {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(OutboundSender.class);
@@ -34,7 +34,7 @@ public final class OutboundSender {
   private final WireCodec codec;
   private final PeerId self;
   private final PendingRequests pendingRequests;
-  private final NonMemberLimits nonMembers;
+  private final NonMemberSendLimits nonMembers;
   private final ResponsesInTransit inTransit;
   private volatile boolean closed;
 
@@ -43,7 +43,7 @@ public final class OutboundSender {
       WireCodec codec,
       PeerId self,
       PendingRequests pendingRequests,
-      NonMemberLimits nonMembers,
+      NonMemberSendLimits nonMembers,
       LongSupplier nanoTime) {
     this.transport = transport;
     this.codec = codec;
@@ -89,8 +89,8 @@ public final class OutboundSender {
   }
 
   /** Sends a message about epochs. */
-  public void send(Recipients to, EpochMessage message) {
-    ByteBuffer frame = EpochFrames.encode(message).toFrame();
+  public void send(Recipients to, EpochChangeMessage message) {
+    ByteBuffer frame = EpochMessageCodec.encode(message).toFrame();
     if (closed || !fits(message, frame)) {
       return;
     }

@@ -56,7 +56,7 @@ public final class RequestServer {
 
   private final ResponseBuilder answers;
   private final OutboundSender outbound;
-  private final NonMemberLimits nonMembers;
+  private final NonMemberSendLimits nonMembers;
   private final TokenBucket memberLimit;
   private final FairRequestQueue ofMembers =
       new FairRequestQueue(Integer.MAX_VALUE, MEMBER_REQUESTS);
@@ -80,7 +80,7 @@ public final class RequestServer {
   public RequestServer(
       ResponseBuilder answers,
       OutboundSender outbound,
-      NonMemberLimits nonMembers,
+      NonMemberSendLimits nonMembers,
       Scheduling scheduling,
       Consumer<Throwable> onFailure) {
     this.answers = answers;
@@ -89,7 +89,8 @@ public final class RequestServer {
     this.memberLimit =
         new TokenBucket(MEMBER_BURST_BYTES, MEMBER_BYTES_PER_SECOND, scheduling::nanoTime);
     this.streamLimit =
-        new TokenBucket(NonMemberLimits.BURST_BYTES, STREAM_BYTES_PER_SECOND, scheduling::nanoTime);
+        new TokenBucket(
+            NonMemberSendLimits.BURST_BYTES, STREAM_BYTES_PER_SECOND, scheduling::nanoTime);
     this.window = new BlockRangeSendWindow(scheduling::nanoTime);
     this.loop = scheduling.loop("serve", this::turn, onFailure);
     loop.start();

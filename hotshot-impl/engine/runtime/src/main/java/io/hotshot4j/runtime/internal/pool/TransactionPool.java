@@ -62,7 +62,7 @@ public final class TransactionPool {
   private final Function<Transaction, Optional<String>> objections;
   private final UnretrievedPayloads unseen;
   private final AdaptivePayloadLimit window;
-  private final SkippedTransactions skipped;
+  private final FailingTransactions skipped;
 
   // All guarded by this.
   private final LinkedHashMap<Hash, PendingTransaction> pending = new LinkedHashMap<>();
@@ -71,7 +71,7 @@ public final class TransactionPool {
   private final Map<Hash, PendingTransaction> passedOver = new LinkedHashMap<>();
 
   private final UndecidedBlockTransactions undecided = new UndecidedBlockTransactions();
-  private final RecentHashes recent;
+  private final RecentlyDecidedHashes recent;
   private final Quota own;
   private final ForwardQuotas forwarding;
   private final ForwardQueue forwards;
@@ -105,10 +105,11 @@ public final class TransactionPool {
     this.objections = objections;
     this.senders = senders;
     maxLength = Math.min(limits.transactionBytes(), genesis.maxBlockBytes() - 8);
-    recent = new RecentHashes(RECENT_PER_TRANSACTION * Math.max(limits.transactions(), 10_000));
+    recent =
+        new RecentlyDecidedHashes(RECENT_PER_TRANSACTION * Math.max(limits.transactions(), 10_000));
     unseen = new UnretrievedPayloads(learnsPayloads, recent.capacity());
     window = new AdaptivePayloadLimit(genesis.maxBlockBytes());
-    skipped = new SkippedTransactions(nanoTime);
+    skipped = new FailingTransactions(nanoTime);
     own = new Quota(limits.transactions(), limits.bytes(), false);
     forwards = new ForwardQueue(limits, Membership.of(genesis), seesPayloads, nanoTime);
     this.seesPayloads = seesPayloads;
@@ -124,7 +125,7 @@ public final class TransactionPool {
     return window;
   }
 
-  public SkippedTransactions skipped() {
+  public FailingTransactions skipped() {
     return skipped;
   }
 

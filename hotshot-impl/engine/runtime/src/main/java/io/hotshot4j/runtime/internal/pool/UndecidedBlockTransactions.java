@@ -25,7 +25,7 @@ final class UndecidedBlockTransactions {
   static final class Node {
     private final Block block;
     private final List<Transaction> transactions;
-    private @Nullable RecentHashes hashes;
+    private @Nullable RecentlyDecidedHashes hashes;
 
     /** The transactions that were pooled while the block was counted; some may have left since. */
     private final List<PendingTransaction> pooled = new ArrayList<>();
@@ -87,7 +87,7 @@ final class UndecidedBlockTransactions {
     /** Returns whether the block contains a transaction. Builds the lookup table on first use. */
     boolean contains(Hash transaction) {
       if (hashes == null) {
-        hashes = RecentHashes.of(transactions);
+        hashes = RecentlyDecidedHashes.of(transactions);
       }
       return hashes.contains(transaction);
     }

@@ -315,10 +315,10 @@ public final class RangeFetcher {
   }
 
   private boolean onBlocks(PeerId peer, Supplier supplier, RangeResponse range, int bytes) {
-    Request request = supplier.find(RangeProofs.first(range)).orElse(null);
+    Request request = supplier.find(BlockProofDeriver.first(range)).orElse(null);
     boolean isAskedByReplica =
         (request == null || request.wake == null)
-            && ofReplica.remove(new SentRequest(peer, RangeProofs.first(range))) != null;
+            && ofReplica.remove(new SentRequest(peer, BlockProofDeriver.first(range))) != null;
     if (request != null) {
       boolean isKept =
           request.wake != null && (heldBytes == 0 || heldBytes + bytes <= MAX_HELD_BYTES);

@@ -9,8 +9,8 @@ import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.core.verify.Verification;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
-import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
 import io.hotshot4j.runtime.internal.verify.EpochContext;
+import io.hotshot4j.runtime.internal.verify.PayloadCommitmentCheck;
 import io.hotshot4j.runtime.internal.verify.RejectedFrameCounter;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
@@ -35,7 +35,7 @@ public record RangeResponseVerifier(
     EpochContext epoch =
         epochs.parts(epochs.history().at(range.blocks().get(0).block().height()).epoch());
     PayloadCheck payloads =
-        CommitmentCheck.of(application, epoch.membership().genesis(), epoch.assignment());
+        PayloadCommitmentCheck.of(application, epoch.membership().genesis(), epoch.assignment());
     Optional<RangeResponse> verified = Optional.empty();
     if (range.proof().isEmpty()) {
       verified = Optional.of(range).filter(it -> isChain(it.blocks(), epoch, payloads));

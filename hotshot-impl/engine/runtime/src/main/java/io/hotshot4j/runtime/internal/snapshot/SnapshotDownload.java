@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The transfer of one snapshot from one member. On the loop of {@link SnapshotFetch}. */
+/** The transfer of one snapshot from one member. On the loop of {@link SnapshotPeerSearch}. */
 abstract class SnapshotDownload {
   private final CandidatePeer candidate;
   private final long begunNanos;

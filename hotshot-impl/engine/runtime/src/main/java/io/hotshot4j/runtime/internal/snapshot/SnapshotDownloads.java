@@ -13,7 +13,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * Creates and manages the downloads of one snapshot search, in the way that the snapshot format
- * (whole or streamed) requires. Used on the loop of {@link SnapshotFetch}.
+ * (whole or streamed) requires. Used on the loop of {@link SnapshotPeerSearch}.
  */
 public abstract class SnapshotDownloads {
   SnapshotDownloads() {}
@@ -40,7 +40,7 @@ public abstract class SnapshotDownloads {
 
       @Override
       SnapshotDownload begin(CandidatePeer candidate, long queueNanos, long now) {
-        return new WholeDownload(candidate, chunkBytes, queueNanos, now);
+        return new InMemoryDownload(candidate, chunkBytes, queueNanos, now);
       }
     };
   }

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Holds snapshot responses until the loop of {@link SnapshotFetch} reads them: a window's worth for
- * a member that is being downloaded from, and one for any other. Any thread.
+ * Holds snapshot responses until the loop of {@link SnapshotPeerSearch} reads them: a window's
+ * worth for a member that is being downloaded from, and one for any other. Any thread.
  */
 final class SnapshotReplyQueue {
   private final Set<PeerId> members;

@@ -52,7 +52,7 @@ public final class StreamedSnapshots extends SnapshotManager {
   private final StreamedSnapshotFiles files;
   private final StreamingSnapshotApplication application;
   private final Consumer<String> info;
-  private final SnapshotPeriod period = new SnapshotPeriod();
+  private final SnapshotRateLimit period = new SnapshotRateLimit();
   private final SnapshotFileVerifier checks;
   private final Loop loop;
   private final AtomicReference<@Nullable SnapshotInProgress> inProgress = new AtomicReference<>();
@@ -112,7 +112,7 @@ public final class StreamedSnapshots extends SnapshotManager {
 
   @Override
   public SnapshotDownloads downloads(BlockHeight above, PayloadCheck payloads, int maxBlockBytes) {
-    return new StreamDownloads(files, above, chunkBytes, payloads, info, trouble, loop::wake);
+    return new FileDownloads(files, above, chunkBytes, payloads, info, trouble, loop::wake);
   }
 
   @Override

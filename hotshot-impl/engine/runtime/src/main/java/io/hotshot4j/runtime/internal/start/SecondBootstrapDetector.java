@@ -12,8 +12,8 @@ import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.loop.Timers;
-import io.hotshot4j.runtime.internal.wire.EpochMessage;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.Piece;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Piece;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
@@ -126,7 +126,7 @@ public final class SecondBootstrapDetector {
    *
    * @throws HotShotException if this node is on a second chain
    */
-  public void compareFirstEnds(PeerId from, EpochMessage.Ends ends) {
+  public void compareFirstEnds(PeerId from, EpochChangeMessage.Ends ends) {
     Optional<EpochEnd> other =
         ends.pieces().stream()
             .findFirst()

@@ -12,8 +12,8 @@ import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.history.HistoryBackfill;
 import io.hotshot4j.runtime.internal.record.SnapshotRecord;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
-import io.hotshot4j.runtime.internal.snapshot.SnapshotFetch;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotPeerSearch;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +75,7 @@ record SnapshotJoin(
   }
 
   /** Like {@link #beginWithStored}, but prefers the members' snapshots. Needs the transport. */
-  Optional<BlockHeight> begin(SnapshotFetch fetch) {
+  Optional<BlockHeight> begin(SnapshotPeerSearch fetch) {
     for (var next = next(fetch); next.isPresent(); next = next(fetch)) {
       requireNoFork(next.get().block());
       if (storeAndRestore(next.get())) {
@@ -94,7 +94,7 @@ record SnapshotJoin(
     return begun;
   }
 
-  private Optional<SnapshotRecord> next(SnapshotFetch fetch) {
+  private Optional<SnapshotRecord> next(SnapshotPeerSearch fetch) {
     return node.await(fetch.next(), "Cannot fetch a snapshot");
   }
 

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Turn;
-import io.hotshot4j.runtime.internal.range.RangeProofs;
+import io.hotshot4j.runtime.internal.range.BlockProofDeriver;
 import io.hotshot4j.runtime.internal.range.RangeSearch;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
@@ -128,7 +128,7 @@ final class StartupBlockSearch implements StartupLoop.Task {
   private void take(PeerId from, RangeResponse range) {
     RangeResponse.Entry first = range.blocks().get(0);
     BlockRecord record = new BlockRecord(first.block(), Optional.empty(), first.payload());
-    RangeProofs.of(range, 0)
+    BlockProofDeriver.of(range, 0)
         .filter(proof -> !needsOwnProof || proof.fits(first.block()))
         .filter(any -> chainCheck.count(from, range) > 0)
         .ifPresent(proof -> ended.complete(Optional.of(new BlockLogReader.Decided(record, proof))));

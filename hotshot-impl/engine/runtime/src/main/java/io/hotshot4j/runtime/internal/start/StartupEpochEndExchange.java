@@ -5,13 +5,13 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.Recipients;
-import io.hotshot4j.core.internal.MessageEpoch;
+import io.hotshot4j.core.internal.MessageEpochLookup;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Turn;
-import io.hotshot4j.runtime.internal.wire.EpochFrames;
-import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
+import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
 import java.util.HashSet;
@@ -57,7 +57,7 @@ sealed class StartupEpochEndExchange implements StartupLoop.Task
     boolean showsEpoch =
         (WireCodec.isSnapshotResponse(frame) || WireCodec.isCertificates(frame))
             && frame.length() <= node.net().codec().limits().controlBytes();
-    return (showsEpoch || EpochFrames.holdsOne(frame))
+    return (showsEpoch || EpochMessageCodec.holdsOne(frame))
         && frames.stream().filter(each -> each.from().equals(from)).count() < MAX_OF_ONE_PEER
         && frames.offer(new Received(from, frame));
   }
@@ -107,23 +107,23 @@ sealed class StartupEpochEndExchange implements StartupLoop.Task
   private void take(PeerId from, Bytes frame) {
     try {
       Epoch epoch = Epoch.FIRST;
-      if (!EpochFrames.holdsOne(frame)) {
+      if (!EpochMessageCodec.holdsOne(frame)) {
         Message message = node.net().codec().decode(frame);
-        epoch = MessageEpoch.of(message, epoch);
+        epoch = MessageEpochLookup.of(message, epoch);
         if (epoch.compareTo(node.epochs().latest()) > 0) {
           node.net().ends().ask(from);
         } else if (message instanceof Certificates shown) {
           onCertificate(shown.highQc());
         }
       } else {
-        EpochMessage message = EpochFrames.decode(frame);
-        if (message instanceof EpochMessage.EndsRequest request) {
+        EpochChangeMessage message = EpochMessageCodec.decode(frame);
+        if (message instanceof EpochChangeMessage.EndsRequest request) {
           node.net()
               .ends()
               .answer(from, request)
-              .map(EpochMessage.Ends::unconfirmed)
+              .map(EpochChangeMessage.Ends::unconfirmed)
               .ifPresent(ends -> node.net().outbound().send(Recipients.only(from), ends));
-        } else if (message instanceof EpochMessage.Ends ends) {
+        } else if (message instanceof EpochChangeMessage.Ends ends) {
           epoch = ends.latest();
           node.net().ends().onEnds(from, ends);
           onAnswer(from, epoch);

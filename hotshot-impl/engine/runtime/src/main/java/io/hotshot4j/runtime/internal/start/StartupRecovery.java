@@ -41,7 +41,7 @@ public final class StartupRecovery {
   private final NodeComponents components;
   private final Genesis genesis;
   private final ConsensusStorage storage;
-  private final Startup startup;
+  private final ApplicationStartup startup;
 
   /**
    * The state from which a node resumes.
@@ -52,7 +52,7 @@ public final class StartupRecovery {
    */
   public record Resume(SafetyGuard guard, Recovered stored, BlockLogReader log) {}
 
-  public StartupRecovery(NodeContext node, Startup startup) {
+  public StartupRecovery(NodeContext node, ApplicationStartup startup) {
     this.node = node;
     this.components = node.components();
     this.genesis = components.genesis();

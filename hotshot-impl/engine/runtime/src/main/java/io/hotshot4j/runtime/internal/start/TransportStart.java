@@ -5,7 +5,7 @@ import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.ReportingTransport;
 import io.hotshot4j.transport.Topic;
@@ -53,7 +53,7 @@ final class TransportStart {
               if (failure == null) {
                 started.complete(null);
               } else {
-                started.completeExceptionally(Futures.cause(failure));
+                started.completeExceptionally(FutureFailures.cause(failure));
               }
             });
   }

@@ -1,7 +1,7 @@
 package io.hotshot4j.runtime.internal.verify;
 
 import io.hotshot4j.api.types.Epoch;
-import io.hotshot4j.runtime.internal.wire.EpochMessage;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.transport.PeerId;
 
 /** Receives the peers' messages about epochs, which bypass the replica. */
@@ -14,7 +14,7 @@ public interface EpochMessageSink {
    * Called when a peer has sent a message about the boundary between epochs. Runs on the replica
    * thread.
    */
-  default void onEpochMessage(PeerId from, EpochMessage message) {}
+  default void onEpochMessage(PeerId from, EpochChangeMessage message) {}
 
   /**
    * Called when a peer has asked for the reports it needs to rejoin. The replica also receives the

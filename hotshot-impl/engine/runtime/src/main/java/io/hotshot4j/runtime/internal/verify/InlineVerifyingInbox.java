@@ -12,13 +12,13 @@ import java.util.function.Consumer;
  */
 public final class InlineVerifyingInbox implements VerifyingInbox {
   private final MessageInbox inbox;
-  private final FrameReader reader;
+  private final FrameVerifier reader;
   private final Runnable wake;
 
   /** Creates the verifier for an inbox. {@code wake} wakes the replica's loop. */
-  public InlineVerifyingInbox(MessageInbox inbox, FrameReader.Shared shared, Runnable wake) {
+  public InlineVerifyingInbox(MessageInbox inbox, FrameVerifier.Shared shared, Runnable wake) {
     this.inbox = inbox;
-    this.reader = new FrameReader(shared, inbox::peek);
+    this.reader = new FrameVerifier(shared, inbox::peek);
     this.wake = wake;
   }
 

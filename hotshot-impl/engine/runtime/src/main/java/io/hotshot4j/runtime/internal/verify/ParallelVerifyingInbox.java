@@ -37,7 +37,7 @@ public final class ParallelVerifyingInbox implements VerifyingInbox {
       Scheduling scheduling,
       int count,
       Supplier<MessageInbox> inboxes,
-      FrameReader.Shared shared,
+      FrameVerifier.Shared shared,
       Runnable wake,
       Consumer<Throwable> onFailure) {
     this.wake = wake;
@@ -49,7 +49,7 @@ public final class ParallelVerifyingInbox implements VerifyingInbox {
 
   private final class VerifyLane {
     private final MessageInbox inbox;
-    private final FrameReader reader;
+    private final FrameVerifier reader;
     private final KnownEpochs epochs;
     private final Loop loop;
 
@@ -57,11 +57,11 @@ public final class ParallelVerifyingInbox implements VerifyingInbox {
         Scheduling scheduling,
         String name,
         MessageInbox inbox,
-        FrameReader.Shared shared,
+        FrameVerifier.Shared shared,
         Consumer<Throwable> onFailure) {
       this.inbox = inbox;
       this.epochs = shared.epochs();
-      this.reader = new FrameReader(shared, inbox::peek);
+      this.reader = new FrameVerifier(shared, inbox::peek);
       this.loop = scheduling.loop(name, this::turn, onFailure);
     }
 

@@ -67,7 +67,7 @@ class BlockBuilderTest {
   private final List<String> troubles = new ArrayList<>();
   private final List<Hash> skipped = new ArrayList<>();
   private final Tasks lane = new Tasks();
-  private final PendingStateReads reads = new PendingStateReads(lane);
+  private final UnfinishedCallbacks reads = new UnfinishedCallbacks(lane);
   private final EmptyBlockFallback attempts = new EmptyBlockFallback(Duration.ZERO, () -> 0);
   private Optional<NextEpoch> end = Optional.empty();
   private long now = START;
@@ -124,7 +124,7 @@ class BlockBuilderTest {
           GENESIS,
           clock(),
           new PayloadAndShareCache(application, PayloadAssignment.of(GENESIS, SELF), 1000),
-          () -> new NetworkTime(Membership.of(GENESIS), 1, View.GENESIS),
+          () -> new PeerClockEstimator(Membership.of(GENESIS), 1, View.GENESIS),
           epochs(),
           reads);
 

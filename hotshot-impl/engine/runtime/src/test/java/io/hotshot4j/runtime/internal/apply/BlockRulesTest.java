@@ -30,7 +30,8 @@ class BlockRulesTest {
       Genesis.of(Committee.ofEqualStake(List.of(new PublicKey(Bytes.ofUtf8("member")))))
           .withMaxTransactions(3)
           .withMaxBlockBytes(1024);
-  private final BlockValidator validator = new BlockValidator(genesis, Payload.EMPTY.merkleRoot());
+  private final ProtocolBlockChecks validator =
+      new ProtocolBlockChecks(genesis, Payload.EMPTY.merkleRoot());
   private final Block parent = block(genesis.block(), 1, Payload.EMPTY, NOW);
 
   private static Block block(Block parent, long view, Payload payload, long timestamp) {

@@ -51,8 +51,8 @@ final class ClockWorld {
   private long lying;
   private long commonLie;
   private final Random dice;
-  private final BlockValidator validator;
-  private final NetworkTime[] known;
+  private final ProtocolBlockChecks validator;
+  private final PeerClockEstimator[] known;
   private final long quorum;
 
   ClockWorld(int members, long seed) {
@@ -64,10 +64,10 @@ final class ClockWorld {
                     .mapToObj(i -> new PublicKey(Bytes.ofUtf8("member " + i)))
                     .toList()));
     quorum = genesis.committee().quorum();
-    validator = new BlockValidator(genesis, genesis.header().payloadCommitment());
+    validator = new ProtocolBlockChecks(genesis, genesis.header().payloadCommitment());
     clocks = new long[members];
-    known = new NetworkTime[members];
-    Arrays.setAll(known, i -> new NetworkTime(Membership.of(genesis), i, View.GENESIS));
+    known = new PeerClockEstimator[members];
+    Arrays.setAll(known, i -> new PeerClockEstimator(Membership.of(genesis), i, View.GENESIS));
     parent = genesis.block();
   }
 

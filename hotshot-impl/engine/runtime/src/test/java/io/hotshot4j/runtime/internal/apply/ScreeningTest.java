@@ -217,7 +217,8 @@ class ScreeningTest {
 
   @Test
   void validationsFollowTheirPreparationsInOrder() {
-    PreparationRunner preparationRunner = new PreparationRunner(application, lane, List.of(worker));
+    TransactionPreparer preparationRunner =
+        new TransactionPreparer(application, lane, List.of(worker));
     preparationRunner.prepare(payload("fail", "a"), () -> false).thenRun(() -> done.add("first"));
     preparationRunner.prepare(payload("over"), () -> true).thenRun(() -> done.add("second"));
     preparationRunner.prepare(payload(), () -> false).thenRun(() -> done.add("at once"));

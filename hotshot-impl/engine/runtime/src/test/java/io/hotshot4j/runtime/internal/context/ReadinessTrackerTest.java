@@ -31,7 +31,8 @@ class ReadinessTrackerTest {
       IntStream.range(0, 5).mapToObj(i -> Ed25519.insecureKeyPair(i).publicKey()).toList();
   private static final Genesis GENESIS = Genesis.of(Committee.ofEqualStake(KEYS.subList(0, 4)));
 
-  private final PeerPositions positions = new PeerPositions(GENESIS.committee(), KEYS.get(0));
+  private final PeerProgressClaims positions =
+      new PeerProgressClaims(GENESIS.committee(), KEYS.get(0));
   private Block decided = GENESIS.block();
   private long applied;
   private long certified;

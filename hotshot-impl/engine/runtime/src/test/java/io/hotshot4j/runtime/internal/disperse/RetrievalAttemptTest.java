@@ -21,7 +21,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.NoApplication;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.custody.ProvenShare;
-import io.hotshot4j.runtime.internal.verify.CommitmentCheck;
+import io.hotshot4j.runtime.internal.verify.PayloadCommitmentCheck;
 import io.hotshot4j.vid.Dispersal;
 import io.hotshot4j.vid.NamespaceRanges;
 import io.hotshot4j.vid.VidCommon;
@@ -64,7 +64,7 @@ class RetrievalAttemptTest {
     Block block = Block.extending(GENESIS.block().leaf(), VIEW, Epoch.FIRST, header);
     RetrievalAttempt attempt =
         new RetrievalAttempt(
-            block, CUSTODY, CommitmentCheck.of(ANY, GENESIS, CUSTODY), 1, false, 0);
+            block, CUSTODY, PayloadCommitmentCheck.of(ANY, GENESIS, CUSTODY), 1, false, 0);
     Optional<Payload> payload = Optional.empty();
     for (VidShare share : shares) {
       payload = attempt.add(new ProvenShare(common, share));
@@ -148,7 +148,7 @@ class RetrievalAttemptTest {
       block = Block.extending(block.leaf(), new View(view), Epoch.FIRST, header(Hash.ZERO, 50));
       var attempt =
           new RetrievalAttempt(
-              block, CUSTODY, CommitmentCheck.of(ANY, GENESIS, CUSTODY), 1, false, 0);
+              block, CUSTODY, PayloadCommitmentCheck.of(ANY, GENESIS, CUSTODY), 1, false, 0);
       List<Integer> asked = new ArrayList<>(attempt.nextToAsk(MEMBERS));
       asked.forEach(member -> askedFirst[member]++);
       assertTrue(attempt.isGathering());

@@ -30,14 +30,14 @@ import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.range.RangeResponseVerifier;
 import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
-import io.hotshot4j.runtime.internal.verify.FrameReader;
+import io.hotshot4j.runtime.internal.verify.FrameVerifier;
+import io.hotshot4j.runtime.internal.verify.PeerRequestSink;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
 import io.hotshot4j.runtime.internal.verify.RejectedFrameCounter;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
-import io.hotshot4j.runtime.internal.verify.RequestSink;
-import io.hotshot4j.runtime.internal.wire.EpochFrames;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.Ends;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.Piece;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ends;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Piece;
+import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.storage.MemoryStorage;
@@ -59,7 +59,7 @@ class BoundaryFramesTest {
   private final MessageInbox inbox =
       new MessageInbox(List.of(), InboxLimits.of(1, codec.limits().frameBytes()));
   private final EpochTable epochs;
-  private final FrameReader reader;
+  private final FrameVerifier reader;
   private int certificatesChecked;
 
   BoundaryFramesTest() throws IOException {
@@ -68,8 +68,8 @@ class BoundaryFramesTest {
     PayloadAssignment assignment = PayloadAssignment.of(GENESIS, Chains.key(0));
     epochs = new EpochTable(GENESIS, counting(), storage, assignment, EpochSettings.defaults());
     reader =
-        new FrameReader(
-            new FrameReader.Shared(
+        new FrameVerifier(
+            new FrameVerifier.Shared(
                 epochs,
                 codec,
                 NONE,
@@ -79,7 +79,7 @@ class BoundaryFramesTest {
                 requests,
                 new RejectedFrameCounter(() -> 0),
                 () -> ReplicaProgress.START,
-                new RequestSink() {
+                new PeerRequestSink() {
                   @Override
                   public void onRequest(PeerId from, Message request) {}
 
@@ -128,8 +128,9 @@ class BoundaryFramesTest {
 
   @Test
   void anEndWithoutAQuorumIsRefusedOnTheVerifyLane() {
-    assertFalse(arrives(EpochFrames.encode(new Ends(new Epoch(2), List.of(unsigned(top()))))));
-    assertTrue(arrives(EpochFrames.encode(new Ends(new Epoch(2), List.of(top())))));
+    assertFalse(
+        arrives(EpochMessageCodec.encode(new Ends(new Epoch(2), List.of(unsigned(top()))))));
+    assertTrue(arrives(EpochMessageCodec.encode(new Ends(new Epoch(2), List.of(top())))));
   }
 
   /** Such a range would take the place of a block that the storage cannot read. */

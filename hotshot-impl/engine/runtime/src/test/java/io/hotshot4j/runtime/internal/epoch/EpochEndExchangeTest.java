@@ -21,11 +21,11 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
-import io.hotshot4j.runtime.internal.wire.EpochFrames;
-import io.hotshot4j.runtime.internal.wire.EpochMessage;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.Ends;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.EndsRequest;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.Piece;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ends;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.EndsRequest;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Piece;
+import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import java.io.IOException;
 import java.time.Duration;
@@ -57,14 +57,14 @@ class EpochEndExchangeTest {
       exchange =
           new EpochEndExchange(
               epochs,
-              (to, message) -> sent.add(EpochFrames.encode(message)),
+              (to, message) -> sent.add(EpochMessageCodec.encode(message)),
               (from, why) -> rejections.add(why),
               () -> now);
     }
 
     void take(Bytes frame) throws DecodeException {
       assertTrue(frame.length() <= WireLimits.FORWARD_BYTES + 1024, "frame too long");
-      EpochMessage message = EpochFrames.decode(frame);
+      EpochChangeMessage message = EpochMessageCodec.decode(frame);
       if (message instanceof Ends ends) {
         exchange.onEnds(peer(1), ends);
       } else {
@@ -73,7 +73,7 @@ class EpochEndExchangeTest {
     }
 
     void answer(EndsRequest request) {
-      exchange.answer(peer(1), request).map(EpochFrames::encode).ifPresent(sent::add);
+      exchange.answer(peer(1), request).map(EpochMessageCodec::encode).ifPresent(sent::add);
     }
   }
 
@@ -156,7 +156,7 @@ class EpochEndExchangeTest {
   void anEndSignedByOthersIsRejected() throws DecodeException {
     Membership impostors = Membership.of(Genesis.of(committee(4, 5, 6, 7)));
     Piece forged = EpochEndFragments.piece(end(impostors, committee(4), 1), BlockHeight.GENESIS);
-    behind.take(EpochFrames.encode(new Ends(new Epoch(2), List.of(forged))));
+    behind.take(EpochMessageCodec.encode(new Ends(new Epoch(2), List.of(forged))));
     assertEquals(Epoch.FIRST, behind.epochs.latest());
     assertTrue(behind.rejections.get(0).contains("not from a quorum"));
   }

@@ -25,9 +25,9 @@ import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.runtime.internal.epoch.EpochChangeReadiness.Violation;
-import io.hotshot4j.runtime.internal.wire.EpochMessage;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.Announcement;
-import io.hotshot4j.runtime.internal.wire.EpochMessage.Ready;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Announcement;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ready;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -55,7 +55,7 @@ class ReadinessRuleTest {
           TIMEOUT,
           () -> now,
           it -> discounted.getOrDefault(it, Map.of()));
-  private final List<EpochMessage> broadcast = new ArrayList<>();
+  private final List<EpochChangeMessage> broadcast = new ArrayList<>();
   private final EndingBlockPolicy rules =
       new EndingBlockPolicy(
           new Epochs(GENESIS, Chains.CRYPTO.quorums()),

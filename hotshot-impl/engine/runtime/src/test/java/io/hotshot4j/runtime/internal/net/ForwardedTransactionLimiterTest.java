@@ -31,7 +31,7 @@ class ForwardedTransactionLimiterTest {
   private long now;
   private final ForwardedTransactionLimiter admission =
       new ForwardedTransactionLimiter(
-          new NonMemberLimits(members, () -> now), () -> view, () -> now);
+          new NonMemberSendLimits(members, () -> now), () -> view, () -> now);
 
   private static List<PeerId> peers(int from, int until) {
     return IntStream.range(from, until)

@@ -47,7 +47,7 @@ class RangeFetcherTest {
   /** Returns the first heights of the ranges that the search gets. */
   private List<Long> poll() {
     List<Long> heights =
-        search.takeAnswers().stream().map(it -> RangeProofs.first(it.range())).toList();
+        search.takeAnswers().stream().map(it -> BlockProofDeriver.first(it.range())).toList();
     search.send();
     return heights;
   }

@@ -30,8 +30,9 @@ class GoldenFramesTest {
   @ParameterizedTest
   @ValueSource(strings = {"ready", "ends-request", "ends"})
   void framesAboutEpochsHaveTheBytesOnRecord(String name) throws IOException, DecodeException {
-    EpochMessage message = java.util.Objects.requireNonNull(Samples.epochMessages().get(name));
-    Golden.assertGolden("frames/" + name, EpochFrames.encode(message));
-    assertEquals(message, EpochFrames.decode(Golden.bytes("frames/" + name)));
+    EpochChangeMessage message =
+        java.util.Objects.requireNonNull(Samples.epochMessages().get(name));
+    Golden.assertGolden("frames/" + name, EpochMessageCodec.encode(message));
+    assertEquals(message, EpochMessageCodec.decode(Golden.bytes("frames/" + name)));
   }
 }

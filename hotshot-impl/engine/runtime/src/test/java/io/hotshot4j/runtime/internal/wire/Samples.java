@@ -161,15 +161,16 @@ public final class Samples {
   }
 
   /** One of each kind of message about epochs. */
-  public static Map<String, EpochMessage> epochMessages() {
+  public static Map<String, EpochChangeMessage> epochMessages() {
     Epoch next = new Epoch(2);
     var announcement =
-        new EpochMessage.Announcement(new PublicKey(Bytes.ofUtf8("key")), hash(1), 3, SIGNATURE);
-    var part = new EpochMessage.Piece(QC, List.of(BLOCK.leaf()), Optional.empty());
-    var whole = new EpochMessage.Piece(QC, List.of(BLOCK.leaf()), Optional.of(BLOCK));
+        new EpochChangeMessage.Announcement(
+            new PublicKey(Bytes.ofUtf8("key")), hash(1), 3, SIGNATURE);
+    var part = new EpochChangeMessage.Piece(QC, List.of(BLOCK.leaf()), Optional.empty());
+    var whole = new EpochChangeMessage.Piece(QC, List.of(BLOCK.leaf()), Optional.of(BLOCK));
     return Map.of(
-        "ready", new EpochMessage.Ready(next, List.of(announcement)),
-        "ends-request", new EpochMessage.EndsRequest(next, new BlockHeight(5)),
-        "ends", new EpochMessage.Ends(next, List.of(whole, part)));
+        "ready", new EpochChangeMessage.Ready(next, List.of(announcement)),
+        "ends-request", new EpochChangeMessage.EndsRequest(next, new BlockHeight(5)),
+        "ends", new EpochChangeMessage.Ends(next, List.of(whole, part)));
   }
 }

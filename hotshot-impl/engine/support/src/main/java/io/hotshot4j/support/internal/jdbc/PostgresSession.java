@@ -27,7 +27,7 @@ public record PostgresSession(boolean isPooled, String searchPath, Optional<Stri
    * @throws SQLException also if the server is read-only, since its data may then be out of date
    */
   public static PostgresSession admit(Connection connection) throws SQLException {
-    Optional<PgConnection> driver = new PgConnection.Finder().find(connection);
+    Optional<PgDriverAccess> driver = new PgDriverAccess.Finder().find(connection);
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(FACTS)) {
       row.next();

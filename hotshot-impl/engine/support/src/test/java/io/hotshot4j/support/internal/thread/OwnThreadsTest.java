@@ -12,7 +12,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** {@link Deadlines} and {@link Parallel}, which replace the threads that the JVM shares. */
+/** {@link FutureTimeouts} and {@link Parallel}, which replace the threads that the JVM shares. */
 @Timeout(60)
 class OwnThreadsTest {
   private static final Duration LONG = Duration.ofDays(1);
@@ -20,7 +20,7 @@ class OwnThreadsTest {
   @Test
   void aDeadlineEndsOnlyAFutureThatIsLate() {
     var threads = new DaemonThreads();
-    var deadlines = new Deadlines(task -> threads.add(new Thread(task)));
+    var deadlines = new FutureTimeouts(task -> threads.add(new Thread(task)));
     var late = deadlines.orTimeout(new CompletableFuture<>(), Duration.ZERO);
     assertInstanceOf(
         TimeoutException.class, assertThrows(CompletionException.class, late::join).getCause());

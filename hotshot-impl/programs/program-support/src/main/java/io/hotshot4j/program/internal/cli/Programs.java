@@ -7,7 +7,7 @@ import io.hotshot4j.server.internal.log.LogOutput;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.Setting;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import io.hotshot4j.transport.TransportException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -104,7 +104,7 @@ public final class Programs {
 
   /** Returns the message to show for a failure. */
   public static String message(Throwable failure) {
-    Throwable told = Futures.cause(failure);
+    Throwable told = FutureFailures.cause(failure);
     return FailureText.message(told);
   }
 

@@ -1,7 +1,7 @@
 package io.hotshot4j.program.internal.commands;
 
 import io.hotshot4j.node.chain.Progress;
-import io.hotshot4j.support.internal.time.TimeLeft;
+import io.hotshot4j.support.internal.time.EtaEstimator;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -40,7 +40,7 @@ public final class ProgressLines implements Progress {
         done,
         total,
         Math.round(done * 1000.0 / time.toMillis()),
-        TimeLeft.of(total - done, done, time));
+        EtaEstimator.of(total - done, done, time));
     out.flush();
   }
 }

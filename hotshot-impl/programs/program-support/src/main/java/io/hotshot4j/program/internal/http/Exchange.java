@@ -1,6 +1,6 @@
 package io.hotshot4j.program.internal.http;
 
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -295,7 +295,7 @@ public final class Exchange {
   /** Sends an {@link ApiError}. Any other failure is logged, and the client gets the status 500. */
   public void refuse(Throwable failure) {
     awaitClient();
-    Throwable cause = Futures.cause(failure);
+    Throwable cause = FutureFailures.cause(failure);
     if (cause instanceof ApiError error) {
       upload.discard(error);
     } else {

@@ -6,7 +6,7 @@ import io.hotshot4j.program.internal.http.ApiError;
 import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.typed.Codec;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -32,8 +32,8 @@ final class Responses {
   record Failure(int status, String code, String message, boolean inDoubt) {
     /** Converts a {@link RequestException}, and throws any other failure. */
     static Failure of(Throwable failure) {
-      if (!(Futures.cause(failure) instanceof RequestException e)) {
-        throw new CompletionException(Futures.cause(failure));
+      if (!(FutureFailures.cause(failure) instanceof RequestException e)) {
+        throw new CompletionException(FutureFailures.cause(failure));
       }
       int status =
           switch (e.reason()) {

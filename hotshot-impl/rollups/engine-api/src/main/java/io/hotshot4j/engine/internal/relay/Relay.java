@@ -7,8 +7,8 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.JsonException;
 import io.hotshot4j.support.internal.text.Setting;
-import io.hotshot4j.support.internal.thread.Futures;
-import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.thread.FutureFailures;
+import io.hotshot4j.support.internal.time.LongWaitLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +45,7 @@ public final class Relay {
   private final ScheduledExecutorService thread;
   private final LongSupplier nanoTime;
   private final Backlog backlog;
-  private final WaitLog waiting;
+  private final LongWaitLogger waiting;
   private final AtomicLong relayed = new AtomicLong();
   private final AtomicBoolean sending = new AtomicBoolean();
 
@@ -73,7 +73,7 @@ public final class Relay {
     this.pool = new ClientPool(client);
     this.thread = thread;
     this.nanoTime = nanoTime;
-    this.waiting = new WaitLog(nanoTime, LOG::info, LOG::warn);
+    this.waiting = new LongWaitLogger(nanoTime, LOG::info, LOG::warn);
     this.backlog = new Backlog(nanoTime, period);
     this.rescannedNanos = nanoTime.getAsLong() - RESCAN_NANOS;
     this.loggedNanos = nanoTime.getAsLong() - LOG_NANOS;
@@ -139,7 +139,7 @@ public final class Relay {
     var unused =
         answer.whenComplete(
             (result, failure) -> {
-              Throwable cause = failure == null ? null : Futures.cause(failure);
+              Throwable cause = failure == null ? null : FutureFailures.cause(failure);
               if (cause instanceof NotAdmittedException && !refused.getAndSet(true)) {
                 LOG.warn(
                     "transactions stay in the execution client: {}. If this lasts, point wallets at"

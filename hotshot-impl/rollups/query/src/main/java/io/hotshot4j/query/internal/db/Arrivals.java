@@ -3,7 +3,7 @@ package io.hotshot4j.query.internal.db;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.query.ChainReader;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
-import io.hotshot4j.support.internal.thread.Deadlines;
+import io.hotshot4j.support.internal.thread.FutureTimeouts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +21,8 @@ final class Arrivals {
 
   private final List<ChainReader.Listener> payloadListeners = new CopyOnWriteArrayList<>();
 
-  private final Deadlines deadlines = new Deadlines(DaemonThreads.named("hotshot-query-timeouts"));
+  private final FutureTimeouts deadlines =
+      new FutureTimeouts(DaemonThreads.named("hotshot-query-timeouts"));
 
   private record Waiting(long height, CompletableFuture<Void> arrival) {}
 

@@ -12,7 +12,7 @@ import io.hotshot4j.query.DecidedLog.Entry;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
-import io.hotshot4j.support.internal.thread.Futures;
+import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -321,7 +321,7 @@ public final class Backlog implements ArchiveWriter {
       if (!wasDamaged && database.damage().isPresent()) {
         return true; // The next step replaces the files.
       }
-      Throwable cause = Futures.cause(e);
+      Throwable cause = FutureFailures.cause(e);
       retries.note(
           cause instanceof QueryException
               ? String.valueOf(cause.getMessage())

@@ -3,7 +3,7 @@ package io.hotshot4j.settlement.internal.l1;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.ethereum.internal.l1.L1Setting;
+import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
 import io.hotshot4j.ethereum.internal.l1.Payment;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
@@ -36,7 +36,10 @@ public record BridgeKind(
   /** Returns the bridge of a state machine, on the L1 with this chain ID. */
   public static BridgeKind state(long chainId) {
     return new BridgeKind(
-        "StateBridge", OptionalLong.of(chainId), L1Setting.ROLLUP_BRIDGE, ROLLUP_TRUSTED_EPOCH);
+        "StateBridge",
+        OptionalLong.of(chainId),
+        L1SettingNames.ROLLUP_BRIDGE,
+        ROLLUP_TRUSTED_EPOCH);
   }
 
   /** Returns the contract's creation code with its arguments. */

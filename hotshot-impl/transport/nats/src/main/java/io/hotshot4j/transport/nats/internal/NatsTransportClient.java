@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.time.LongWaitLogger;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
@@ -57,7 +57,7 @@ public final class NatsTransportClient implements ReportingTransport {
   private final PermissionProbe permissionProbe;
   private final Thread thread;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
-  private volatile @Nullable Protocol protocol;
+  private volatile @Nullable ProtocolStateMachine protocol;
   private volatile @Nullable InboundHandler handler;
   private volatile Map<String, Subjects.Route> routes = Map.of();
   private volatile Set<Topic> topics = Set.of();
@@ -69,7 +69,7 @@ public final class NatsTransportClient implements ReportingTransport {
 
   // Guarded by reporting.
   private final Object reporting = new Object();
-  private final WaitLog waiting = new WaitLog(System::nanoTime, LOG::info, LOG::warn);
+  private final LongWaitLogger waiting = new LongWaitLogger(System::nanoTime, LOG::info, LOG::warn);
   private Optional<String> problem = Optional.of(NOT_CONNECTED);
   private @Nullable Consumer<Optional<String>> listener;
 
@@ -187,7 +187,7 @@ public final class NatsTransportClient implements ReportingTransport {
   @Override
   public SendResult send(PeerId to, ByteBuffer frame) {
     Bytes bytes = checked(frame);
-    Protocol current = protocol;
+    ProtocolStateMachine current = protocol;
     if (gate.isClosed() || handler == null) {
       return SendResult.CLOSED;
     }
@@ -197,7 +197,7 @@ public final class NatsTransportClient implements ReportingTransport {
   @Override
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
     Bytes bytes = checked(frame);
-    Protocol current = protocol;
+    ProtocolStateMachine current = protocol;
     if (gate.isClosed() || handler == null) {
       return SendResult.CLOSED;
     }
@@ -268,7 +268,7 @@ public final class NatsTransportClient implements ReportingTransport {
       PublishingChannel.State refused = first.isRefused() ? first : second;
       ready.completeExceptionally(new TransportException(refused.problem().orElseThrow()));
     }
-    Protocol current = protocol;
+    ProtocolStateMachine current = protocol;
     InboundHandler inbound = handler;
     if (current == null
         || inbound == null
@@ -312,7 +312,8 @@ public final class NatsTransportClient implements ReportingTransport {
       try {
         LocalSessionKeys localSessionKeys = pending.join();
         protocol =
-            new Protocol(localSessionKeys, this::isGenuine, subjects, peers, maxFrame, wiring);
+            new ProtocolStateMachine(
+                localSessionKeys, this::isGenuine, subjects, peers, maxFrame, wiring);
         signerProblem = Optional.empty();
         route();
       } catch (CompletionException e) {
@@ -373,7 +374,7 @@ public final class NatsTransportClient implements ReportingTransport {
   private void stop() {
     gate.close();
     ready.completeExceptionally(new TransportException("the transport is closed"));
-    Protocol current = protocol;
+    ProtocolStateMachine current = protocol;
     if (current != null && handler != null) {
       current.goodbye();
     }
@@ -388,7 +389,7 @@ public final class NatsTransportClient implements ReportingTransport {
   }
 
   /** Connects the protocol, the channels and the handler. */
-  private final class Wiring implements Protocol.Host, PublishingChannel.Owner {
+  private final class Wiring implements ProtocolStateMachine.Host, PublishingChannel.Owner {
     @Override
     public SendResult queue(OutgoingItem item) {
       return (item.lane() == NatsTrafficLane.CONTROL ? control : bulk).queue(item);
@@ -424,7 +425,7 @@ public final class NatsTransportClient implements ReportingTransport {
     @Override
     public void receive(String subject, byte[] message) {
       Subjects.Route route = routes.get(subject);
-      Protocol current = protocol;
+      ProtocolStateMachine current = protocol;
       if (route != null && current != null && !gate.isClosed()) {
         search.receive(subject, message);
         current.receive(subject, route, message);
@@ -438,7 +439,7 @@ public final class NatsTransportClient implements ReportingTransport {
 
     @Override
     public boolean isKnown(byte[] heartbeat) {
-      Protocol current = protocol;
+      ProtocolStateMachine current = protocol;
       return current != null && current.isFromKnownProcess(heartbeat);
     }
   }

@@ -72,8 +72,8 @@ public final class CdnServerFuzz {
   private CdnServerFuzz() {}
 
   private static final class Run {
-    final Hub hub =
-        new Hub(
+    final SharedServerState hub =
+        new SharedServerState(
             FuzzSettings.of(
                 CdnServerOptions.of(0, 2)
                     .withMaxTransactions(100)

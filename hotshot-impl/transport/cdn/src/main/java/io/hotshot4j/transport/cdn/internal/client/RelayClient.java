@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.support.internal.time.Backoff;
-import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.time.LongWaitLogger;
 import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
@@ -136,7 +136,7 @@ public final class RelayClient implements AutoCloseable {
     // Reset the last notice after the startup period, so that a problem that persists is reported
     // again.
     client.loop.schedule(
-        () -> client.lastNotice = "", WaitLog.AT_START.toNanos(), TimeUnit.NANOSECONDS);
+        () -> client.lastNotice = "", LongWaitLogger.AT_START.toNanos(), TimeUnit.NANOSECONDS);
     return client;
   }
 

@@ -29,7 +29,7 @@ final class EpochEndsDownload implements PartialFrameLimiter.Holder {
 
   private static final long NO_ROOM_MILLIS = 100;
 
-  private final Hub hub;
+  private final SharedServerState hub;
   private final Registrant client;
   private final ServerConnection connection;
 
@@ -50,7 +50,7 @@ final class EpochEndsDownload implements PartialFrameLimiter.Holder {
   private final List<Bytes> pieces = new ArrayList<>();
   private int held;
 
-  EpochEndsDownload(Hub hub, Registrant client, ServerConnection connection) {
+  EpochEndsDownload(SharedServerState hub, Registrant client, ServerConnection connection) {
     this.hub = hub;
     this.client = client;
     this.connection = connection;

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 final class FrameRelay {
   private static final int FLUSH_BYTES = 256 << 10;
 
-  private final Hub hub;
+  private final SharedServerState hub;
   private final List<ClientSendQueue> toFlush = new ArrayList<>();
   private int unflushedBytes;
 
-  FrameRelay(Hub hub) {
+  FrameRelay(SharedServerState hub) {
     this.hub = hub;
   }
 

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** The listening side: sockets and threads around a {@link Hub}. */
+/** The listening side: sockets and threads around a {@link SharedServerState}. */
 public final class RelayServer implements AutoCloseable {
 
   private static final long ROUND_MILLIS = 100;
@@ -31,11 +31,12 @@ public final class RelayServer implements AutoCloseable {
   private static final long GOODBYE_MILLIS = 500;
 
   private final EventLoops loops;
-  private final Hub hub;
+  private final SharedServerState hub;
   private final Channel listener;
   private final ChannelGroup connections;
 
-  private RelayServer(EventLoops loops, Hub hub, Channel listener, ChannelGroup connections) {
+  private RelayServer(
+      EventLoops loops, SharedServerState hub, Channel listener, ChannelGroup connections) {
     this.loops = loops;
     this.hub = hub;
     this.listener = listener;
@@ -57,7 +58,7 @@ public final class RelayServer implements AutoCloseable {
             Runtime.getRuntime().maxMemory(),
             frameBytes,
             options.threads());
-    Hub hub = new Hub(options, verifiers, memory, loops);
+    SharedServerState hub = new SharedServerState(options, verifiers, memory, loops);
     ChannelGroup connections = new DefaultChannelGroup(loops.next());
     ChannelFuture bound =
         new ServerBootstrap()
@@ -86,7 +87,8 @@ public final class RelayServer implements AutoCloseable {
     return new RelayServer(loops, hub, bound.channel(), connections);
   }
 
-  private static ChannelInitializer<Channel> initializer(Hub hub, ChannelGroup connections) {
+  private static ChannelInitializer<Channel> initializer(
+      SharedServerState hub, ChannelGroup connections) {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {
@@ -136,7 +138,7 @@ public final class RelayServer implements AutoCloseable {
     return hub.startSignal().minimalCompletionStage();
   }
 
-  Hub hub() {
+  SharedServerState hub() {
     return hub;
   }
 

@@ -53,7 +53,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter
     CLOSING
   }
 
-  private final Hub hub;
+  private final SharedServerState hub;
   private final FrameDecoder decoder;
   private final Channel channel;
   private final ClientSendQueue outlet;
@@ -72,7 +72,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter
   private int version = CdnWireFormat.MIN_VERSION;
   private ByteBuffer network = ByteBuffer.allocate(0);
 
-  ServerConnection(Hub hub, FrameDecoder decoder, Channel channel) {
+  ServerConnection(SharedServerState hub, FrameDecoder decoder, Channel channel) {
     this.hub = hub;
     this.decoder = decoder;
     this.channel = channel;

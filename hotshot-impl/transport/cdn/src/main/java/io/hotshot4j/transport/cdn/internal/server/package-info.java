@@ -1,6 +1,6 @@
 /**
  * The server. Threads: the state of a connection is confined to its event loop; state that
- * connections share is in {@code Hub}, under its lock.
+ * connections share is in {@code SharedServerState}, under its lock.
  */
 @NullMarked
 package io.hotshot4j.transport.cdn.internal.server;

@@ -34,8 +34,9 @@ class FrameMemoryTest {
   private static final int MEGABYTE = 1 << 20;
 
   private final FrameMemory memory = FrameMemory.within(1 << 30, 1_024_000, 16 * MEGABYTE, 1);
-  private final Hub hub =
-      new Hub(TestServer.settings(), ClientVerifiers.of(Ed25519.verifier()), memory, Runnable::run);
+  private final SharedServerState hub =
+      new SharedServerState(
+          TestServer.settings(), ClientVerifiers.of(Ed25519.verifier()), memory, Runnable::run);
   private final List<ByteBuf> frames = new ArrayList<>();
   private final List<EmbeddedChannel> channels = new ArrayList<>();
   private final List<ClientSession> sessions = new ArrayList<>();

@@ -49,7 +49,7 @@ public final class AddressFile {
                   + " peer, give it a running member's address ({})",
               file,
               FailureText.describe(e),
-              MeshSetting.PEERS);
+              MeshSettingNames.PEERS);
       return Optional.empty();
     }
   }

@@ -12,7 +12,7 @@ import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.netty.internal.EventLoops;
 import io.hotshot4j.transport.netty.internal.OutboundFrameChecks;
-import io.hotshot4j.transport.tcp.internal.ConnectionProblem;
+import io.hotshot4j.transport.tcp.internal.DisconnectReasonHolder;
 import io.hotshot4j.transport.tcp.internal.PeerDiscovery;
 import io.hotshot4j.transport.tcp.internal.address.AddressFile;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
@@ -73,7 +73,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
       AsyncErasureCoder coder,
       BroadcastSplitter splitter,
       Counters counters,
-      ConnectionProblem problem,
+      DisconnectReasonHolder problem,
       int longestFrame,
       Predicate<PeerId> hasFallback,
       BooleanSupplier isClosed) {}
@@ -150,7 +150,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
         coder,
         new BroadcastSplitter(identity.self, members, coder, settings.piecesFrom()),
         counters,
-        new ConnectionProblem(),
+        new DisconnectReasonHolder(),
         MeshWireFormat.maxPayload(settings.genesis()),
         member -> hasFallback.test(member),
         () -> isClosed);

@@ -48,7 +48,7 @@ final class PeerDialer {
   private final Map<PeerId, Peer> peers;
   private final Dialer.Resolver resolver;
   private final SocketListener listener;
-  private final ConnectionFailures failures = new ConnectionFailures();
+  private final DialFailureSummary failures = new DialFailureSummary();
   private final Map<PeerId, Target> members = new HashMap<>();
   private final List<Target> configured = new ArrayList<>();
   private final Map<MeshLink, Target> attempts = new HashMap<>();
@@ -64,7 +64,7 @@ final class PeerDialer {
     final Backoff afterRefusal = new Backoff(500, LONGEST_PAUSE.toMillis());
 
     /** The latest failure at each endpoint since the peer last answered. */
-    final Map<Endpoint, ConnectionFailures.Failure> failed = new HashMap<>();
+    final Map<Endpoint, DialFailureSummary.Failure> failed = new HashMap<>();
 
     List<Endpoint> endpoints = List.of();
 
@@ -314,7 +314,7 @@ final class PeerDialer {
     target.isBusy = false;
     retry(target, wait);
     var failure =
-        new ConnectionFailures.Failure(purpose.at(), why, wait.equals(target.afterRefusal));
+        new DialFailureSummary.Failure(purpose.at(), why, wait.equals(target.afterRefusal));
     LOG.get().debug("{}", failure);
     if (target.endpoints.contains(purpose.at())) {
       target.failed.put(purpose.at(), failure);

@@ -1,14 +1,14 @@
 package io.hotshot4j.transport.tcp.internal.mesh;
 
 import io.hotshot4j.support.internal.thread.DaemonThreads;
-import io.hotshot4j.support.internal.time.WaitLog;
+import io.hotshot4j.support.internal.time.LongWaitLogger;
 import io.hotshot4j.support.internal.transport.LocalAddresses;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
-import io.hotshot4j.transport.tcp.internal.address.MeshSetting;
+import io.hotshot4j.transport.tcp.internal.address.MeshSettingNames;
 import io.hotshot4j.transport.tcp.internal.tls.TlsSocket;
 import io.hotshot4j.transport.tcp.internal.tls.TlsSocketFactory;
 import io.netty.bootstrap.ServerBootstrap;
@@ -55,7 +55,8 @@ final class SocketListener {
   private final EventLoop loop;
   private final TlsSocketFactory sockets;
   private final boolean isFixed;
-  private final WaitLog waiting = new WaitLog(System::nanoTime, LOG.get()::info, LOG.get()::warn);
+  private final LongWaitLogger waiting =
+      new LongWaitLogger(System::nanoTime, LOG.get()::info, LOG.get()::warn);
   private volatile InetSocketAddress bound;
   private volatile List<Endpoint> advertised;
 
@@ -120,7 +121,7 @@ final class SocketListener {
           "the mesh uses only loopback until it has a route to "
               + localSourceAddresses.unreached().get(0)
               + "; check the name, or set the host to listen on (%s)"
-                  .formatted(MeshSetting.PEER_HOST));
+                  .formatted(MeshSettingNames.PEER_HOST));
     } else {
       waiting.end();
     }
@@ -276,8 +277,8 @@ final class SocketListener {
                         + " {}: {}. The node tries again; free the port, or set {} and {}",
                     endpoint(host),
                     done.cause().getMessage(),
-                    MeshSetting.PEER_HOST,
-                    MeshSetting.PEER_PORT);
+                    MeshSettingNames.PEER_HOST,
+                    MeshSettingNames.PEER_PORT);
           }
           then.run();
         });

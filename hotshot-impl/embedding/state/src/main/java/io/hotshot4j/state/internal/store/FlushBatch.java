@@ -1,0 +1,31 @@
+package io.hotshot4j.state.internal.store;
+
+import io.hotshot4j.state.internal.trie.SubtreeRef;
+import io.hotshot4j.state.internal.trie.TrieNode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One write to the backend: its head, its new nodes, its other changes and its step of the sweep.
+ */
+record FlushBatch(
+    HeadRecord head,
+    List<SubtreeRef> nodes,
+    UnflushedChanges changes,
+    StaleRecordSweep before,
+    StaleRecordSweep after) {
+  /**
+   * Collects the unsaved nodes of a trie, and gives them consecutive ids in the order of their
+   * keys.
+   */
+  static void number(@Nullable SubtreeRef ref, long firstId, List<SubtreeRef> created) {
+    TrieNode node = ref == null ? null : ref.unsaved();
+    if (ref != null && node != null) {
+      ref.assign(firstId + created.size());
+      created.add(ref);
+      for (SubtreeRef child : node.children()) {
+        number(child, firstId, created);
+      }
+    }
+  }
+}

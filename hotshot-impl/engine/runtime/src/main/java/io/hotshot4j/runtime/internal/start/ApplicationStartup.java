@@ -1,0 +1,505 @@
+package io.hotshot4j.runtime.internal.start;
+
+import io.hotshot4j.api.ForkEvidence;
+import io.hotshot4j.api.ForkException;
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DurableApplication;
+import io.hotshot4j.api.app.DurableState;
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.SnapshotStore;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.core.verify.PayloadCheck;
+import io.hotshot4j.runtime.internal.context.NodeComponents;
+import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.health.WatchedApplication;
+import io.hotshot4j.runtime.internal.lane.Lane;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
+import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.snapshot.Restorer;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotPeerSearch;
+import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshots;
+import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
+import io.hotshot4j.runtime.internal.verify.PayloadCommitmentCheck;
+import io.hotshot4j.support.internal.chain.NoSkipAheadStorage;
+import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.transport.InboundHandler;
+import io.hotshot4j.transport.Topic;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The steps of a start that need the application or the peers. It asks the application for its
+ * height, restores a snapshot if the blocks above that are pruned, and starts the transport. On the
+ * thread that starts the node.
+ */
+public final class ApplicationStartup {
+  private final NodeContext node;
+  private final NodeComponents components;
+
+  private final Lane applicationLane;
+  private final SnapshotManager snapshots;
+  private final Restorer restorer;
+  private final StartupLoop loop;
+  private final TransportStart transport;
+  private boolean listening;
+  private boolean hasChain;
+  private Set<Topic> topics = Set.of();
+
+  /** The height of the snapshot at which this start has begun the chain, or genesis. */
+  private BlockHeight begunAt = BlockHeight.GENESIS;
+
+  /** The height that the application has reported, unless it was restored since. */
+  private Optional<BlockHeight> kept = Optional.empty();
+
+  /**
+   * The answer of {@code durableState}, which may hash the whole state. It stands in for the
+   * default methods that would repeat that call, until a snapshot is restored.
+   */
+  private Optional<DurableState> database = Optional.empty();
+
+  /**
+   * Creates the startup steps of a node. Snapshots that are not streamed are written on the {@code
+   * io} lane.
+   */
+  public ApplicationStartup(NodeContext node, Lane io, Lane applicationLane) {
+    this.node = node;
+    this.components = node.components();
+    this.applicationLane = applicationLane;
+    this.snapshots = newSnapshots(io);
+    this.loop = new StartupLoop(node);
+    this.transport = new TransportStart(node);
+    this.restorer = new Restorer(snapshots, payloads(), applicationLane, node.reporter()::warn);
+  }
+
+  private SnapshotManager newSnapshots(Lane io) {
+    ConsensusStorage storage = components.storage();
+    int chunkBytes = node.net().codec().limits().chunkBytes();
+    Optional<SnapshotStore> store = storage.snapshotStore();
+    if (components.application() instanceof StreamingSnapshotApplication able
+        && store.isPresent()) {
+      var streamed =
+          new StreamedSnapshots(
+              storage,
+              store.get(),
+              able,
+              components.options(),
+              chunkBytes,
+              node.scheduling(),
+              node.reporter()::info,
+              node.reporter()::trouble,
+              node::fail);
+      node.onClose(streamed::close);
+      return streamed;
+    }
+    return new WholeSnapshots(
+        storage,
+        components.application(),
+        components.options(),
+        chunkBytes,
+        applicationLane,
+        io,
+        node::nanoTime,
+        node.reporter()::trouble);
+  }
+
+  /** Whether the node fetches a snapshot if its own is unusable and the blocks below are pruned. */
+  public boolean replacesLostSnapshot() {
+    return snapshots instanceof StreamedSnapshots && components.objectionToSnapshots().isEmpty();
+  }
+
+  public SnapshotManager snapshots() {
+    return snapshots;
+  }
+
+  public Restorer restorer() {
+    return restorer;
+  }
+
+  /**
+   * Returns the state of the application's database if it is ahead of the stored chain, unless
+   * restoring a stored snapshot explains that.
+   *
+   * @throws DivergenceException if it claims to be the state of the genesis, but is another
+   */
+  Optional<DurableState> databaseAbove(BlockHeight last) {
+    Application application =
+        components.storage() instanceof NoSkipAheadStorage it
+            ? it.application()
+            : components.application();
+    if (!(application instanceof DurableApplication durable)) {
+      return Optional.empty();
+    }
+    node.lifecycle().waitFor("waiting for the application to report its state");
+    Optional<DurableState> state =
+        node.await(
+            CompletableFuture.supplyAsync(durable::durableState, applicationLane::execute),
+            "The node cannot start");
+    state
+        .filter(it -> it.height().equals(BlockHeight.GENESIS))
+        .ifPresent(
+            it -> StartupStateCheck.requireInitialState(components.genesis(), it.commitment()));
+    if (!(components.storage() instanceof NoSkipAheadStorage)
+        && !WatchedApplication.overrides(durable, "onStart", "stateCommitmentAtStart")) {
+      database = state;
+    }
+    return state.filter(it -> it.height().isAfter(last) && !mayBeRestoredUpTo(it.height()));
+  }
+
+  /** Returns the application's state commitment, if it need not be asked for again. */
+  public Optional<Hash> knownCommitment() {
+    return database.map(DurableState::commitment);
+  }
+
+  /** Returns whether the node may have stopped while it restored a snapshot that far. */
+  private boolean mayBeRestoredUpTo(BlockHeight height) {
+    return snapshots.load().filter(own -> !height.isAfter(own.block().height())).isPresent()
+        || snapshots.isUnreadable();
+  }
+
+  /**
+   * Verifies a database that is ahead of the chain, and begins the chain at its height.
+   *
+   * @param beforeWrite runs once the database is verified, before the chain changes
+   */
+  void beginAtDatabase(DurableState state, BlockHeight last, Runnable beforeWrite) {
+    var join = new JoinAtDatabaseHeight(node, loop, state);
+    join.requireSupport(last.isAfter(BlockHeight.GENESIS));
+    loop.add(join);
+    listenEarly(false);
+    BlockLogReader.Decided found =
+        join.verifiedBlock(new BlockLogReader(components.storage(), components.genesis().block()));
+    loop.remove(join);
+    SnapshotJoin chain = snapshotJoin(last);
+    chain.requireNoFork(found.record().block());
+    beforeWrite.run();
+    chain.install(found.beginning());
+    node.reporter().info("continuing from the application's database at height " + state.height());
+    begunAt = state.height();
+  }
+
+  /** Returns whether this start has begun the chain at a snapshot, or at the database. */
+  public boolean hasSkippedBlocks() {
+    return begunAt.isAfter(BlockHeight.GENESIS);
+  }
+
+  /**
+   * Begins the chain with the stored snapshot or with another member's, if there is one.
+   *
+   * @param last the last decided block in the storage, or genesis
+   * @param optional whether the node can start without a snapshot
+   */
+  public Optional<BlockHeight> begin(BlockHeight last, boolean optional) {
+    if (!components.supportsSnapshots()
+        || node.sources().members().isEmpty()
+        || (components.assignment().isDispersed() && snapshots instanceof StreamedSnapshots)) {
+      return Optional.empty();
+    }
+    Optional<BlockHeight> begun = snapshotJoin(last).beginWithStored();
+    begun = begun.or(() -> beginFromMembers(last, optional));
+    if (begun.isPresent()) {
+      kept = Optional.empty();
+      begunAt = begun.get();
+    }
+    return begun;
+  }
+
+  private Optional<BlockHeight> beginFromMembers(BlockHeight last, boolean optional) {
+    StartupEpochEndExchange ends = new StartupEpochEndExchange(node);
+    loop.add(ends);
+    listenEarly(optional && last.isAfter(BlockHeight.GENESIS));
+    Optional<BlockHeight> begun;
+    Epoch known;
+    // Repeats if a later epoch became known: its members may have a snapshot although those asked
+    // had none.
+    do {
+      known = node.epochs().latest();
+      begun = join(last, optional, known);
+    } while (begun.isEmpty() && !settle(ends).equals(known));
+    loop.remove(ends);
+    return begun;
+  }
+
+  /**
+   * Asks the peers whether the current epoch has ended, and stores the ends that they prove.
+   *
+   * @return whether a peer has shown a valid quorum certificate, which proves that the network is
+   *     not new
+   */
+  boolean inquire() {
+    listenEarly(false); // Silence counts as an answer only once the transport has started.
+    EpochEndPoll epochEndPoll = new EpochEndPoll(node);
+    loop.add(epochEndPoll);
+    settle(epochEndPoll);
+    loop.remove(epochEndPoll);
+    return epochEndPoll.sawCertificate();
+  }
+
+  private Epoch settle(StartupEpochEndExchange ends) {
+    return loop.await(ends.settle(), "Cannot fetch the ends of past epochs");
+  }
+
+  private Optional<BlockHeight> join(BlockHeight last, boolean optional, Epoch known) {
+    // Accepts no snapshot below a stored streamed one: that one is verified, so the application may
+    // have restored it, and cannot go back. If members still offer the same one, its stored chunks
+    // are used.
+    long stored =
+        snapshots instanceof StreamedSnapshots
+            ? snapshots.load().map(record -> record.block().height().value()).orElse(0L) - 1
+            : 0;
+    long reached = kept.map(BlockHeight::value).orElse(0L) - 1;
+    SnapshotPeerSearch fetch =
+        fetch(new BlockHeight(Math.max(Math.max(stored, reached), last.value())), optional);
+    node.onClose(fetch::close);
+    // Abandons the search when a later epoch becomes known: the members being asked may be about to
+    // stop, and each would cost a minute's timeout.
+    fetch.abandonIf(() -> !node.epochs().latest().equals(known));
+    StartupLoop.Task replies =
+        (from, frame) -> {
+          fetch.onFrame(from, frame);
+          // The startup loop need not wake: the search has its own loop, because a running node
+          // uses it too.
+          return false;
+        };
+    loop.add(replies);
+    node.announce("asking the members for a snapshot");
+    fetch.start();
+    Optional<BlockHeight> begun = snapshotJoin(last).begin(fetch);
+    loop.remove(replies);
+    fetch.close();
+    return begun;
+  }
+
+  private SnapshotJoin snapshotJoin(BlockHeight last) {
+    return new SnapshotJoin(node, snapshots, this::restore, last, readableBlock(last));
+  }
+
+  /** The last decided block; if that is unreadable, its parent, or else genesis. */
+  private Block readableBlock(BlockHeight last) {
+    Block genesis = components.genesis().block();
+    BlockLogReader log = new BlockLogReader(components.storage(), genesis);
+    return log.readable(last)
+        .or(() -> log.readable(new BlockHeight(Math.max(0, last.value() - 1))))
+        .map(stored -> stored.record().block())
+        .orElse(genesis);
+  }
+
+  /**
+   * Gets the last decided block, which the storage cannot read, from other members. If they have
+   * pruned it, restarts the chain at a snapshot and returns the block of that.
+   *
+   * @throws HotShotException if neither is available
+   */
+  BlockLogReader.Decided repairLast(BlockLogReader log, BlockHeight last, Throwable why) {
+    node.reporter()
+        .trouble(
+            "cannot read the block at height "
+                + last
+                + "; requesting it from peers: "
+                + FailureText.describe(why)
+                + ". Check the disk, and verify the stored chain with "
+                + Setting.CHECK);
+    StartupBlockSearch repair = new StartupBlockSearch(node, log, last, false, loop::wake);
+    loop.add(repair);
+    listenEarly(false);
+    node.lifecycle().waitFor("asking the members for the unreadable block at height " + last);
+    Optional<BlockLogReader.Decided> found =
+        repair.awaitPruned(loop) ? snapshotAbove(log, last) : Optional.empty();
+    found = found.or(() -> repair.awaitBlock(loop).map(this::requireNoFork));
+    loop.remove(repair);
+    repair.close();
+    return found.or(() -> snapshotAbove(log, last)).orElseThrow(() -> repair.failure(why));
+  }
+
+  private Optional<BlockLogReader.Decided> snapshotAbove(BlockLogReader log, BlockHeight last) {
+    return components.objectionToSnapshots().isPresent()
+        ? Optional.empty()
+        : begin(last, false).flatMap(log::decided);
+  }
+
+  private BlockLogReader.Decided requireNoFork(BlockLogReader.Decided supplied) {
+    Block block = supplied.record().block();
+    Block own = readableBlock(block.height());
+    if (own.height().next().equals(block.height()) && !block.leaf().isChildOf(own.leaf())) {
+      throw new ForkException(
+          new ForkEvidence(block + " has a commit proof but does not extend " + own, List.of()));
+    }
+    return supplied;
+  }
+
+  /**
+   * Starts the transport with the startup loop as its handler, before the replica exists, unless
+   * that has been done.
+   *
+   * @param mayGoOn whether startup may continue before the transport has connected
+   */
+  private void listenEarly(boolean mayGoOn) {
+    if (!listening) {
+      startTransport(loop, mayGoOn);
+      loop.start();
+      listening = true;
+    } else if (!mayGoOn) {
+      transport.await();
+    }
+  }
+
+  /**
+   * Returns whether this node stopped while it was switching to a snapshot above its chain. If that
+   * snapshot is unreadable, an application that is ahead of the chain shows it.
+   */
+  boolean wasSwitchingToSnapshot(BlockHeight last) {
+    if (!components.supportsSnapshots() || !components.storage().canBeginAnew()) {
+      return false;
+    }
+    Optional<SnapshotRecord> stored = snapshots.load();
+    return stored.isPresent()
+        ? stored.get().block().height().isAfter(last)
+        : snapshots.isUnreadable() && kept(last).isAfter(last);
+  }
+
+  /** Returns the application's height. It is asked only once. */
+  private BlockHeight kept(BlockHeight lastDecided) {
+    kept = kept.or(() -> database.map(DurableState::height));
+    if (kept.isEmpty()) {
+      node.lifecycle().waitFor("waiting for the application to report its height");
+      CompletableFuture<BlockHeight> height =
+          CompletableFuture.supplyAsync(
+              () -> components.application().onStart(lastDecided), applicationLane::execute);
+      kept = Optional.of(node.await(height, "The node cannot start"));
+    }
+    return kept.get();
+  }
+
+  /**
+   * Creates a search for snapshots of blocks above a height. The caller must start it.
+   *
+   * @param optional whether the node can continue without one
+   */
+  public SnapshotPeerSearch fetch(BlockHeight above, boolean optional) {
+    return new SnapshotPeerSearch(
+        node.sources(),
+        optional,
+        above,
+        node.net().codec(),
+        node.net().outbound()::send,
+        node.epochs()::mayBeginAt,
+        snapshots.downloads(above, payloads(), components.genesis().maxBlockBytes()),
+        node.scheduling(),
+        node::announce);
+  }
+
+  /**
+   * Returns the check for the payload in a snapshot. With dispersed payloads, a snapshot must
+   * contain none.
+   */
+  private PayloadCheck payloads() {
+    return components.assignment().isDispersed()
+        ? (header, payload) -> payload.isEmpty()
+        : PayloadCommitmentCheck.of(
+            components.application(), components.genesis(), components.assignment());
+  }
+
+  /** Returns the application's height, after restoring the stored snapshot if it needs that. */
+  public BlockHeight startApplication(BlockLogReader log) {
+    BlockHeight lastDecided = log.lastDecided();
+    hasChain = lastDecided.isAfter(BlockHeight.GENESIS);
+    if (snapshots.load().isEmpty()
+        && components.supportsSnapshots()
+        && lastDecided.isAfter(BlockHeight.GENESIS)
+        && !log.keeps(BlockHeight.GENESIS.next())) {
+      snapshots.onLost(); // A pruned chain must once have had a snapshot, so it has been lost.
+    }
+    BlockHeight kept = kept(lastDecided);
+    if (kept.isAfter(lastDecided)) {
+      throw new HotShotException(
+          "The application has applied blocks up to height "
+              + kept
+              + ", but the storage ends at "
+              + lastDecided
+              + (snapshots.isUnreadable()
+                  ? ". The snapshot that bridges the gap is damaged, and no other member offered"
+                      + " one. Restart the node once other members are reachable"
+                  : ", and no member has offered a snapshot above that. Check that both belong to"
+                      + " this node, that the storage is mounted, and that the members are"
+                      + " reachable. To continue from the application's database, implement"
+                      + " DurableApplication"));
+    }
+    // An application that was just restored may still report the height from before.
+    boolean isMissing =
+        begunAt.isAfter(kept) || lastDecided.isAfter(kept) && !log.keeps(kept.next());
+    boolean skipsReplay = kept.equals(BlockHeight.GENESIS) && snapshots.skipsReplay(lastDecided);
+    BlockHeight applied = isMissing || skipsReplay ? restored(kept, lastDecided) : kept;
+    snapshots.resumeRetention(applied, log);
+    snapshots.start(applied);
+    if (lastDecided.isAfter(applied)) {
+      node.announce("replaying the blocks from %s to %s".formatted(applied.next(), lastDecided));
+    }
+    return applied;
+  }
+
+  /** Restores the stored snapshot if it is ahead of the application, and returns the height. */
+  private BlockHeight restored(BlockHeight kept, BlockHeight lastDecided) {
+    return snapshots
+        .load()
+        .filter(record -> record.block().height().isAfter(kept))
+        .filter(record -> !record.block().height().isAfter(lastDecided))
+        .filter(record -> components.supportsSnapshots() && restore(record).isRestored())
+        .map(record -> record.block().height())
+        .orElse(kept);
+  }
+
+  private Restorer.Outcome restore(SnapshotRecord record) {
+    database = Optional.empty();
+    node.parents().add(record.block().leaf());
+    node.announce("restoring the snapshot at height " + record.block().height());
+    return node.scheduling().await(restorer.restore(record));
+  }
+
+  /**
+   * Directs all further frames to the running node's handler, starting the transport if necessary.
+   * A node that has a chain does not wait for the transport to reach its server, unless the node is
+   * a quorum by itself: only the server can detect that another process uses the same key.
+   */
+  public void listen(InboundHandler frames) {
+    boolean isAlone =
+        decidesAlone(node.epochs().current().epoch()) || decidesAlone(node.epochs().latest());
+    if (listening) {
+      listenEarly(!isAlone);
+      loop.open(frames);
+      subscribe();
+    } else {
+      startTransport(frames, hasChain && !isAlone);
+    }
+  }
+
+  private boolean decidesAlone(Epoch epoch) {
+    return SecondBootstrapDetector.decidesAlone(
+        components, node.epochs().parts(epoch).membership());
+  }
+
+  /** Changes the subscriptions if the replica's epoch needs others. */
+  public void subscribe() {
+    if (!topics.equals(node.topics())) {
+      topics = node.topics();
+      components.transport().subscribe(topics);
+    }
+  }
+
+  private void startTransport(InboundHandler handler, boolean mayGoOn) {
+    topics = node.topics();
+    transport.begin(topics, handler);
+    if (mayGoOn) {
+      transport.awaitBriefly();
+    } else {
+      transport.await();
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package io.hotshot4j.runtime.internal.wire;
+
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Leaf;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.Signature;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** A message about the boundary between epochs. The replica never sees one. */
+public sealed interface EpochChangeMessage {
+
+  /**
+   * Carries announcements that members are ready for the next epoch. It is sent by the member
+   * itself or relayed by a leader.
+   *
+   * @param next the epoch that they are ready for
+   */
+  record Ready(Epoch next, List<Announcement> announcements) implements EpochChangeMessage {
+    /** The maximum number of announcements in a message. */
+    public static final int MAX_ANNOUNCEMENTS = 128;
+
+    /** Copies the list. */
+    public Ready {
+      announcements = List.copyOf(announcements);
+    }
+  }
+
+  /**
+   * A signed {@linkplain io.hotshot4j.api.types.Statement#ready statement} that a member is ready.
+   *
+   * @param committee the hash of the next committee
+   * @param protocolVersion the highest version that the member allows
+   */
+  record Announcement(PublicKey signer, Hash committee, int protocolVersion, Signature signature) {}
+
+  /**
+   * Requests the ends of epochs, that is, the proofs of how each epoch ended.
+   *
+   * @param from the first epoch whose end the sender lacks
+   * @param below the height below which it lacks the closing leaves of that end, or the genesis
+   *     height if it has none of them
+   */
+  record EndsRequest(Epoch from, BlockHeight below) implements EpochChangeMessage {}
+
+  /**
+   * A response with the ends of consecutive epochs.
+   *
+   * @param latest the latest epoch that the sender knows, or 0 if it {@linkplain #unconfirmed
+   *     cannot tell}
+   */
+  record Ends(Epoch latest, List<Piece> pieces) implements EpochChangeMessage {
+    /** The maximum number of pieces in a message. */
+    public static final int MAX_PIECES = 64;
+
+    /** Copies the list. */
+    public Ends {
+      pieces = List.copyOf(pieces);
+    }
+
+    /**
+     * Returns the response to send if the sender's own state may be stale: {@code latest} becomes 0
+     * if there are no pieces. Epoch ends can be verified on their own, but such a sender must not
+     * confirm that none exist.
+     */
+    public Ends unconfirmed() {
+      return pieces.isEmpty() ? new Ends(new Epoch(0), pieces) : this;
+    }
+  }
+
+  /**
+   * An epoch end, or a part of one that has many closing leaves. Parts go from the certificate
+   * downwards, so each can be verified when it arrives.
+   *
+   * @param descending consecutive closing leaves, highest first
+   * @param block the ending block, if it is the parent of the lowest leaf
+   */
+  record Piece(QuorumCertificate certificate, List<Leaf> descending, Optional<Block> block) {
+    /** The maximum number of leaves in a piece. */
+    public static final int MAX_LEAVES = 256;
+
+    /** Copies the list. */
+    public Piece {
+      descending = List.copyOf(descending);
+    }
+
+    /** Returns the unverified end, if this piece claims to be all of it. */
+    public Optional<EpochEnd> whole() {
+      List<Leaf> closing = new ArrayList<>(descending);
+      Collections.reverse(closing);
+      return block
+          .filter(last -> last.header().end().isPresent() && !closing.isEmpty())
+          .map(last -> new EpochEnd(last, closing, certificate));
+    }
+  }
+}
