@@ -317,8 +317,8 @@ public final class Replica implements Input.Visitor {
     }
     leader.consider();
     // Broadcasts a certificate that this member has collected, unless its proposal carries it.
-    // After a missed turn it does not: the others then have a second collector, and would take the
-    // broadcast for a heartbeat.
+    // A member that has missed its turn as leader, and still cannot propose, does not: the others
+    // would conclude that it can, and wait for it. They also send their votes to a later leader.
     if (certifier.takeCollected() && !leader.isProposing() && !reminders.hasMissedTurn()) {
       state.send(Recipients.EVERYONE, state.certificates());
     }

@@ -84,8 +84,9 @@ final class BlockAssembler<R> {
   }
 
   /**
-   * Builds a block: executes the pending requests of one quarantine group until the block is full
-   * or the time is up.
+   * Builds a block: executes pending requests until the block is full or the time is up. They all
+   * come from one group of {@link RequestQuarantine}, which keeps the requests of failed blocks
+   * apart from the others.
    *
    * @param begin starts the block's execution from scratch, given the condition that interrupts it
    * @param entries offers the block's entry from L1

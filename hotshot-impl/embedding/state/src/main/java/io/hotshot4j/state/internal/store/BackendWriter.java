@@ -99,8 +99,8 @@ final class BackendWriter {
         begun = null;
       }
     } catch (RuntimeException e) {
-      // Failure policy: what the backend holds is unknown, so nothing more is written.
-      // During a restore, the write has checked the head itself.
+      // Failure policy: refuse all later writes, because the backend's content is now unknown.
+      // During a restore, write has already read the backend's head record back to find out.
       if (!isRestoring) {
         failure = e;
       }

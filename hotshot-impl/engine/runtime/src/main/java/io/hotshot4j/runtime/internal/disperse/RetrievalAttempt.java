@@ -175,7 +175,10 @@ final class RetrievalAttempt {
     return hasTimedOut(now) && nanosInTransit(requests, now) <= 0;
   }
 
-  /** Lets an idle attempt continue, and returns whether a pass has ended. */
+  /**
+   * Returns whether the attempt has just completed a pass, in which it asks each member once, and
+   * allows the next pass. Called once the last requests have timed out.
+   */
   boolean endPass() {
     boolean wasEnding = isEndingPass;
     isEndingPass = false;
