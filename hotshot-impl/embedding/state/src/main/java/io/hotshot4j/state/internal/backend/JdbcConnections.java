@@ -27,7 +27,7 @@ final class JdbcConnections {
       Set.of(
           "org.sqlite.jdbc4.JDBC4Connection",
           "org.h2.jdbc.JdbcConnection",
-          "org.postgresql.jdbc.PgDriverAccess");
+          "org.postgresql.jdbc.PgConnection");
 
   interface Source {
     Connection open() throws SQLException;
