@@ -41,7 +41,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Passes calls to the latest run of a node. */
+/**
+ * Delegates to a node's current engine and application, which are replaced whenever the node
+ * restarts itself.
+ */
 final class DelegatingStateNode<R> implements ReplicatedState<R>, ConsistentReads.Source {
   private final Node node;
   private final PerRunComponentFactory<R> runs;
@@ -204,8 +207,9 @@ final class DelegatingStateNode<R> implements ReplicatedState<R>, ConsistentRead
 
   /**
    * Returns the engine's readiness, but CATCHING_UP until the state has reached the height that was
-   * decided at the start. The engine tolerates a small lag, but checks must see every call that
-   * this node has answered.
+   * decided at the start. The engine tolerates a small lag, but the state machine's admission
+   * checks must see the effect of every transaction that this node has confirmed before the
+   * restart.
    */
   private NodeReadiness readinessOfEngine() {
     NodeReadiness engine = node.readiness();

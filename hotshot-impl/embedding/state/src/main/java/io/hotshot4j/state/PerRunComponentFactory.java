@@ -61,7 +61,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Gives each run of a node its own application and frontend, on the same backend. */
+/**
+ * Creates a new application and request frontend, on the same backend, each time that a node starts
+ * or restarts its engine.
+ */
 final class PerRunComponentFactory<R> implements NodeExtension {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(PerRunComponentFactory.class);
 
@@ -76,7 +79,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
    */
   private static final long TIMEOUT_NANOS_PER_UNIT = L1Batch.MAX_MESSAGES * 2_000L * 4;
 
-  /** The builder's settings, which apply to each run. */
+  /** The builder's settings, which apply each time that the node starts or restarts its engine. */
   record Settings(
       long cacheBytes,
       Duration lifetime,
@@ -85,7 +88,10 @@ final class PerRunComponentFactory<R> implements NodeExtension {
       StartMode startMode,
       List<Table<?, ?>> tables) {}
 
-  /** The parts of a run that has started. They refuse calls once it has ended. */
+  /**
+   * The components created for one start of the node's engine. They refuse calls once that engine
+   * has stopped.
+   */
   record Started<R>(StateApplication<R> application, RequestFrontend<R> frontend) {}
 
   private record Opened<R>(
@@ -96,8 +102,9 @@ final class PerRunComponentFactory<R> implements NodeExtension {
       Waiter waiter) {}
 
   /**
-   * Tells backend calls how long to retry during an outage, and ends their wait when the run ends.
-   * The engine's {@code close} waits for its callbacks, so they must stop waiting before that.
+   * Tells backend calls how long to retry during an outage, and ends their wait when the node stops
+   * or restarts. The engine's {@code close} waits for its callbacks, so they must stop waiting
+   * before that.
    */
   private static final class Waiter implements BackendOutageRetrier.Waiter, AutoCloseable {
     private final Duration lifetime;
@@ -138,7 +145,10 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     }
   }
 
-  /** The source of L1 entries: the one that the builder has set, or that of the latest run. */
+  /**
+   * The source of signed batches of L1 messages: the one that the builder has set, or that of the
+   * engine's latest start.
+   */
   private volatile L1Source l1 = L1Source.NONE;
 
   private volatile boolean hasDurableLog = true;
@@ -147,7 +157,8 @@ final class PerRunComponentFactory<R> implements NodeExtension {
   private final Subscriptions subscriptions;
 
   /**
-   * The reason why this run must not bootstrap a new chain in its new home; empty if there is none.
+   * The reason why this node must not bootstrap a new chain in its new home; empty if there is
+   * none.
    */
   private volatile Optional<String> notFounding = Optional.empty();
 
@@ -255,7 +266,8 @@ final class PerRunComponentFactory<R> implements NodeExtension {
             .map(it -> it.open(run))
             .orElseGet(() -> threads(run, waiter));
     opened = new Opened<>(machine, application, scheduler, settings.lifetime(), waiter);
-    // Registered again to close before the scheduler, so that no waiting query blocks that.
+    // Register the waiter again, so that it closes before the scheduler. That aborts the queries
+    // that wait for the backend, which would otherwise block the scheduler's close.
     run.own(waiter);
     // Stops the frontend after the engine is closed, and while the scheduler can still fail the
     // pending calls.
@@ -312,9 +324,10 @@ final class PerRunComponentFactory<R> implements NodeExtension {
   }
 
   /**
-   * Returns this node's key with a reason if the node is outdated and in the committee; otherwise
-   * an empty map. An outdated node that keeps running does not vote, so no change of members may
-   * rely on it for a quorum.
+   * Returns this node's key with a reason if the node is in the committee and outdated (it lacks
+   * the version of the state machine or rules that the network uses); otherwise an empty map. An
+   * outdated node that keeps running does not vote, so no change of members may rely on it for a
+   * quorum.
    */
   private Map<PublicKey, String> outdatedIn(Committee committee) {
     PublicKey key = Objects.requireNonNull(self);
@@ -371,7 +384,8 @@ final class PerRunComponentFactory<R> implements NodeExtension {
       throw new HotShotException(notFounding.get());
     }
     if (hasDurableLog) {
-      // Evaluate the condition lazily, because a later extension may still change the options.
+      // Sync state writes to disk if the log is pruned without snapshots. Evaluate that lazily,
+      // because a later extension may still change the options.
       VersionedStore versions = Objects.requireNonNull(opened).application().decided().versions();
       versions.syncIf(() -> prunesWithoutSnapshots(run.options()));
     }

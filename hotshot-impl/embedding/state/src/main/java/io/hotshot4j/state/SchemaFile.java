@@ -79,8 +79,8 @@ final class SchemaFile {
 
   private void compare(Json stored, Map<String, Json> types, Path file) throws IOException {
     long shared = Math.min(version, stored.field("version").integer());
-    // A table may be added to the list or left out, but both in the same machine version are
-    // treated as a rename and refused.
+    // Detect a renamed table. Adding or removing a table is allowed, but doing both within one
+    // version of the state machine counts as a rename, and is refused.
     Optional<String> renamed =
         stored.field("version").integer() != version
             ? Optional.empty()
@@ -105,7 +105,10 @@ final class SchemaFile {
     }
   }
 
-  /** Returns the first difference between two types that a version of the machine can see. */
+  /**
+   * Describes the first difference between two type schemas, ignoring the parts that were added
+   * after this version of the state machine.
+   */
   private static Optional<String> change(String path, Json before, Json now, long version)
       throws IOException {
     if (!kind(before).equals(kind(now))) {
@@ -133,7 +136,7 @@ final class SchemaFile {
         : Optional.of("%s had %s, and now has %s".formatted(path, old.keySet(), parts.keySet()));
   }
 
-  /** Describes a type without its parts. */
+  /** Describes a type's kind and limits, without its fields or other nested types. */
   private static String kind(Json type) throws IOException {
     StringBuilder text =
         new StringBuilder(type.has("type") ? type.field("type").text() : "constant");

@@ -24,7 +24,10 @@ public interface StateSummary {
     return 1;
   }
 
-  /** Returns whether the state is still being migrated to that version. */
+  /**
+   * Returns whether the state is still being migrated to the state machine version that {@code
+   * machineVersion()} returns.
+   */
   default boolean isMigrating() {
     return false;
   }

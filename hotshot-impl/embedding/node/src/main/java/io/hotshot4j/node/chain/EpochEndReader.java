@@ -18,7 +18,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads and verifies the ends of past epochs in a home. */
+/**
+ * Reads and verifies the end of each past epoch (its last block and finality proof) from a node's
+ * home directory.
+ */
 final class EpochEndReader {
   private static final String REMEDY =
       "; replace it with a copy of that file from another node of this network";
@@ -54,7 +57,10 @@ final class EpochEndReader {
     }
   }
 
-  /** Verifies the encoded end of the latest epoch and adds it, or returns why it is invalid. */
+  /**
+   * Verifies the encoded end (last block and finality proof) of the latest epoch and adds it to
+   * {@code epochs}, or returns why it is invalid.
+   */
   static Optional<String> append(Epochs epochs, Bytes encoded) {
     String invalid = "the end of epoch " + epochs.latest().epoch() + " is invalid: ";
     try {

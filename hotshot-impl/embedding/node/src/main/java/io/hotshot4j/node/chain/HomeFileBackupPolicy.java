@@ -35,9 +35,10 @@ final class HomeFileBackupPolicy {
         "consensus/snapshot-*"),
 
     /**
-     * Files that are copied unchanged, in this order, after the range of blocks has been chosen. A
-     * node writes exit proofs, then their mark, then the tree, and then prunes its log. The backup
-     * reads them in the reverse order, so it contains everything that each copied file relies on.
+     * Files that are copied unchanged, in this order, after the range of blocks to back up has been
+     * chosen. A node writes the proofs of withdrawals to L1 ({@code exits/}), then the file that
+     * marks its progress with them, then the block tree, and then prunes its log. The backup reads
+     * them in the reverse order, so it contains everything that each copied file relies on.
      */
     COPIED(
         "executed-block-tree",
@@ -52,7 +53,7 @@ final class HomeFileBackupPolicy {
         SettlementTreeFiles.NAME + "/",
         EXTENSIONS),
 
-    /** In the backup only on request. */
+    /** The node's private key, which is backed up only on request. */
     KEY("key.pem"),
 
     /**
@@ -96,8 +97,8 @@ final class HomeFileBackupPolicy {
   private HomeFileBackupPolicy() {}
 
   /**
-   * Returns how the file with this slash-separated relative name is restored, or empty if the table
-   * does not list it.
+   * Returns how the file with this slash-separated relative name is restored, or empty if no {@code
+   * Origin} lists it.
    */
   static Optional<Origin> origin(String name) {
     if (isScratch(name)) {
@@ -164,7 +165,7 @@ final class HomeFileBackupPolicy {
     }
   }
 
-  /** Returns the sorted names of the files and directories that the table lacks. */
+  /** Returns the sorted names of the home's files and directories that no {@code Origin} lists. */
   static List<String> unknown(NodeHome home) throws IOException {
     List<String> names = new ArrayList<>();
     forEachIn("", home.path(), (name, file) -> names.add(name));

@@ -68,9 +68,9 @@ final class HomeVerifier {
   }
 
   /**
-   * Throws if a pruned chain lacks a required snapshot, or if the settlement tree in a complete
-   * chain's snapshot is not certified. A complete chain needs no snapshot, but its node serves the
-   * snapshot to others.
+   * Throws if a pruned chain lacks a required snapshot, or if an unpruned chain's snapshot lacks a
+   * valid certificate for its settlement tree (the Merkle tree of blocks that members sign for L1).
+   * An unpruned chain needs no snapshot, but its node serves the snapshot to others.
    */
   private static void checkSnapshot(StoredChainView state, ChainToolSettings settings)
       throws IOException {

@@ -21,8 +21,8 @@ public interface Restored {
   /**
    * Returns whether this node is in every quorum of the epoch that follows the last block. It then
    * cannot rejoin normally, because the other members alone are not a quorum. Prefer a joint
-   * recovery or a recovery from backups to {@link io.hotshot4j.runtime.NodeBuilder#forceRejoin};
-   * see doc/embedding/recovery.md.
+   * recovery (from the remaining members' records of what they have signed) or a recovery from
+   * backups to {@link io.hotshot4j.runtime.NodeBuilder#forceRejoin}; see doc/embedding/recovery.md.
    */
   boolean needsForce();
 }

@@ -14,9 +14,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Restores the settlement tree from a backup. A member signs what its tree holds, so only the
- * entries that the snapshot's certificate proves are restored. The node computes the later ones
- * from its log.
+ * Restores the settlement tree (the Merkle tree of blocks that members sign for L1) from a backup.
+ * A member signs whatever its tree holds, so only the leaves that the snapshot's certificate proves
+ * are restored. The node computes the later ones from its log.
  */
 final class SettlementTreeFromBackup {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(SettlementTreeFromBackup.class);
@@ -34,9 +34,9 @@ final class SettlementTreeFromBackup {
   }
 
   /**
-   * Copies the staged entries up to the certified tree into the home's settlement tree, and deletes
-   * the staging directory. The tree stays empty if there is no certified tree or the entries do not
-   * match it.
+   * Copies the backup's Merkle tree of blocks, up to the height of {@code certified}, from the
+   * staging directory into the home, and deletes that directory. The home's tree stays empty if
+   * {@code certified} is empty or the copy does not match it.
    */
   static void install(Path home, Optional<CertifiedSettlementTree> certified) throws IOException {
     Path unverified = home.resolve(UNVERIFIED);
@@ -66,9 +66,9 @@ final class SettlementTreeFromBackup {
   }
 
   /**
-   * Copies the entries up to the certified height, and returns whether their root is the certified
-   * one. Entries are appended one by one, because each source file also holds an unverified summary
-   * of the tree below it.
+   * Copies the Merkle tree's leaves up to the certified height, and returns whether their root is
+   * the certified one. Leaves are appended one by one instead of copying files, because each source
+   * file also holds an unverified summary of all earlier leaves.
    */
   private static boolean copy(
       SettlementTreeFiles source, SettlementTreeFiles target, CertifiedSettlementTree certified) {

@@ -38,7 +38,10 @@ final class StoredChainView implements Closeable {
   /** The verified epochs, which may reach further than the blocks. */
   final Epochs epochs;
 
-  /** The snapshot, if the chain is pruned. A complete chain is enough to rebuild the state. */
+  /**
+   * The snapshot if the chain is pruned, and otherwise empty, because the blocks alone can then
+   * rebuild the state.
+   */
   final Optional<StoredSnapshot> snapshot;
 
   /**
@@ -135,7 +138,10 @@ final class StoredChainView implements Closeable {
         : StorageView.open(home.consensus());
   }
 
-  /** Decodes the safety record, if there is one. Throws a NodeException if it is damaged. */
+  /**
+   * Decodes the safety record (the node's record of what it has signed), if there is one. Throws a
+   * NodeException if it is damaged.
+   */
   static Optional<StoredRecords.Signed> signed(StorageView storage) {
     Optional<Bytes> record = storage.state().safetyRecord();
     try {
@@ -154,7 +160,10 @@ final class StoredChainView implements Closeable {
     return EpochEndReader.last(storage);
   }
 
-  /** Begins a check of the blocks from a height on. */
+  /**
+   * Returns a verifier for consecutive blocks from height {@code first} on. {@code among} is the
+   * snapshot taken at one of those blocks, if any.
+   */
   ChainVerifier check(ChainToolSettings settings, long first, Optional<StoredSnapshot> among) {
     return new ChainVerifier(
         settings, epochs, Optional.of(genesis.block()).filter(any -> first == 1), among);

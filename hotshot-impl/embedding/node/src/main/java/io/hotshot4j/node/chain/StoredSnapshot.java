@@ -64,8 +64,8 @@ record StoredSnapshot(Bytes encoded, Block block, Optional<StoredRecords.Streame
   }
 
   /**
-   * Returns the settlement tree that is appended to the snapshot's state, if any. Throws unless the
-   * tree is certified.
+   * Returns the settlement tree (the Merkle tree of blocks that members sign for L1) that is
+   * appended to the snapshot's state, if any. Throws unless the tree is certified.
    */
   Optional<CertifiedSettlementTree> certifiedTree(EpochHistory epochs) {
     if (file.isPresent() || !epochs.at(block.height()).hasSettlementTree()) {

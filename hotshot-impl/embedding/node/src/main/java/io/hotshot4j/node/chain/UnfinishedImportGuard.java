@@ -27,7 +27,10 @@ final class UnfinishedImportGuard {
   private final NodeHome home;
   private final Optional<Checkpoint> checkpoint;
 
-  /** The content of the mark, if this job needs one. */
+  /**
+   * The content of the marker file that keeps a node from starting until this import or restore has
+   * succeeded. Empty for an import without a checkpoint, which needs no marker.
+   */
   private final Optional<String> mark;
 
   private final boolean hadChain;
@@ -35,16 +38,17 @@ final class UnfinishedImportGuard {
 
   /**
    * The {@code consensus/} directory and its entries, if it existed without a chain before this
-   * job, for example as a mount point. Undoing the job keeps them.
+   * import or restore, for example as a mount point. Undoing a failed one keeps them.
    */
   private final List<Path> foreign;
 
   private boolean marked;
 
   /**
-   * Creates a guard, and records what the locked home contains before the job.
+   * Creates a guard, and records what the locked home contains before the import or restore.
    *
-   * @throws NodeException if it holds an unfinished import that this one would not confirm
+   * @throws NodeException if the home holds an unfinished import, unless this import's checkpoint
+   *     is at least as high as that one's
    */
   UnfinishedImportGuard(NodeHome home, Optional<Checkpoint> checkpoint, ChainFileFormat.Kind kind)
       throws IOException {
@@ -63,7 +67,10 @@ final class UnfinishedImportGuard {
     }
   }
 
-  /** Refuses a file that lacks the checkpoint, before anything is written. */
+  /**
+   * Throws unless an epoch in the file ends with the trusted checkpoint block. Called before
+   * anything is written.
+   */
   static void requireCheckpoint(ChainFileReader file, Checkpoint trusted) {
     if (trusted.height().value() > file.last) {
       throw new NodeException(
@@ -84,11 +91,11 @@ final class UnfinishedImportGuard {
   }
 
   /**
-   * Throws unless the committee with which a node would start from the snapshot is linked to the
-   * checkpoint. Former members can sign false epoch ends and with them certify the real checkpoint,
-   * so an end below the checkpoint is trusted only if its block is in the file. Other ends may
-   * describe past epochs, as for a node that fetches a snapshot, but must not define that
-   * committee.
+   * Throws unless the trusted checkpoint vouches for the committee with which a node would start
+   * from the snapshot. Each epoch's last block names the next committee. Former members can forge
+   * such blocks and with them certify the real checkpoint, so one below the checkpoint is trusted
+   * only if it is in the file's range of hash-linked blocks. Others may describe past epochs, as
+   * for a node that fetches a snapshot, but must not define the starting committee.
    */
   private static void requireLinked(
       ChainFileReader file, Checkpoint trusted, BlockHeight snapshot) {
@@ -112,7 +119,10 @@ final class UnfinishedImportGuard {
     }
   }
 
-  /** Durably marks the directory, if the job needs that. */
+  /**
+   * Durably creates the marker file that keeps a node from starting, if this is a restore or an
+   * import with a checkpoint.
+   */
   void beforeWrite() throws IOException {
     if (!marked && mark.isPresent()) {
       DurableFiles.write(home.importMark(), Bytes.ofUtf8(mark.get() + "\n").toByteArray());
@@ -120,7 +130,9 @@ final class UnfinishedImportGuard {
     }
   }
 
-  /** Removes the mark. The blocks must be durable. */
+  /**
+   * Deletes the marker file, so that a node may start. The imported blocks must be durable first.
+   */
   void release() throws IOException {
     if (Files.deleteIfExists(home.importMark())) {
       DurableFiles.syncDirectory(home.path());
@@ -128,8 +140,9 @@ final class UnfinishedImportGuard {
   }
 
   /**
-   * Deletes what a failed, guarded job has created. The log cannot be cut back to an earlier
-   * import, so such a directory stays marked. The storage must be closed.
+   * Deletes the chain that a failed restore, or a failed import with a checkpoint, has created. If
+   * the home had blocks before, its log cannot be cut back, so the marker file stays and keeps a
+   * node from starting. The storage must be closed.
    *
    * @return the failure to report
    */

@@ -13,7 +13,8 @@ import io.hotshot4j.light.PayloadVerifier;
 import java.util.Optional;
 
 /**
- * The settlement tree up to a block, with a quorum's certificate. See doc/spec/committee.md.
+ * The settlement tree (the Merkle tree of blocks that members sign for L1) up to a block, with a
+ * quorum's certificate. See doc/spec/committee.md.
  *
  * @param below the entries below that block; its own entry is in the certificate
  */
@@ -23,7 +24,7 @@ public record CertifiedSettlementTree(BlockTree below, TreeCertificate certifica
   /** The application's part of a snapshot, and the verified tree that follows it. */
   public record SplitSnapshot(Bytes own, CertifiedSettlementTree tree) {}
 
-  /** Returns the height of the block. */
+  /** Returns the height of the tree's last block, for which the certificate was signed. */
   public long height() {
     return below.size();
   }
@@ -52,7 +53,7 @@ public record CertifiedSettlementTree(BlockTree below, TreeCertificate certifica
 
   /**
    * Returns whether a tree entry is the commitment of a block, or of the empty block that replaces
-   * it if its shares reconstruct no valid payload.
+   * it if its erasure-coded shares reconstruct no valid payload.
    */
   public static boolean isEntryOf(Block block, Hash entry) {
     return entry.equals(block.commitment())

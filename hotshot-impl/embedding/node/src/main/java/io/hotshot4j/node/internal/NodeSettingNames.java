@@ -2,7 +2,7 @@ package io.hotshot4j.node.internal;
 
 import io.hotshot4j.support.internal.text.Setting;
 
-/** The settings that a node's messages recommend. */
+/** The names of the settings that a node's log and error messages tell the operator to use. */
 public final class NodeSettingNames {
   public static final Setting MEMBER_ENTRY =
       new Setting("MEMBER_ENTRY", "ChangeFile.format(Seat.of(key))");

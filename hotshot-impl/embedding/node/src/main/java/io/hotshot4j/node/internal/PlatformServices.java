@@ -27,7 +27,10 @@ public interface PlatformServices {
     return FileStorage.open(directory);
   }
 
-  /** Returns the transport for the engine, given the one that all extensions have wrapped. */
+  /**
+   * Returns the transport that the consensus engine uses; by default the argument, which is the
+   * node's transport with every extension's wrapper applied.
+   */
   default Transport forEngine(Transport transport) {
     return transport;
   }

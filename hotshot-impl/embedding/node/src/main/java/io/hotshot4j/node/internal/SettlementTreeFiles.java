@@ -23,9 +23,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Stores a settlement tree, as doc/spec/storage-format.md#the-settlement-tree specifies. The tree
- * is derived from the log, so a damaged file cuts it short, and the caller appends the rest again.
- * Other failures of the disk throw an {@link UncheckedIOException}. Thread-safe.
+ * Stores a settlement tree (the Merkle tree of blocks that members sign for L1), as
+ * doc/spec/storage-format.md#the-settlement-tree specifies. The tree is derived from the log, so a
+ * damaged file cuts it short, and the caller appends the rest again. Other failures of the disk
+ * throw an {@link UncheckedIOException}. Thread-safe.
  */
 public final class SettlementTreeFiles {
   /** The directory's name in a node's home. */
@@ -136,7 +137,7 @@ public final class SettlementTreeFiles {
     stored.put(open.start(), directory.isPresent() ? Bytes.EMPTY : content);
   }
 
-  /** Deletes all entries, and continues from a tree. */
+  /** Deletes all stored entries. Later appends extend the Merkle tree {@code base}. */
   public synchronized void reset(BlockTree base) {
     reopenBelow(0);
     open = new SettlementTreeSegment(base);

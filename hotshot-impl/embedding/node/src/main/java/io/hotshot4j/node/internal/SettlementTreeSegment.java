@@ -54,7 +54,7 @@ final class SettlementTreeSegment implements BlockTree.Nodes {
 
   /**
    * Returns the root of the subtree at this level and index. The subtree must end in this segment,
-   * or be a peak of the tree that precedes the segment.
+   * or be a peak (a maximal complete subtree) of the tree that precedes the segment.
    */
   @Override
   public Hash at(int level, long index) {

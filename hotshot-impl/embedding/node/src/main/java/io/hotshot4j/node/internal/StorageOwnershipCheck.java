@@ -9,8 +9,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Compares a key and a genesis with those that the safety record names. A key file has no checksum
- * and a genesis file need not have one, so only this reveals some damage to them.
+ * Compares a key and a genesis with those named in the safety record, where the node stores what it
+ * has signed. A key file has no checksum and a genesis file need not have one, so only this reveals
+ * some damage to them.
  */
 public record StorageOwnershipCheck(Path consensus, Path keyFile, Path genesisFile) {
   /** The end of a message about a stored genesis that cannot be used. */

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Stores the timing that the CDN server last provided, for a start without the server. A node can
- * run without the file, so failures are only logged.
+ * Stores the consensus timing settings that the CDN server (the relay) last provided, for a start
+ * without the server. A node can run without the file, so failures are only logged.
  */
 public final class TimingCacheFile {
   /** The name of the file in a home. */
@@ -73,7 +73,7 @@ public final class TimingCacheFile {
               duration(root, "maxProposeTime"),
               count(root, "minTransactions"),
               duration(root, "roundStartDelay"));
-      // Earlier releases wrote no checksum.
+      // The checksum is optional: a file without one is accepted.
       if (text.contains("\"checksum\"") && root.field("checksum").integer() != checksum(timing)) {
         throw new IOException("its checksum is wrong");
       }

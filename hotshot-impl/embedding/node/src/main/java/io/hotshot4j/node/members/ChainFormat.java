@@ -41,13 +41,14 @@ public enum ChainFormat {
   EXECUTED;
 
   /**
-   * Returns the L1 position that a header of {@link #BLOCK_TREE} or {@link #EXECUTED} names. It is
-   * empty before the first batch, if the block inherits its position, or if the header is
-   * malformed.
+   * Returns the L1 position (how far the chain has followed L1) in a header of {@link #BLOCK_TREE}
+   * or {@link #EXECUTED}. It is empty before the first batch of L1 messages, if the block inherits
+   * its parent's position, or if the header is malformed.
    */
   public static Optional<L1Position> l1Position(BlockHeader header) {
     try {
-      // The formats differ only in that an ending header of EXECUTED never has a position.
+      // Decode as BLOCK_TREE for both formats. They differ only in that, with EXECUTED, the header
+      // of an epoch's last block never has an L1 position.
       return HeaderPart.position(BLOCK_TREE, header);
     } catch (ChangeException e) {
       return Optional.empty();
@@ -99,8 +100,9 @@ public enum ChainFormat {
   }
 
   /**
-   * Returns whether a header announces an L1 entry in its payload (rule W3). {@link
-   * L1EntryDelivery} validates the announcement.
+   * Returns whether a header has the flag that says its payload contains an L1 entry, a signed
+   * batch of L1 messages (rule W3 in doc/spec/committee.md). {@link L1EntryDelivery} validates that
+   * claim.
    */
   boolean announcesEntry(BlockHeader header) {
     return this == BLOCK_TREE
@@ -145,8 +147,9 @@ public enum ChainFormat {
   }
 
   /**
-   * Returns whether a header starts with an L1 position that the application's accepted state does
-   * not confirm.
+   * Returns whether a header starts with an L1 position (how far the chain has followed L1) that
+   * the application has not validated. The application shows that it has by returning the position
+   * as the {@code reference} of {@code accepted}.
    */
   boolean hasUncheckedPosition(BlockHeader header, StateRef accepted) {
     Bytes own = this == EXECUTED ? ownData(header) : Bytes.EMPTY;

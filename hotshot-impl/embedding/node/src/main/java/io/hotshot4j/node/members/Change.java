@@ -36,7 +36,7 @@ public final class Change {
   private final ChangeDescriptor descriptor;
   private final Roster next;
 
-  /** From distinct members, in ascending order. */
+  /** The approvals, one for each approving member, in ascending order of the members' indexes. */
   private final List<ChangeApproval> approvals;
 
   /**
@@ -125,7 +125,10 @@ public final class Change {
     return Statement.approval(domain, epoch, hash());
   }
 
-  /** Returns whether the change names the current committee, which withdraws earlier changes. */
+  /**
+   * Returns whether the proposed committee equals the current one. Such a change cancels earlier
+   * changes that have not taken effect.
+   */
   public boolean isWithdrawal() {
     return next.committee().equals(current);
   }

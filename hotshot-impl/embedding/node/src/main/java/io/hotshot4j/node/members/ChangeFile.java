@@ -262,7 +262,7 @@ public final class ChangeFile {
         return Instant.ofEpochMilli(millis);
       }
     } catch (DateTimeException | ArithmeticException e) {
-      // Reported below.
+      // The exception thrown below reports the invalid time.
     }
     throw new IllegalArgumentException(
         "'expires' is '" + text + "', not a time with a zone such as 2030-01-31T12:00:00Z");
@@ -320,7 +320,7 @@ public final class ChangeFile {
         return key;
       }
     } catch (IllegalArgumentException e) {
-      // Reported below.
+      // The exception thrown below reports the invalid key.
     }
     throw new IllegalArgumentException(
         "key '%s' (%s digits): not a public key; %s"

@@ -31,7 +31,10 @@ public interface ChangeStatus {
   /** Returns the sequence number of the latest approved change in a block, or 0. */
   long lastNumber();
 
-  /** Returns the hash of the epoch's latest change that blocks have carried in full. */
+  /**
+   * Returns the hash of the epoch's latest membership change that is completely on chain. A large
+   * change is spread over several block headers.
+   */
   Optional<Hash> lastChange();
 
   /**
@@ -49,13 +52,22 @@ public interface ChangeStatus {
    */
   boolean isUnderstood();
 
-  /** Returns the members that take over once they are ready, if a change is due. */
+  /**
+   * Returns the next members if a change is due: approved and completely on chain, but not yet in
+   * effect. They take over once they are ready.
+   */
   Optional<Roster> due();
 
-  /** Returns the sequence number of the change that is due. */
+  /**
+   * Returns the sequence number of the change that is due: approved and completely on chain, but
+   * not yet in effect.
+   */
   Optional<Long> dueNumber();
 
-  /** Returns the expiry of the change that is due. It stays due after that time. */
+  /**
+   * Returns the expiry of the change that is due: approved and completely on chain, but not yet in
+   * effect. Such a change can still take effect after its expiry.
+   */
   default Optional<Instant> dueExpiry() {
     return Optional.empty();
   }

@@ -30,11 +30,11 @@ sealed interface HeaderPart {
   Bytes encoded();
 
   /**
-   * The part of a header that does not end its epoch. It repeats the state of membership changes,
-   * in the headers from an epoch's first installment to its end.
+   * The membership data of a header that does not end its epoch. Once a header has carried an
+   * installment (a part of a membership change), the epoch's later headers repeat this summary.
    *
-   * @param change the hash of the epoch's latest complete change, or zero
-   * @param transfer the hash of the incomplete changes, or zero
+   * @param change the hash of the epoch's latest change that is completely on chain, or zero
+   * @param transfer the hash of the changes that are only partly on chain, or zero
    */
   record Summary(
       long number, long link, Hash change, Hash transfer, Optional<Installment> installment)
@@ -116,8 +116,9 @@ sealed interface HeaderPart {
   }
 
   /**
-   * Returns the L1 position that a header of {@link ChainFormat#BLOCK_TREE} names. In the other
-   * formats it belongs to the wrapped application.
+   * Returns the L1 position (how far the chain has followed L1) that a header of {@link
+   * ChainFormat#BLOCK_TREE} names. Returns empty in the other formats, where the position belongs
+   * to the wrapped application.
    *
    * @throws ChangeException if the header is malformed
    */

@@ -19,7 +19,8 @@ final class IgnoredCommitteeWarning {
 
   private volatile Optional<String> problem = Optional.empty();
 
-  // On the application thread.
+  // The committee that the application last asked for, and the epoch of that check. Used only on
+  // the application thread.
   private Optional<Committee> named = Optional.empty();
   private Epoch checkedIn = Epoch.FIRST;
 
@@ -29,21 +30,22 @@ final class IgnoredCommitteeWarning {
   }
 
   /**
-   * Sets or clears the warning, depending on whether the applied state names another committee than
-   * the current one. A state keeps naming a committee after that has served, so a later change of
-   * members does not raise the warning again.
+   * Warns if the application's state newly asks for a committee other than the current one, which
+   * has no effect, and clears the warning once it no longer does. A state keeps naming a committee
+   * that has taken office, so replacing that committee later does not raise the warning again.
    */
   void check(Application application, StateRef state, Membership current, EpochHistory epochs) {
     Optional<Committee> now;
     try {
       now = application.committee(state);
     } catch (RuntimeException e) {
-      // Failure policy: the next block checks again. A change that is due must not depend on this.
+      // Failure policy: log and continue; the next block checks again. This check only warns, so it
+      // must not hold up an approved change of members.
       LOG.get().debug("the application failed to name a committee", e);
       return;
     }
-    // After a start, a restore or catching up, the committee may be one that was named in an
-    // earlier epoch.
+    // In a new epoch, do not warn about a committee that has already served: after a start, a
+    // restore or catching up, the state may still name one from an earlier epoch.
     boolean isNewEpoch = !current.epoch().equals(checkedIn);
     if (now.isEmpty()
         || now.get().equals(current.committee())

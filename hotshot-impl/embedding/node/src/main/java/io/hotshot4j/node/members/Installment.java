@@ -23,12 +23,18 @@ record Installment(
   /** The space for approvals and seats in a header, after everything of fixed length. */
   private static final int SPACE = BlockHeader.MAX_APPLICATION_BYTES - 256;
 
-  /** Returns {@link #FULL}, or less if the signatures do not have the usual length. */
+  /**
+   * Returns the most approvals that fit in one header: {@link #FULL}, or fewer if these signatures
+   * are too long for that.
+   */
   static int full(List<ChangeApproval> approvals) {
     return Math.min(FULL, SPACE / ChangeApproval.maxBytes(approvals));
   }
 
-  /** Returns an installment with as many of the seats from an index on as fit. */
+  /**
+   * Returns the part of a change for one header: these approvals, and as many of the proposed
+   * members from index {@code from} on as fit.
+   */
   static Installment of(Change change, List<ChangeApproval> approvals, int from) {
     List<Seat> all = change.next().seats();
     int room = SPACE - approvals.size() * ChangeApproval.maxBytes(approvals);
@@ -40,7 +46,10 @@ record Installment(
         Roster.chain(all.subList(to, all.size()), Hash.ZERO));
   }
 
-  /** Returns an installment whose approvals do not complete a quorum. */
+  /**
+   * Returns a part of a change with only approvals and no proposed members, for a header in which
+   * the approvals do not yet reach a quorum.
+   */
   static Installment ofApprovals(ChangeDescriptor descriptor, List<ChangeApproval> approvals) {
     return new Installment(descriptor, approvals, List.of(), descriptor.roster());
   }

@@ -22,9 +22,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds and validates the L1 entries and positions in blocks of {@link ChainFormat#BLOCK_TREE}, as
+ * Builds and validates the L1 entries (signed batches of L1 messages) and positions (how far the
+ * chain has followed L1) in blocks of {@link ChainFormat#BLOCK_TREE}, as
  * doc/spec/l1.md#l1-in-the-sequencer describes. In the other formats there is no position and no
- * source, so this class changes nothing. Only {@code objectionToSubmitted} and {@code
+ * source of entries, so this class changes nothing. Only {@code objectionToSubmitted} and {@code
  * objectionToPending} may be called off the application thread.
  */
 final class L1EntryDelivery {
@@ -61,7 +62,10 @@ final class L1EntryDelivery {
     }
   }
 
-  /** Receives the position after each applied block, and after the start or a restore. */
+  /**
+   * Records how far the decided chain has followed L1, and tells the source of L1 messages if that
+   * has changed. Called after each applied block, and after the start or a restore.
+   */
   void onDecided(Optional<L1Position> position) {
     if (!hasReported || !position.equals(decided)) {
       hasReported = true;
@@ -78,7 +82,7 @@ final class L1EntryDelivery {
 
   /**
    * Returns a rejection reason for a pending transaction in the reserved L1 namespace. Until the
-   * first batch is decided, such a transaction may still be included.
+   * first batch of L1 messages is decided, such a transaction may still be included.
    */
   Optional<String> objectionToPending(Transaction transaction) {
     return decided.isPresent() && L1Entry.isIn(transaction) ? RESERVED : Optional.empty();
@@ -101,8 +105,9 @@ final class L1EntryDelivery {
   }
 
   /**
-   * Chooses the L1 content and the header prefix for a new block. A block that ends its epoch gets
-   * neither; its L1 position is in {@code HeaderPart.Ending}.
+   * Chooses the L1 messages for a new block, and the header prefix with its L1 position (how far
+   * the chain has followed L1). A block that ends its epoch gets neither; its position is in {@code
+   * HeaderPart.Ending}.
    */
   Plan plan(BuildContext context, MembersState parent, boolean ends) {
     boolean mayHaveEntry =
@@ -116,7 +121,8 @@ final class L1EntryDelivery {
       content = L1EntryTransactions.NONE;
     }
     if (entry.isPresent() && genesis.availability().isDispersed()) {
-      // Every member fetches this payload before it votes, so it holds only the L1 content.
+      // Allow no transactions besides those from L1, to keep the payload small: every member must
+      // fetch all of it before voting.
       return new Plan(
           content.rest(context, 0), content, entry.get().batch().position().announcingPrefix());
     }
@@ -150,7 +156,8 @@ final class L1EntryDelivery {
   }
 
   /**
-   * Returns why a block is invalid, or empty.
+   * Returns why a block's L1 messages or L1 position (how far the chain has followed L1) are
+   * invalid, or empty.
    *
    * @param payload null if the block is validated by its header
    * @param isFallback whether the block repeats its parent's state, and so names no position
@@ -183,7 +190,8 @@ final class L1EntryDelivery {
           ? Optional.empty()
           : Optional.of("a block without an L1 entry must name its parent's L1 position");
     }
-    // By W2, the voters of a block that comes without its payload have validated the entry.
+    // Without the payload, accept the block: its voters had to fetch the payload and validate the
+    // L1 messages in it (rule W2 in doc/spec/committee.md).
     return payload == null ? Optional.empty() : objectionToEntry(block, payload, parent, named);
   }
 

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The transactions that an L1 entry adds to a block: itself, and a copy of each message's data at
- * the start of the message's namespace.
+ * The transactions that an L1 entry (a signed batch of L1 messages) adds to a block: the entry
+ * itself, and a copy of each message's data at the start of the message's namespace.
  *
  * @param transactions in the order that they have within each namespace
  */
@@ -34,8 +34,9 @@ record L1EntryTransactions(List<Transaction> transactions) {
   private static final int FRAMING = Integer.BYTES;
 
   /**
-   * Returns the entry's transaction and a copy of each of its messages. Messages to the reserved
-   * namespace are not copied, because such a copy would be a second entry.
+   * Returns the transaction that encodes an entry (a signed batch of L1 messages), and one more for
+   * each of its messages. Messages to the namespace reserved for entries get none, because it would
+   * be read as a second entry.
    */
   static L1EntryTransactions of(L1Entry entry) {
     Stream<Transaction> copies =

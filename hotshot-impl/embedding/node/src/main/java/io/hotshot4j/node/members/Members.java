@@ -111,9 +111,10 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Puts an L1 source's entries into this node's blocks, and refuses submissions to their
-   * namespace. Call it before the node starts. The default source is {@link NodeRun#l1Source}. A
-   * node without a source still validates entries.
+   * Puts an L1 source's entries (signed batches of L1 messages) into this node's blocks, and
+   * refuses client transactions in the namespace reserved for them. Call it before the node starts.
+   * The default source is {@link NodeRun#l1Source}. A node without a source still validates
+   * entries.
    *
    * @throws IllegalStateException unless the format is {@link ChainFormat#BLOCK_TREE}
    */
@@ -142,7 +143,10 @@ public final class Members implements NodeExtension {
     }
   }
 
-  /** Returns the L1 position of a {@link ChainFormat#BLOCK_TREE} chain after the applied blocks. */
+  /**
+   * Returns how far a {@link ChainFormat#BLOCK_TREE} chain has followed L1, as of the latest
+   * applied block.
+   */
   public Optional<L1Position> l1Position() {
     return Optional.ofNullable(applied).flatMap(now -> now.state().position());
   }
@@ -167,7 +171,8 @@ public final class Members implements NodeExtension {
       Optional<L1Source> ofRun) {
     self = key;
     if (genesis.availability().isDispersed() && !(inner instanceof DispersedApplication)) {
-      // The engine refuses an application that does not support dispersal, and explains why.
+      // Return the application unwrapped, so that the engine sees that it does not support
+      // dispersed (erasure-coded) payloads, and refuses it with an explanation.
       return inner;
     }
     MembersStateLoader stored = new MembersStateLoader(format, storage, copies);
@@ -261,7 +266,10 @@ public final class Members implements NodeExtension {
     return ignored.problem();
   }
 
-  /** Returns the current members and then those of a due change; none before the node starts. */
+  /**
+   * Returns the current members, followed by the next ones if an approved change is on chain but
+   * not yet in effect. Empty before the node starts.
+   */
   public List<Roster> currentAndDue() {
     return Optional.ofNullable(applied).map(now -> now.state().rosters()).orElse(List.of());
   }
@@ -281,7 +289,10 @@ public final class Members implements NodeExtension {
     return found;
   }
 
-  /** Like {@link #roster(Epoch)}, but also before the start for an epoch of up to 180 members. */
+  /**
+   * Returns an epoch's members with their addresses. Unlike {@link #roster(Epoch)}, it also works
+   * before the node starts, for an epoch of up to 180 members, whose addresses fit in a header.
+   */
   public Optional<Roster> roster(Membership of) {
     return roster(of.epoch()).or(() -> MembersStateLoader.roster(format, of, List.of()));
   }
@@ -297,10 +308,10 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Returns a change of the current members, without approvals. It replaces any change that is due.
-   * If it changes nothing, it withdraws all earlier changes, including those that are approved and
-   * not submitted yet. Waits up to 10 s if the node is {@linkplain ChangeStatus#staleReason out of
-   * date}. In a secp256k1 network, keys of 64 bytes are converted.
+   * Returns a change of the current members, without approvals. It replaces any change that is on
+   * chain but not yet in effect. If it changes nothing, it withdraws all earlier changes, including
+   * those that are approved and not submitted yet. Waits up to 10 s if the node is {@linkplain
+   * ChangeStatus#staleReason out of date}. In a secp256k1 network, keys of 64 bytes are converted.
    *
    * @param lifetime the time for approving and submitting it
    * @throws ChangeException if the network would refuse the members, or the node stays out of date
@@ -359,9 +370,9 @@ public final class Members implements NodeExtension {
 
   /**
    * Submits an approved change to this node, which must be a current member. A change that this
-   * node holds, or that is due, is accepted again; submit it again if the process restarts before
-   * it is due. The cheap checks come first, so that a caller without approvals costs one signature
-   * verification.
+   * node holds, or that is due (completely on chain, but not yet in effect), is accepted again;
+   * submit it again if the process restarts before it is due. The cheap checks come first, so that
+   * a caller without approvals costs one signature verification.
    *
    * @return false if the node has not started
    * @throws ChangeException if the change is refused
@@ -407,7 +418,10 @@ public final class Members implements NodeExtension {
     return true;
   }
 
-  /** Throws unless headers can still carry the change. */
+  /**
+   * Throws unless the change can still be put into block headers: it must be for this network and
+   * epoch, have a usable sequence number, and not have expired.
+   */
   private void requireOpen(Change change, Applied now) {
     now.state().requireEpoch(change);
     if (now.state().transfer().arriving(change.descriptor()).isEmpty()) {
@@ -431,9 +445,9 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Requests a block for the change that this node holds, once a quorum is known to support
-   * changes; until then, polls the members for their support. Drops the change if headers can no
-   * longer carry it. Does not block.
+   * Requests a block for the membership change that was submitted to this node, once a quorum is
+   * known to support changes; until then, polls the members for their support. Drops the change if
+   * it can no longer be put into a block. Does not block.
    */
   void advance() {
     Change change = held.get();
@@ -475,8 +489,8 @@ public final class Members implements NodeExtension {
   }
 
   /**
-   * Returns the membership data for a new header that does not end the epoch: the next installment
-   * of the held change if possible, and otherwise the unchanged state.
+   * Returns the membership data for a new header that does not end the epoch: the next part of the
+   * change that was submitted to this node, if possible, and otherwise the unchanged state.
    */
   private Bytes partAfter(MembersState parent, BlockStamp stamp) {
     Change change = held.get();
@@ -487,7 +501,8 @@ public final class Members implements NodeExtension {
         requireAddresses(parent.roster(), change.next());
         return parent.carrying(change, stamp.proposer().index(), stamp.timestampMillis());
       } catch (ChangeException e) {
-        // An undecided block has this change or a later one, or it has just expired.
+        // Leave the change out: an undecided block already has it or a later one, or it has just
+        // expired.
         LOG.get().debug("change {} is left out of a block: {}", change.number(), e.getMessage());
       }
     }

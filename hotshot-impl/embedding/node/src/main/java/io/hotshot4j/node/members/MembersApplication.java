@@ -139,7 +139,10 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
     host.onApplied().accept(new Applied(epochs, at.state(), timeMillis));
   }
 
-  /** Returns the state after an applied block that is not a fallback block. */
+  /**
+   * Returns the membership state after an applied block. The block must not be a fallback block (an
+   * empty one that the engine has built in place of the application).
+   */
   final MembersState stateAt(Block at) throws DecodeException {
     MembersStateLoader.StateAtHeight last = decided;
     return at.height().value() == last.height() ? last.state() : host.stored().stateAt(at, epochs);
@@ -201,16 +204,18 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
   }
 
   /**
-   * Returns the draft without its transactions. This enforces rule W1 if the application ignores
-   * the limit of 0 transactions in a block that ends an epoch. The engine's own substitute block
-   * would lack the next members' addresses, so the epoch could never end.
+   * Returns the draft without its transactions, in case the application has ignored that an epoch's
+   * last block must be empty (rule W1 in doc/spec/committee.md). Otherwise the engine would
+   * substitute its own empty block, which lacks the next members' addresses, so the epoch could
+   * never end.
    */
   private BlockDraft emptied(BlockDraft draft, BuildContext context) {
     if (draft.payload().transactions().isEmpty()) {
       return draft;
     }
-    // A block tree's root does not depend on the payload, so keep it. Otherwise repeat the parent's
-    // state commitment, which the engine corrects.
+    // In BLOCK_TREE, keep the draft's state commitment: it is a Merkle root of earlier blocks, so
+    // dropping the payload does not change it. Otherwise repeat the parent's, which the engine
+    // corrects.
     Hash state =
         host.format() == ChainFormat.BLOCK_TREE
             ? draft.stateCommitment()
@@ -279,7 +284,8 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
     MembersState parent = membersOf(parentState);
     MembersState after;
     try {
-      // A snapshot may have the state after the block already.
+      // Skip the membership checks if the membership state, loaded from a snapshot, already
+      // includes this block.
       after =
           block.height().value() <= decided.height() && parent == decided.state()
               ? parent
@@ -287,7 +293,8 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
     } catch (ChangeException e) {
       return CompletableFuture.completedStage(Verdict.reject(String.valueOf(e.getMessage())));
     }
-    // The application may accept a decided block without looking at it.
+    // Note whether the block is already decided. The application may accept such a block without
+    // validating it, so it need not confirm the header's L1 position.
     boolean isDecided = block.height().value() <= Math.max(decidedAtStart, decided.height());
     if (isForVote && after.due().isPresent() && !after.due().equals(parent.due())) {
       try {

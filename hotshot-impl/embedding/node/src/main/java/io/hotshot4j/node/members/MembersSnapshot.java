@@ -21,7 +21,7 @@ import java.util.Optional;
 final class MembersSnapshot {
   /**
    * An empty block tree. It is written before the members' state if the application's snapshot is
-   * empty, as a bare executor's is.
+   * empty, so that the snapshot still starts with a tree.
    */
   private static final Bytes NO_TREE = Bytes.ofLong(0);
 
@@ -31,9 +31,9 @@ final class MembersSnapshot {
   private MembersSnapshot() {}
 
   /**
-   * Returns whether a snapshot can be taken at a block. Except in {@code BLOCK_TREE}, a header
-   * without a payload or data may be that of a fallback block, which does not show whether a change
-   * is due.
+   * Returns whether a snapshot can be taken at a block. Except in {@code BLOCK_TREE}, it cannot at
+   * a block without a payload or header data: the engine may have built that block in place of the
+   * application, so its header does not show whether a membership change is pending.
    */
   static boolean isPossibleAt(ChainFormat format, Block at) {
     return format == ChainFormat.BLOCK_TREE || !ChainFormat.isEmpty(at.header());

@@ -30,7 +30,7 @@ final class MembersState {
   /** How far a sequence number may jump, so that a mistake cannot use up the numbers. */
   static final long MAX_JUMP = 1_000_000;
 
-  /** A change that headers have carried in full. */
+  /** An approved membership change of which all parts are in block headers. */
   record Complete(ChangeDescriptor descriptor, Roster roster) {}
 
   /**
@@ -38,7 +38,8 @@ final class MembersState {
    *
    * @param first the roster of the genesis, computed on demand because its proofs take long to
    *     verify
-   * @param unlisted the rosters that ending headers name only by their hash, oldest first
+   * @param unlisted the rosters that the last headers of epochs name only by their hash, oldest
+   *     first
    */
   record Base(
       ChainFormat format,
@@ -109,7 +110,10 @@ final class MembersState {
     return number;
   }
 
-  /** Returns the epoch's latest complete change, which may name the current members. */
+  /**
+   * Returns the epoch's latest membership change that is completely on chain. It may name the
+   * current members, which cancels earlier changes.
+   */
   Optional<Complete> latest() {
     return latest;
   }
@@ -121,7 +125,10 @@ final class MembersState {
     return latest.filter(found -> !found.roster().committee().equals(membership().committee()));
   }
 
-  /** Returns the current members, followed by those of the change that is due. */
+  /**
+   * Returns the current members, followed by the next ones if an approved change is on chain but
+   * not yet in effect.
+   */
   List<Roster> rosters() {
     return due().map(next -> List.of(roster(), next.roster())).orElseGet(() -> List.of(roster()));
   }
@@ -131,16 +138,17 @@ final class MembersState {
   }
 
   /**
-   * Returns the L1 position; empty before the first batch, and in formats other than {@code
-   * BLOCK_TREE}.
+   * Returns how far the chain has followed L1; empty before the first batch of L1 messages, and in
+   * formats other than {@code BLOCK_TREE}.
    */
   Optional<L1Position> position() {
     return position;
   }
 
   /**
-   * Returns this state with the L1 position that a block names, which {@link L1EntryDelivery}
-   * validates. From the first batch on, only a fallback block names none.
+   * Returns this state with the L1 position (how far the chain has followed L1) from a block's
+   * header, which {@link L1EntryDelivery} validates. A header without a position changes nothing.
+   * After the first L1 batch, only the engine's own empty blocks have such a header.
    */
   MembersState at(Block block) {
     return at(HeaderPart.position(base.format(), block.header()));
@@ -152,7 +160,7 @@ final class MembersState {
         : new MembersState(base, number, link, latest, assembly, named);
   }
 
-  /** Returns whether no header of this epoch has carried an installment. */
+  /** Returns whether no header of this epoch has carried any part of a membership change. */
   boolean isUntouched() {
     return link == membership().root().height().value();
   }
@@ -164,7 +172,10 @@ final class MembersState {
 
   // ---------------------------------------------------------------- building
 
-  /** Returns the application's part of a header that changes nothing. */
+  /**
+   * Returns the membership data for a header that carries no part of a change: a summary of this
+   * state, or no bytes if none is needed yet.
+   */
   Bytes repeated() {
     return isUntouched() && base.format() != ChainFormat.GENERAL
         ? Bytes.EMPTY
@@ -188,7 +199,10 @@ final class MembersState {
         .orElseThrow(() -> ChangeException.invalid("no approved change names the next committee"));
   }
 
-  /** Returns the application's part of a header with the next installment of a verified change. */
+  /**
+   * Returns the membership data for a header that carries the next part of a verified change. A
+   * large change is spread over several headers.
+   */
   Bytes carrying(Change change, int proposer, long timeMillis) {
     Installment installment = nextInstallment(change, proposer);
     return with(installment, proposer, link, timeMillis, null)
@@ -223,11 +237,12 @@ final class MembersState {
   // ---------------------------------------------------------------- applying
 
   /**
-   * Returns the state after a block that a voter is asked to accept. The caller adds the L1
-   * position with {@link #at}.
+   * Validates the membership data of a proposed block, and returns the state after it. The caller
+   * adds the L1 position with {@link #at}.
    *
-   * @param isFallback whether the block {@linkplain ChainFormat#isFallback may be the engine's}.
-   *     Only such a block may omit the summary, and no snapshot is taken at it
+   * @param isFallback whether this {@linkplain ChainFormat#isFallback may be} an empty block that
+   *     the engine has built in place of the application. Only such a block may omit the header's
+   *     summary of this state, and no snapshot is taken at it
    */
   MembersState validate(Block block, boolean isFallback, Verifier verifier) {
     if (isFallback && !ChainFormat.isBare(block.header())) {
@@ -286,7 +301,7 @@ final class MembersState {
     }
   }
 
-  /** Returns the first state of the epoch that follows an ending block. */
+  /** Returns the initial state of the next epoch, given the current epoch's last block. */
   MembersState begin(Block ending, long lastNumber, Roster next) {
     List<Roster> unlisted = new ArrayList<>(base.unlisted());
     if (next.seats().size() > HeaderPart.Ending.MAX_LISTED) {
@@ -432,7 +447,10 @@ final class MembersState {
     }
   }
 
-  /** Throws unless the engine could end the epoch with these members, or they are the same. */
+  /**
+   * Throws unless the engine would accept {@code next} as the next epoch's committee, or {@code
+   * next} equals {@code current}.
+   */
   static void requirePossible(Membership membership, Roster current, Roster next) {
     if (!next.committee().equals(current.committee())) {
       Optional<String> objection =

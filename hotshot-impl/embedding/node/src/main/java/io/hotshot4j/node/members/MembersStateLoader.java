@@ -65,7 +65,10 @@ final class MembersStateLoader {
     }
   }
 
-  /** Returns the state after a block that is not a fallback block. */
+  /**
+   * Returns the membership state after a block. The block must not be a fallback block (an empty
+   * one that the engine has built in place of the application).
+   */
   MembersState stateAt(Block at, EpochHistory epochs) throws DecodeException {
     return stateAt(at.height().value(), true, epochs);
   }
@@ -92,9 +95,9 @@ final class MembersStateLoader {
           from = new StateAtHeight(end.block().height().value(), afterEnd(from, end.block()));
         }
       }
-      // Search downwards for the latest header with application data, skipping fallback blocks,
-      // which have no summary. Any other block without a summary shows that the epoch has had no
-      // installment.
+      // Search downwards for the latest header with application data, skipping the engine's own
+      // empty blocks, which have none. Any other block without membership data shows that no
+      // membership change has begun in this epoch.
       for (long at = height; at > from.height(); at--) {
         BlockHeader header = block(at).header();
         if (!header.application().isEmpty()) {
@@ -126,8 +129,8 @@ final class MembersStateLoader {
 
   /**
    * Returns the state after the block at height {@code last}, which is in the epoch of {@code
-   * from}. Follows the headers' links back to {@code from}, and applies those blocks in ascending
-   * order.
+   * from}. Headers link to the previous block with a part of a membership change. Follows these
+   * links back to {@code from}, and applies those blocks in ascending order.
    */
   private MembersState replay(StateAtHeight from, long last) throws DecodeException {
     int members = from.state().membership().committee().size();
@@ -170,7 +173,8 @@ final class MembersStateLoader {
       MembersState state = MembersSnapshot.split(format, at, own, epochs).state();
       return Optional.of(new StateAtHeight(at.height().value(), state));
     } catch (IOException | DecodeException e) {
-      // The engine reports an unreadable snapshot, and the blocks alone may be enough.
+      // Continue without the unreadable snapshot: the engine reports it, and the blocks alone may
+      // be enough.
       return Optional.empty();
     }
   }
@@ -187,7 +191,8 @@ final class MembersStateLoader {
         return Optional.of(StoredRecords.block(stored.get().block()).block());
       }
     } catch (UncheckedIOException | DecodeException e) {
-      // The engine repairs the block when it needs it.
+      // Fall back to a copy of the unreadable block. The engine repairs the stored one when it
+      // needs it.
     }
     return copies.apply(height);
   }

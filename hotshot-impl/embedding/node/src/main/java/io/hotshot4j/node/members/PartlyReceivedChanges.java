@@ -36,8 +36,8 @@ record PartlyReceivedChanges(SortedMap<Integer, Tally> tallies, Optional<Partial
    */
   record PartialChange(ChangeDescriptor descriptor, List<Seat> seats, Hash rest) {
     /**
-     * Returns a copy with an installment's seats appended. Throws unless they are the approved
-     * ones.
+     * Returns a copy with the proposed members from one more header appended. Throws unless they
+     * match the approved hash of the member list.
      */
     PartialChange with(Installment more) {
       List<Seat> all = new ArrayList<>(seats);
@@ -92,7 +92,10 @@ record PartlyReceivedChanges(SortedMap<Integer, Tally> tallies, Optional<Partial
     return writer;
   }
 
-  /** Decodes a transfer without verifying it. The caller has to check it against a header. */
+  /**
+   * Decodes an instance without verifying it. The caller has to compare its hash with the one in a
+   * block header.
+   */
   static PartlyReceivedChanges read(CanonicalReader reader, int members) throws DecodeException {
     SortedMap<Integer, Tally> tallies = new TreeMap<>();
     for (int i = reader.count(members, "number of tallies"); i > 0; i--) {

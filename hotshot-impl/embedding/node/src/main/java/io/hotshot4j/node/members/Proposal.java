@@ -89,7 +89,9 @@ public final class Proposal {
       throw ChangeException.invalid("the next committee would be empty: keep a member, or add one");
     }
     Roster roster = new Roster(List.copyOf(next.values()));
-    // The rules depend only on the genesis and on the committee that is replaced.
+    // Validate against a made-up first epoch with the current committee. That is enough, because
+    // the rules for a next committee depend only on the genesis and on the committee that it
+    // replaces.
     MembersState.requirePossible(
         Membership.of(
             new Genesis(
@@ -107,9 +109,10 @@ public final class Proposal {
   }
 
   /**
-   * Returns the sequence number for the change. A withdrawal gets the highest that the network
-   * accepts, so that it supersedes every change that could be submitted now, whether or not a node
-   * has seen it, and also if that change gets into a block first.
+   * Returns the sequence number for the change. A withdrawal (a change that keeps the current
+   * members, to cancel earlier changes) gets the highest that the network accepts, so that it
+   * supersedes every change that could be submitted now, whether or not a node has seen it, and
+   * also if that change gets into a block first.
    *
    * @param last the {@linkplain ChangeStatus#lastNumber latest number in a block}
    * @param held the number of the change that the node {@linkplain ChangeStatus#held holds}, or 0

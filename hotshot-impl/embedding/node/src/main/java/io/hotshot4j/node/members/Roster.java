@@ -77,8 +77,9 @@ public final class Roster {
   }
 
   /**
-   * Returns the hash of some seats followed by those whose hash is {@code rest}. Each part of a
-   * long list can thus be checked against the approved hash as it arrives.
+   * Returns the head of a hash chain over these members, where {@code rest} is the hash of the
+   * members after them. Each part of a long list can thus be checked against the approved hash as
+   * it arrives.
    */
   static Hash chain(List<Seat> seats, Hash rest) {
     Hash link = rest;

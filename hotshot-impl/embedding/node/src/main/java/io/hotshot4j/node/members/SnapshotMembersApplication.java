@@ -27,8 +27,9 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
   }
 
   /**
-   * Returns the application's snapshot with the members' state added. Fails at the engine's
-   * fallback block, which does not commit to the members.
+   * Returns the application's snapshot with the members' state added. Fails at an empty block that
+   * the engine has built in place of the application, because its header does not commit to the
+   * members.
    */
   @Override
   public CompletionStage<Bytes> snapshot(DecidedBlock at) {

@@ -16,7 +16,7 @@ public final class TreeSnapshots {
   /**
    * Verifies the members' state in a snapshot, and returns the encoded block tree, which the caller
    * has to check against the block. With a DA committee, the snapshot must end with a valid
-   * certified settlement tree.
+   * certified settlement tree (the Merkle tree of blocks that members sign for L1).
    */
   public static Bytes verify(Block at, Bytes snapshot, EpochHistory epochs) throws DecodeException {
     Bytes own =

@@ -40,8 +40,8 @@ final class BlockAssembler<R> {
   static final int MAX_BARRIERS = 256;
 
   /**
-   * The maximum total weight of a block's requests. It limits the time to verify their signatures,
-   * which a voter spends before its budget for the block begins.
+   * The maximum cost of verifying the signatures of a block's requests, in Ed25519 verifications. A
+   * voter does that work before its time limit for executing the block starts.
    */
   static final int MAX_WEIGHT = RequestQuarantine.MAX_REQUESTS + MAX_BARRIERS;
 
@@ -89,7 +89,7 @@ final class BlockAssembler<R> {
    * apart from the others.
    *
    * @param begin starts the block's execution from scratch, given the condition that interrupts it
-   * @param entries offers the block's entry from L1
+   * @param entries supplies the block's signed batch of L1 messages, if any
    */
   Draft<R> draft(
       BlockContext blockContext,
@@ -154,7 +154,10 @@ final class BlockAssembler<R> {
             > maxBytes / 2;
   }
 
-  /** Returns the requests in order of preference, which also holds within each group. */
+  /**
+   * Decodes the pending requests, and returns them in the order in which to try them for a block.
+   * The order is kept when {@code RequestQuarantine} later splits them into groups.
+   */
   private List<RequestEnvelope> inOrder(List<Transaction> pending) throws DecodeException {
     List<RequestEnvelope> requests = new ArrayList<>(pending.size());
     for (Transaction each :
@@ -176,8 +179,8 @@ final class BlockAssembler<R> {
     BlockExecutor<R> run;
 
     /**
-     * The number of requests that still fit. The engine offers requests for a whole block, but the
-     * L1 entry takes a part of it.
+     * The number of requests that still fit in the block. The engine supplies enough for a whole
+     * block, but a batch of L1 messages takes a part of it.
      */
     int transactionsLeft;
 
@@ -187,7 +190,7 @@ final class BlockAssembler<R> {
     boolean hasCalled;
     boolean hasLackedRoom;
 
-    /** Whether the check has refused a call of the current request. */
+    /** Whether the state machine's admission check has refused a call of the current request. */
     boolean hasRefused;
 
     /** The index of the call that runs, or -1 between requests. */
@@ -212,15 +215,15 @@ final class BlockAssembler<R> {
                       (long) context.maxPayloadBytes() - Integer.BYTES - Payload.encodedLength(it))
               .orElse(Long.MAX_VALUE);
       long nanosLeft = context.timeLeft().toNanos();
-      // Set the deadline only now, so that a slow hook does not use up the time for calls. The rest
-      // of the time is for computing the commitment.
+      // Set the deadline only now, so that a slow beginBlock or L1 message handler does not use up
+      // the time for calls. The rest of the time is for computing the state commitment.
       this.deadlineNanos = nanoTime.getAsLong() + Math.min(BUILD_NANOS, nanosLeft / 4);
       this.callNanos = Math.max(MIN_CALL_NANOS, nanosLeft);
     }
 
     /**
-     * Executes an L1 entry and returns whether that succeeded. If not, the block continues as if it
-     * had no entry.
+     * Executes a batch of L1 messages and returns whether that succeeded. If not, the block is
+     * built without the batch.
      */
     private boolean delivers(L1Entry offered) {
       try {
@@ -319,7 +322,7 @@ final class BlockAssembler<R> {
         } finally {
           running = -1;
         }
-        // Start over: the failure may have interrupted a write.
+        // Execute the block again from its start: the failed call may have left a write half done.
         run = begin.apply(this::interrupts);
         entry.ifPresent(run::deliver);
         taken.forEach(each -> run.add(each, call -> false));

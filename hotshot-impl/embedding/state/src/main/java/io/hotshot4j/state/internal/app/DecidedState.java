@@ -39,7 +39,8 @@ public final class DecidedState<R> {
   /**
    * The status of a request in one version of the state.
    *
-   * @param isExpired whether it is too old for the state to remember it for certain
+   * @param isExpired whether the request has expired, so that the record of its execution may have
+   *     been pruned
    */
   public record Trace<R>(Optional<ExecutedRequest<R>> executed, boolean isExpired) {}
 

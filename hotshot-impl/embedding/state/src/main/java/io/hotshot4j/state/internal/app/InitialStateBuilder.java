@@ -50,7 +50,10 @@ final class InitialStateBuilder {
     return !isComplete && versions.current().height().equals(BlockHeight.GENESIS);
   }
 
-  /** Creates the state if it is missing. On the thread that writes. */
+  /**
+   * Computes and stores the initial state if it is missing. Call it on the thread that writes the
+   * state.
+   */
   void create() {
     if (isMissing()) {
       InitialStatePeerCheck.requireDeclared(genesis, compute().commitment());

@@ -39,7 +39,10 @@ public final class InitialStatePeerCheck {
         : Optional.empty();
   }
 
-  /** Throws unless this node may propose or vote for a block at this height. */
+  /**
+   * Throws for height 1 if this node's state machine is above version 1 but the genesis names no
+   * version. Such a node must not propose or vote for a new chain's first block.
+   */
   void requireMaySupport(BlockHeight height) {
     if (height.value() == 1 && wrongVersion.isPresent()) {
       throw new HotShotException(wrongVersion.get());
@@ -68,7 +71,8 @@ public final class InitialStatePeerCheck {
       return; // The initial state was already checked against the genesis at startup.
     }
     Hash claimed = block.header().stateCommitment();
-    // A leader whose first build is late proposes the genesis's commitment, which is zero.
+    // A zero commitment is no mismatch: a leader that fails to build the first block in time
+    // repeats the genesis block's state commitment, which is zero.
     if (block.height().value() == 1 && !claimed.equals(computed) && !claimed.equals(Hash.ZERO)) {
       mismatch =
           Optional.of(

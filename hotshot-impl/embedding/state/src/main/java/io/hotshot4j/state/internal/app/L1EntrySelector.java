@@ -63,7 +63,10 @@ public final class L1EntrySelector {
   /** This node has seen a quorum's signatures for all messages below this index. */
   private final AtomicLong certified = new AtomicLong();
 
-  /** The height of the last failed block with messages; 0 if the position has moved since. */
+  /**
+   * The height of the last block with L1 messages that failed to be decided. Reset to 0 once the
+   * chain advances on L1, or a quorum agrees to skip a message.
+   */
   private long failedHeight;
 
   private int ownFailures;
@@ -73,7 +76,7 @@ public final class L1EntrySelector {
     this.nanoTime = nanoTime;
   }
 
-  /** Throws unless a network's blocks have space for the largest entry. */
+  /** Throws unless a network's blocks have space for the largest signed batch of L1 messages. */
   public static void requireCapacity(Genesis genesis) {
     int bytes = L1EntryCodec.maxPayloadBytes(genesis.committee().size());
     L1Step.requireCapacity(genesis, new L1Step.Size(1, bytes), HotShotException::new);
@@ -84,12 +87,12 @@ public final class L1EntrySelector {
     source = entries;
   }
 
-  /** Returns the position after the applied block. Any thread. */
+  /** Returns how far the chain has followed L1, as of the last applied block. Thread-safe. */
   public Optional<L1Position> position() {
     return position;
   }
 
-  /** Returns why this node leaves entries out of its blocks, if it does. Any thread. */
+  /** Returns why this node leaves L1 messages out of its blocks, if it does. Any thread. */
   public Optional<String> problem() {
     return hasFirstRules && isFollowing()
         ? Optional.of(needsSecondRules())
@@ -126,12 +129,18 @@ public final class L1EntrySelector {
     consents.add(index);
   }
 
-  /** Returns the operator's consents that still lack a quorum. Any thread. */
+  /**
+   * Returns the indexes of the undelivered L1 messages that this node's operator has agreed to skip
+   * as failed, but a quorum has not yet. Thread-safe.
+   */
   public List<Long> openConsents() {
     return consents.tailSet(next()).stream().filter(index -> !skips.contains(index)).toList();
   }
 
-  /** Keeps the consents from the node's previous run. Any thread. */
+  /**
+   * Copies the operator's consents to skipping L1 messages from the selector used before the engine
+   * restarted. Thread-safe.
+   */
   public void inherit(L1EntrySelector previous) {
     consents.addAll(previous.consents);
   }
@@ -149,7 +158,8 @@ public final class L1EntrySelector {
 
   /**
    * Returns whether this node has failed to deliver L1 messages, or its operator has consented to
-   * skip one. Any decided block may then complete a quorum for a skip that matters here.
+   * skip one. The agreed skips must then be reloaded after each decided block, because any block
+   * may complete a quorum of consents.
    */
   boolean awaitsOperators() {
     return ownFailures > 0 || !consents.isEmpty();
@@ -190,7 +200,7 @@ public final class L1EntrySelector {
     source.onDecided(after);
   }
 
-  /** Returns the entry to propose in a block, if any. */
+  /** Returns the signed batch of L1 messages to propose in a block, if any. */
   Optional<L1Entry> offer(
       BlockContext blockContext, Trie parent, boolean endsEpoch, BuildContext limits) {
     if (!isFollowing() || limits.maxTransactions() == 0) {
@@ -211,8 +221,8 @@ public final class L1EntrySelector {
         new L1Step(L1ProgressTable.position(parent), blockContext.epoch().committee(), endsEpoch)
             .choose(source);
     chosen.ifPresent(this::onCertified);
-    // Offer no entry while a consent lacks its quorum: a slow message handler must not keep the
-    // members' declarations of consent out of blocks.
+    // Propose no L1 messages while this operator's consent to skipping one lacks a quorum. A slow
+    // message handler could otherwise fail the very blocks that carry the members' consents.
     return chosen.filter(entry -> openConsents().isEmpty() && fits(entry, limits));
   }
 
@@ -278,7 +288,10 @@ public final class L1EntrySelector {
         .formatted(StateSettingNames.ROLLUP_GENESIS, StateSettingNames.APPROVE_RULES.with(3));
   }
 
-  /** Notes that this node cannot put the next entry into a block. */
+  /**
+   * Pauses proposing L1 messages and alerts the operator, because this node cannot put the next
+   * batch of them into a block.
+   */
   void onUndeliverable(String cause, @Nullable Throwable failure) {
     pause();
     alert(cause, failure);

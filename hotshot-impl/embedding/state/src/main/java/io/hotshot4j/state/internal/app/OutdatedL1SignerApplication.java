@@ -34,7 +34,7 @@ public final class OutdatedL1SignerApplication extends ForwardingApplication
 
   private final StateApplication<?> state;
 
-  /** Wraps the application of one run. */
+  /** Wraps the application that was created for one start of the node's engine. */
   public OutdatedL1SignerApplication(StateApplication<?> state) {
     super(state);
     this.state = state;

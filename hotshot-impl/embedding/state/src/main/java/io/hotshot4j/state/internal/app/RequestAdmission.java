@@ -48,8 +48,9 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
   private static final long LATE_NANOS = 15_000_000_000L;
 
   /**
-   * The number of heights for which an observation of a full block, or of this node's own draft,
-   * stays valid. After that, the node may no longer be the leader.
+   * The number of heights for which this node relies on its last observation of whether blocks are
+   * full. A block that it has built itself overrides other leaders' blocks for this long; after
+   * that, it may no longer be the leader.
    */
   private static final int FULL_BLOCKS = 256;
 
@@ -62,11 +63,15 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
   private final boolean isChecking;
   private final KeyChangeTracker changes = new KeyChangeTracker();
 
-  /** The height below which blocks are taken to be full. */
+  /**
+   * Blocks count as full (congested) while the applied height is below this value; 0 if the last
+   * observed block was not full.
+   */
   private volatile long fullBelow;
 
   /**
-   * The height below which only this node's own last draft determines whether blocks count as full.
+   * Below this height, other leaders' blocks are ignored in estimating whether blocks are full,
+   * because this node has recently built one itself.
    */
   private long leadsBelow;
 
@@ -82,7 +87,7 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
     private volatile long priority;
     private volatile boolean isPostponed;
 
-    /** Whether another node has forwarded it. */
+    /** Whether another node has forwarded the request to this one. */
     private volatile boolean isCopy;
 
     /**
@@ -91,7 +96,10 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
      */
     private long offeredNanos;
 
-    /** The {@code KeyChangeTracker} round in which the request was last found able to run, or 0. */
+    /**
+     * The value of {@code KeyChangeTracker.round()}, a counter of state updates, when the request
+     * was last found to be neither executed nor expired, or 0.
+     */
     private int pendingRound;
 
     AdmissionState(RequestEnvelope request) {
@@ -142,7 +150,10 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
     }
   }
 
-  /** Lets checks refuse withdrawals to the contracts that this node knows. */
+  /**
+   * Sets the known L1 contracts at which ether would be lost, so that admission checks can refuse
+   * withdrawals to them.
+   */
   public void use(Recipients known) {
     recipients = known;
   }
@@ -151,7 +162,9 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
     return changes;
   }
 
-  /** Returns whether the machine has a check of its own. */
+  /**
+   * Returns whether the state machine overrides {@code StateMachine.check}, its admission check.
+   */
   public boolean isChecking() {
     return isChecking;
   }
@@ -202,7 +215,8 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
     if (isChecking) {
       try (VersionedStore.Pin pin = versions.pin()) {
         StateVersion state = pin.version();
-        // No version of the machine can read a state that is half migrated.
+        // During a migration, accept all calls unchecked: no version of the state machine can read
+        // a half-migrated state.
         if (!VersionRegime.of(state.trie()).isMigrating()) {
           return calls.stream()
               .map(
@@ -279,8 +293,8 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
 
   @Override
   public List<Runnable> prepare(Payload payload) {
-    // Verify signatures ahead only up to MAX_WEIGHT. A larger block comes from a faulty leader or
-    // from release 3, and the rest of it is verified within the voter's budget.
+    // Verify signatures in advance only up to the cost MAX_WEIGHT. A costlier block comes from a
+    // leader that ignores this limit, and verifying the rest counts against the voter's time limit.
     List<Transaction> all = L1EntryCodec.requests(payload.transactions());
     int count = 0;
     for (int weight = 0; count < all.size() && weight < BlockAssembler.MAX_WEIGHT; count++) {
@@ -290,9 +304,10 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
   }
 
   /**
-   * Sorts pending requests for a block: new requests first, then postponed and stale forwarded
-   * ones, each group by last known priority and age. Those with a refused call come last, because a
-   * request that skips a call ends its block.
+   * Sorts pending requests for a block: new requests first, then those that could not run before
+   * and forwarded ones that have waited too long, each group by last known priority and age. Those
+   * with a refused call come last, because a request that skips a call must be the last in its
+   * block.
    */
   List<Transaction> inOrder(
       List<Transaction> pending, long nowNanos, Predicate<Transaction> isNew) {

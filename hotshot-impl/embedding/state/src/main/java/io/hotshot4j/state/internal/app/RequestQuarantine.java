@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * such request could otherwise halt the network: without decisions, block time stands still and
  * nothing expires. This affects no block's validity.
  *
- * <p>Any leader's failed block halves the groups in which its requests are proposed. Only this
+ * <p>Any leader's failed block limits its requests to blocks with half as many requests. Only this
  * node's own failed block excludes a call, so a faulty leader cannot censor one.
  */
 final class RequestQuarantine {
@@ -41,14 +41,14 @@ final class RequestQuarantine {
   static final int MAX_REQUESTS = 1024;
 
   /**
-   * After this many failed blocks, this node proposes neither calls nor L1 messages until a block
-   * is decided.
+   * After this many failed blocks, this node proposes neither calls (client transactions) nor L1
+   * messages until a block is decided.
    */
   private static final int MAX_FAILED_BLOCKS = 2;
 
   /**
    * The number of failed trials (this node's blocks with only one suspect call) after which the
-   * call is excluded. One is enough if a cause is known.
+   * call is no longer proposed. One is enough if the cause of the failure is known.
    */
   private static final int TRIALS = 3;
 
@@ -56,8 +56,9 @@ final class RequestQuarantine {
   private static final long HEAVY_NANOS = 30_000_000_000L;
 
   /**
-   * The step between the indexes of the calls that successive trials pick from a request. It is a
-   * prime above the size of any batch, so that trials reach all calls and are spread out.
+   * The step between the indexes of a failing request's calls that are proposed alone, one per
+   * block, to find the faulty one. It is a prime above any request's number of calls, so that the
+   * picks reach all calls and are spread out.
    */
   private static final long STRIDE = 7919;
 
@@ -83,7 +84,10 @@ final class RequestQuarantine {
     int failuresAlone;
     int ownTrials;
 
-    /** Selects the call to try next. */
+    /**
+     * A counter that selects which of the request's calls is next proposed alone, to find the one
+     * that makes blocks fail.
+     */
     long turn;
 
     /**
@@ -95,8 +99,9 @@ final class RequestQuarantine {
     final Set<PublicKey> leaders = new HashSet<>();
 
     /**
-     * Whether too few leaders have proposed {@code loneCall} to include an honest one, so that
-     * voters do not yet give it the longer time budget.
+     * Whether the leaders that have proposed {@code loneCall} as a block's only call have too
+     * little stake to include an honest one. Voters allow a slow call extra time only once an
+     * honest leader must have finished it.
      */
     boolean isUnproven;
 
@@ -127,12 +132,19 @@ final class RequestQuarantine {
 
   // ---------------------------------------------------------------- what to propose
 
-  /** Returns whether blocks must have neither calls nor messages until one is decided. */
+  /**
+   * Returns whether so many blocks have failed that this node proposes neither client calls nor L1
+   * messages until a block is decided.
+   */
   boolean awaitsDecision() {
     return failedBlocks >= MAX_FAILED_BLOCKS;
   }
 
-  /** Returns the groups that may be proposed now. The lane that has waited longest comes first. */
+  /**
+   * Splits the pending requests that may be proposed now into groups that may share a block. The
+   * class of requests (fresh, from failed blocks, or from slow clients) that was tried least
+   * recently comes first.
+   */
   List<Map.Entry<Group, List<RequestEnvelope>>> groups(List<RequestEnvelope> pending) {
     if (awaitsDecision()) {
       return List.of();
@@ -183,15 +195,18 @@ final class RequestQuarantine {
   }
 
   /**
-   * Returns the indexes of the request's calls to skip: the excluded ones, or all but one if
-   * failures have restricted the request to a block of its own.
+   * Returns the indexes of the request's calls to skip in the next block: those that this node has
+   * given up proposing, or all but one if failed blocks have restricted the request to a block of
+   * its own.
    */
   BitSet skips(RequestEnvelope request) {
     BitSet skips = new BitSet();
     FailureHistory history = histories.get(request.id());
     if (history != null && history.limit == 1) {
       int size = request.calls().size();
-      // A call that may only be slow is repeated until enough leaders have proposed it.
+      // Pick the same call again if it has failed alone for no known cause. It may only be slow,
+      // and voters allow it more time once enough leaders have proposed it to include an honest
+      // one.
       boolean repeats = history.isUnproven && cause(request.id()).isEmpty();
       int next = repeats ? history.loneCall : (int) (history.turn++ * STRIDE % size);
       int call = history.excluded.nextClearBit(next);
@@ -235,8 +250,8 @@ final class RequestQuarantine {
   // ---------------------------------------------------------------- what has happened
 
   /**
-   * Records that this node is building or voting on a block for this slot. The previous attempt
-   * counts as failed unless the new block has a greater height.
+   * Records that this node starts to build or vote on a block. The previous block that it built or
+   * voted on counts as failed, unless the new one has a greater height.
    */
   void onProposing(BlockContext blockContext) {
     ProposedBlockSummary before = latest;
@@ -256,7 +271,8 @@ final class RequestQuarantine {
   }
 
   /**
-   * Records that a group's lane has had its turn. This applies even if none of its requests could
+   * Moves a group's class of requests (fresh, from failed blocks, or from slow clients) to the back
+   * of the round-robin order for filling blocks. This applies even if none of its requests could
    * run, since trying them may have taken all the time for the block.
    */
   void onTurn(Group tried) {
@@ -264,8 +280,8 @@ final class RequestQuarantine {
   }
 
   /**
-   * Records that this node executes, without voting, a block that it did not build. The previous
-   * attempt counts as failed if this block replaces it at the same height.
+   * Records that this node executes, without voting, a block that it did not build. The last block
+   * that it built or voted on counts as failed if this block replaces it at the same height.
    */
   void onExecuting(BlockContext blockContext) {
     ProposedBlockSummary before = latest;

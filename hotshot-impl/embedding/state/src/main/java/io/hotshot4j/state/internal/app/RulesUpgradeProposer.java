@@ -25,8 +25,9 @@ public final class RulesUpgradeProposer {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(RulesUpgradeProposer.class);
 
   /**
-   * The number of leader rotations between this node's attempts to propose the switch. A member may
-   * consent and then not vote, so most of a leader's turns must stay free for calls.
+   * The number of leader rotations between this node's attempts to propose a block that upgrades
+   * the state rules. That block has no client calls, and may fail because a member consents and
+   * then does not vote, so most proposals must stay free for calls.
    */
   private static final long ROUNDS_BETWEEN_ATTEMPTS = 4;
 
@@ -42,22 +43,27 @@ public final class RulesUpgradeProposer {
   RulesUpgradeProposer() {}
 
   /**
-   * Makes switches wait while signatures on an epoch's end are still being collected. A switch
-   * would stop departing members that run release 4 before they have signed.
+   * Makes upgrades of the state rules wait while the signatures that L1 needs on an epoch's last
+   * block are being collected. An upgrade would stop departing members that lack the new rules
+   * before they have signed.
    */
   public void awaitEnds(EndSigning signing) {
     ends = signing;
   }
 
   /**
-   * Returns whether signatures on an epoch's end are still being collected. While they are, this
-   * node must neither submit declarations (such as approvals) nor propose a switch.
+   * Returns whether the signatures that L1 needs on an epoch's last block are still being
+   * collected. While they are, this node must neither submit its on-chain declarations (such as
+   * approvals of upgrades) nor propose an upgrade of the state rules.
    */
   public boolean mustWait() {
     return ends.isCollecting();
   }
 
-  /** Notes the operator's consent, without which this node proposes no switch. */
+  /**
+   * Records the operator's consent to this version of the state rules. Without it, this node does
+   * not propose the upgrade.
+   */
   public void approve(int rules) {
     approvedRules = rules;
   }
@@ -67,7 +73,10 @@ public final class RulesUpgradeProposer {
     return approvedRules;
   }
 
-  /** Returns whether this node waits for its turn to propose the switch. */
+  /**
+   * Returns whether this node is ready to propose the approved upgrade of the state rules, and only
+   * waits to become the leader.
+   */
   public boolean isDue() {
     return isDue;
   }
@@ -85,7 +94,10 @@ public final class RulesUpgradeProposer {
     return failure;
   }
 
-  /** Returns the rules to which this node's block switches, if it does. */
+  /**
+   * Returns the version of the state rules to which the block being built should upgrade, or empty
+   * for an ordinary block. Returning a version starts the pause before the next attempt.
+   */
   OptionalInt offer(BlockContext blockContext, Trie parent, BuildContext limits) {
     int rules = approvedRules;
     if (limits.maxTransactions() == 0 || !mayPropose(rules, blockContext, parent)) {
@@ -117,8 +129,9 @@ public final class RulesUpgradeProposer {
   }
 
   /**
-   * Updates the status of the switch and the migration from a decided block, and logs the block's
-   * operations that later rules would refuse. Called before the block's state is stored.
+   * Updates the status of the rules upgrade and the state migration from a decided block, and logs
+   * the block's operations that later rules would refuse. Called before the block's state is
+   * stored.
    */
   void onDecided(SpeculativeState<?> layer) {
     BlockHeight height = layer.slot().height();

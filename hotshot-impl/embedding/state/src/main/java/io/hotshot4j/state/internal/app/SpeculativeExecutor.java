@@ -60,7 +60,10 @@ final class SpeculativeExecutor<R> {
   private final LongSupplier nanoTime;
   private final Map<Hash, SpeculativeState<R>> byLeaf = new HashMap<>();
 
-  /** This node's latest draft, which comes back as a proposal. */
+  /**
+   * The block that this node has built last. It is kept so that validating the node's own proposal
+   * need not execute it again.
+   */
   private BlockAssembler.@Nullable Draft<R> draft;
 
   SpeculativeExecutor(
@@ -276,7 +279,7 @@ final class SpeculativeExecutor<R> {
     return parent == null ? applied.trie() : parent.trie();
   }
 
-  /** Frees the layers that do not descend from the applied block. */
+  /** Discards the speculative states of blocks that do not descend from the last applied block. */
   void prune() {
     quarantine.onDecided();
     Hash applied = versions.current().leaf();
@@ -293,7 +296,7 @@ final class SpeculativeExecutor<R> {
     }
   }
 
-  /** Frees all layers. */
+  /** Discards the speculative states of all undecided blocks. */
   void clear() {
     quarantine.onDecided();
     changes.onReplaced();

@@ -202,12 +202,15 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     receipts.open(bytes, listener);
   }
 
-  /** Returns the receipts, unless the stored state may be that of another chain. Any thread. */
+  /**
+   * Returns the log of block receipts, or empty while the stored state is ahead of this node's
+   * chain, and so may belong to another chain. Thread-safe.
+   */
   public Optional<ReceiptLog> confirmedReceipts() {
     return isAhead ? Optional.empty() : Optional.of(receipts);
   }
 
-  /** Starts to report to a node. Any thread. */
+  /** Sets the node that is notified of applied blocks and restored snapshots. Thread-safe. */
   public void attach(Host<R> running) {
     host = running;
   }
@@ -280,7 +283,10 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     receipts.close();
   }
 
-  /** Returns why the chain has not confirmed the stored state yet, if so. Any thread. */
+  /**
+   * Returns a message for the operator while the stored state is ahead of this node's chain, and so
+   * is not yet known to belong to it; otherwise empty. Thread-safe.
+   */
   public Optional<String> doubt() {
     return isAhead
         ? Optional.of(
@@ -460,7 +466,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   private SpeculativeState<R> execute(Block block, Payload payload, Optional<VoteContext> vote)
       throws DecodeException {
-    // Needed here too, because a wrapping application may not forward stateCommitmentAtStart.
+    // Create the initial state if it is missing. stateCommitmentAtStart normally does that, but a
+    // wrapping application may not forward that call.
     initialize();
     Leaf leaf = block.leaf();
     long millis = block.header().timestampMillis();
@@ -483,7 +490,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         apply(decision);
       } else if (block.height().equals(decided.height())) {
         confirm(block.commitment());
-        // A restore may have replaced the state and then failed before this call.
+        // Refresh what is derived from the state: a snapshot restore may have replaced the state
+        // and then failed before doing so.
         onChanged(regime());
       }
       return CompletableFuture.completedStage(null);
@@ -498,7 +506,10 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     }
   }
 
-  /** Requires the stored state to be that after the chain's block at the same height. */
+  /**
+   * Throws unless the stored state results from the block with this hash, which the network has
+   * decided at the state's height.
+   */
   private void confirm(Hash leaf) {
     if (!leaf.equals(versions.current().leaf())) {
       throw new HotShotException(
@@ -550,7 +561,8 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     if (isAhead) {
       throw new IOException("the stored state is already at height " + decided.height());
     }
-    // The log is pruned only up to the lower of the snapshot and the flushed state.
+    // Start flushing the state to the backend, because the log is pruned only up to the lower of
+    // the snapshot's height and the flushed height.
     versions.beginFlush();
     return decided.openSnapshot();
   }

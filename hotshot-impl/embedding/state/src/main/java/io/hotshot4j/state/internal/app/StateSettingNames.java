@@ -2,7 +2,9 @@ package io.hotshot4j.state.internal.app;
 
 import io.hotshot4j.support.internal.text.Setting;
 
-/** The settings that a state machine's messages recommend. */
+/**
+ * The names of the settings that the state layer's log and error messages tell the operator to use.
+ */
 public final class StateSettingNames {
   public static final Setting ROLLUP_GENESIS =
       new Setting("ROLLUP_GENESIS", "Rollup.genesis(members, machine) or StateRules.third");

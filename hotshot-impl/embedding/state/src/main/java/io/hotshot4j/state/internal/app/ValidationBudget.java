@@ -50,8 +50,8 @@ final class ValidationBudget {
   }
 
   /**
-   * Runs the first hook and the messages from L1, whose time does not count, because a leader
-   * cannot choose them.
+   * Runs the start of a block ({@code beginBlock} and the L1 messages) without charging its time to
+   * the budget, because a leader cannot choose that work.
    */
   <T> T untimed(Supplier<T> beginning) {
     long before = nanoTime.getAsLong();
@@ -60,14 +60,18 @@ final class ValidationBudget {
     return result;
   }
 
-  /** Gives the block's only call more time. */
+  /**
+   * Extends the time budget of a block with a single call, because an honest leader is known to
+   * have finished that call.
+   */
   void onProvenCall() {
     nanos *= PROVEN_CALL_FACTOR;
   }
 
   /**
    * Throws if the time budget is used up before the request with this index. The first {@code
-   * MAX_BARRIERS + 1} requests are exempt, so an honest block without calls never times out.
+   * MAX_BARRIERS + 1} requests are exempt, because an honest leader may include {@code
+   * MAX_BARRIERS} requests without calls, and a block of only those must never time out.
    */
   void beforeRequest(int index) {
     if (index > BlockAssembler.MAX_BARRIERS) {
@@ -76,8 +80,8 @@ final class ValidationBudget {
   }
 
   /**
-   * Calls {@link BlockExecutor#add}, and throws if it is too late or the block has used up its
-   * work.
+   * Executes a request with {@link BlockExecutor#add}. Throws if the time budget runs out, or a
+   * call begins after the block has reached its work limit.
    */
   Optional<String> add(
       BlockExecutor<?> run, int index, RequestEnvelope request, IntPredicate skips) {
@@ -115,10 +119,13 @@ final class ValidationBudget {
     }
   }
 
-  /** Returns whether to interrupt the state machine. Hooks are not timed. */
+  /**
+   * Returns whether to interrupt the state machine, because the view is over or a call has exceeded
+   * the time budget. The budget does not interrupt {@code beginBlock} or {@code endBlock}.
+   */
   boolean interrupts() {
-    // Stop for a finished view only after half the base budget. A lagging member sees the views of
-    // certified blocks as over, and should still finish a short block.
+    // If the view is over, interrupt only after half of BASE_NANOS. A lagging member sees the views
+    // of certified blocks as over, and should still finish executing a short block.
     long spent = nanoTime.getAsLong() - startNanos;
     return spent > BASE_NANOS / 2 && vote.isOver() || isInCall && isLate();
   }

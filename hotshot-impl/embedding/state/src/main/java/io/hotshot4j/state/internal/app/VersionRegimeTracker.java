@@ -19,15 +19,22 @@ final class VersionRegimeTracker {
     step = new Step(initial, versions.current().height(), initial);
   }
 
-  /** Returns the regime of the latest decided state. Thread-safe. */
+  /**
+   * Returns the versions of the state rules and the state machine in the latest decided state.
+   * Thread-safe.
+   */
   VersionRegime get() {
-    // Read the height first, so that the step is at least as recent.
+    // Read the height before the step field. That field is set before the state advances, so it is
+    // then at least as recent as the height.
     BlockHeight height = versions.current().height();
     Step last = step;
     return height.equals(last.height()) ? last.after() : last.before();
   }
 
-  /** Registers the regime of the state that is about to be committed or restored. */
+  /**
+   * Registers the versions of the state rules and the state machine in the state that is about to
+   * be committed or restored.
+   */
   void expect(BlockHeight height, VersionRegime next) {
     step = new Step(get(), height, next);
   }

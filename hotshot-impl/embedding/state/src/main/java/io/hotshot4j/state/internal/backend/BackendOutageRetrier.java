@@ -29,16 +29,19 @@ public final class BackendOutageRetrier {
   private static final long LOG_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /**
-   * The caller's side of a retried call: one run of the node, from its start to its stop.
-   * Thread-safe.
+   * Tells the retrier how long a backend call may wait, and whether the node is stopping. Each
+   * start of the node's engine has its own. Thread-safe.
    */
   public interface Waiter {
-    /** Returns whether the run is ending, so that its calls must return. */
+    /**
+     * Returns whether the node is stopping or restarting, so that backend calls must stop retrying.
+     */
     boolean isOver();
 
     /**
-     * Returns how long the calling thread may repeat a call. Only a wait without a limit counts as
-     * an outage, because a caller may be alone in needing a record that cannot be read.
+     * Returns how long the calling thread may retry a backend call. Only calls that retry without a
+     * limit are reported as an outage of the node, because another caller, such as a query, may be
+     * alone in needing an unreadable record.
      */
     long timeoutNanos();
   }
@@ -50,7 +53,8 @@ public final class BackendOutageRetrier {
   private final LongSupplier nanos;
   private final TransientFailureRetries.Pause pause;
 
-  // Guarded by this. An outage lasts while any call waits.
+  // The number of calls that retry without a time limit; an outage lasts while there is any.
+  // Guarded by this, like the times below.
   private int waiting;
   private long beganNanos;
   private long loggedNanos;
@@ -75,13 +79,17 @@ public final class BackendOutageRetrier {
     return nanos.getAsLong() - beganNanos;
   }
 
-  /** Repeats an attempt until it succeeds or fails permanently, or its run ends. */
+  /**
+   * Repeats an attempt until it succeeds or fails permanently, the waiter's timeout passes, or the
+   * node stops.
+   */
   <T> T outlast(Object backend, Waiter run, Attempt<T> attempt) throws IOException {
     Optional<String> known = reason;
     long timeout = run.timeoutNanos();
     long began = nanos.getAsLong();
     if (known.isPresent() && timeout == 0) {
-      // Fail without trying: even one attempt may take a connection pool's whole timeout.
+      // This thread must not wait, so fail without trying during a known outage: even one attempt
+      // may take a connection pool's whole timeout.
       throw new IOException(known.get());
     }
     boolean isWaiting = false;
@@ -97,7 +105,7 @@ public final class BackendOutageRetrier {
               || nanos.getAsLong() - began >= Math.max(timeout, RECONNECT_NANOS)) {
             throw e;
           }
-          // One failure is no outage yet.
+          // Report an outage only from the second failure of a call on.
           if (wait > 0 && timeout == UNLIMITED && !run.isOver()) {
             report(backend, e, isWaiting);
             isWaiting = true;

@@ -64,8 +64,8 @@ final class CommitDurability {
     }
     // On macOS, a sync flushes the drive's cache only with fullfsync.
     String flush = SqlTables.value(connection, "PRAGMA fullfsync");
-    // Roll back and begin again around each change of the level: it cannot change in a transaction,
-    // and without autocommit the driver always has one open.
+    // Roll back and begin again around each change of PRAGMA synchronous: it cannot change in a
+    // transaction, and without autocommit the driver always has one open.
     lease.atEnd(
         () -> {
           SqlTables.execute(connection, List.of("ROLLBACK", "PRAGMA synchronous = " + level));
@@ -86,7 +86,7 @@ final class CommitDurability {
     try {
       SqlTables.execute(connection, List.of("PRAGMA wal_checkpoint(PASSIVE)"));
     } catch (SQLException e) {
-      // The commit is synced in any case.
+      // Ignore a failed checkpoint: the commit is already synced in the write-ahead log.
     }
   }
 }

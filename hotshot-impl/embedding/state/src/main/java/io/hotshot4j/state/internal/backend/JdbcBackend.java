@@ -81,7 +81,8 @@ public final class JdbcBackend implements StateBackend {
         && query(loan -> loan.dialect().savesPartialTransactions(loan.connection()))) {
       LOG.get().warn("A crash can damage the state in {}; add ;WRITE_DELAY=0 to its URL", this);
     }
-    // Separate calls, because a missing table aborts a transaction of PostgreSQL.
+    // Look for the head row and create missing tables in separate transactions, because querying a
+    // missing table aborts a PostgreSQL transaction.
     Optional<SqlTables.Row> found = query(loan -> tables.findHead(loan.connection()));
     if (found.isPresent() && retries.repeats && !hasOpened) {
       // Wait for the lock on the head row, because the backend of a closed node may still be
@@ -121,7 +122,8 @@ public final class JdbcBackend implements StateBackend {
           SqlDialect dialect = loan.dialect();
           boolean isDurable = syncs && CommitDurability.request(loan, prefix);
           dialect.beforeWrite(connection);
-          // If the commit of an earlier attempt is still running, this waits for its outcome.
+          // Compare and swap the row that identifies the latest state. If an earlier attempt is
+          // still committing, its lock on that row makes this wait for the outcome.
           if (tables.swapHead(connection, update)) {
             tables.remove(connection, update.removed(), dialect.rowsPerDelete);
             tables.add(connection, dialect, update.added());

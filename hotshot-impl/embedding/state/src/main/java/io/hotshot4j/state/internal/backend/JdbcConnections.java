@@ -52,7 +52,10 @@ final class JdbcConnections {
   private volatile @Nullable SqlDialect identified;
   private volatile WeakReference<Connection> lastOpened = new WeakReference<>(null);
 
-  /** Whether the source lends the same object again, and so could not replace an aborted one. */
+  /**
+   * Whether the data source returns the same connection object again, and so could not replace an
+   * aborted connection.
+   */
   private volatile boolean isSingle;
 
   private boolean closed;

@@ -43,8 +43,8 @@ final class PostgresConnectionGuard {
   }
 
   /**
-   * Checks the server's session, sets the connection's timeout for this loan, and returns the
-   * connection on which to run the loan's statements.
+   * Checks the server's session, sets the connection's timeout for this lease, and returns the
+   * connection on which to run the lease's statements.
    */
   Connection protect(ConnectionLease lease, boolean writes) throws SQLException {
     Connection connection = lease.connection();

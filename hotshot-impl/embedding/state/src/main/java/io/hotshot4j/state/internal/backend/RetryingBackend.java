@@ -14,16 +14,19 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ToLongFunction;
 
 /**
- * Wraps the backend for one run of a node, and makes calls wait for the end of an outage. If the
- * backend comes back without the latest writes, the node is restarted, and the new run replays the
- * lost blocks.
+ * Wraps the backend from one start of a node's engine to its stop, and makes calls wait for the end
+ * of an outage. If the backend comes back without the latest writes, the node is restarted, and
+ * replays the lost blocks.
  */
 public final class RetryingBackend implements StateBackend {
   private final Shared shared;
   private final BackendOutageRetrier.Waiter run;
   private final Runnable restart;
 
-  /** Held during each attempt that uses the head, so that such calls never overlap. */
+  /**
+   * Held while reading or replacing the backend's head (the record that identifies its latest
+   * state), so that such calls never overlap.
+   */
   private final Lock headLock = new ReentrantLock();
 
   // Guarded by headLock.
@@ -35,13 +38,19 @@ public final class RetryingBackend implements StateBackend {
   private volatile boolean waits;
   private volatile boolean isObsolete;
 
-  /** The state that all runs of a node share. */
+  /**
+   * The state that survives restarts of a node's engine, each of which creates a new {@code
+   * RetryingBackend}.
+   */
   public static final class Shared {
     private final StateBackend backend;
     private final BackendOutageRetrier outage;
     private final ToLongFunction<Bytes> revision;
 
-    /** The latest revision of the head that this node has opened or may have written. */
+    /**
+     * The highest revision (count of writes) of the backend that this node has found at a start or
+     * may have written. A higher one reveals another writer.
+     */
     private final AtomicLong reached = new AtomicLong();
 
     private volatile boolean hasOpened;
@@ -49,7 +58,8 @@ public final class RetryingBackend implements StateBackend {
     /**
      * Wraps a node's backend.
      *
-     * @param revision returns the number of writes that have led to a head
+     * @param revision returns the number of writes that have led to a head (the record that
+     *     identifies the backend's latest state)
      */
     public Shared(
         StateBackend backend, BackendOutageRetrier outage, ToLongFunction<Bytes> revision) {
@@ -60,9 +70,9 @@ public final class RetryingBackend implements StateBackend {
   }
 
   /**
-   * Begins a run.
+   * Creates the wrapper for one start of the node's engine.
    *
-   * @param restart replaces the run, without blocking
+   * @param restart restarts the engine, without blocking
    */
   public RetryingBackend(Shared shared, BackendOutageRetrier.Waiter run, Runnable restart) {
     this.shared = shared;
@@ -97,8 +107,8 @@ public final class RetryingBackend implements StateBackend {
                     known = found;
                     reach(found);
                     if (!shared.hasOpened && found.isPresent()) {
-                      // Allow for one more revision: the previous node's last write may still
-                      // complete after its close().
+                      // Tolerate one write beyond the state just found: the last write of the node
+                      // that used this backend before may still complete after its close().
                       shared.reached.accumulateAndGet(revision(found) + 1, Math::max);
                     }
                   }
@@ -120,7 +130,8 @@ public final class RetryingBackend implements StateBackend {
             throw e;
           }
           if (found.size() < ids.size() && found.size() < Set.copyOf(ids).size()) {
-            // A missing record means damage only if the stored head is still the expected one.
+            // Check whether the backend has lost recent writes, as in a failover. Only if it has
+            // not does a missing record mean damage.
             checkHead();
           }
           return found;
@@ -128,8 +139,9 @@ public final class RetryingBackend implements StateBackend {
   }
 
   /**
-   * Throws if the stored head is not the one that this run expects. Does nothing before the backend
-   * is opened, or once this run is over, because the head then belongs to the next run.
+   * Throws if the backend's head (the record that identifies its latest state) is not the expected
+   * one. Does nothing before the backend is opened, or once the engine is stopping, because a
+   * restarted engine may then change the head.
    */
   private void checkHead() throws IOException {
     if (waits && !run.isOver()) {
@@ -186,8 +198,9 @@ public final class RetryingBackend implements StateBackend {
   }
 
   /**
-   * Returns the stored head if it is the one that this run last saw or has just tried to write.
-   * Otherwise throws, and restarts the node if the backend has lost updates.
+   * Returns the backend's head (the record that identifies its latest state) if it is the one that
+   * this instance last saw or has just tried to write. Otherwise throws, and restarts the node if
+   * the backend has lost updates.
    */
   private Optional<Bytes> requireOwnHead() throws IOException {
     return withHead(
@@ -196,7 +209,8 @@ public final class RetryingBackend implements StateBackend {
           if (found.equals(known) || found.isPresent() && found.equals(inDoubt)) {
             return found;
           }
-          // A standby that catches up also moves forward, but not past this node's last write.
+          // A revision beyond this node's last write means another writer, so fail permanently. A
+          // standby database that catches up also moves forward, but never that far.
           if (revision(found) > shared.reached.get()) {
             throw new PermanentFailure(
                 "its head is not the one that this node last saw, nor an earlier one. If another node"

@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
- * The SQL for the two tables. The head table has one row, which is empty before the first write.
+ * The SQL for the two tables: the state's records, and the head, which identifies the latest stored
+ * state. The head table has one row, which is empty before the first write.
  */
 final class SqlTables {
   private static final int ROWS_PER_INSERT = 128;
@@ -36,7 +37,10 @@ final class SqlTables {
   private final String head;
   private final String records;
 
-  /** The head, and the height that is displayed beside it. */
+  /**
+   * The only row of the head table: the encoded description of the latest stored state, and its
+   * block height, which is only for display.
+   */
   record Row(Optional<Bytes> head, long height) {}
 
   SqlTables(String prefix) {
@@ -51,7 +55,10 @@ final class SqlTables {
     this.records = prefix + "records";
   }
 
-  /** Returns the head row if there is one. The table may be missing. */
+  /**
+   * Returns the row that identifies the latest stored state, or empty if that row or its table is
+   * missing.
+   */
   Optional<Row> findHead(Connection connection) throws SQLException, IOException {
     return hasRows(connection, head, "id, height, commitment, head")
         ? Optional.of(head(connection))
@@ -121,7 +128,10 @@ final class SqlTables {
     }
   }
 
-  /** Returns the head once no other transaction is changing it. This writes nothing. */
+  /**
+   * Returns the row that identifies the latest stored state, once no other transaction is changing
+   * it. This writes nothing.
+   */
   Row awaitHead(Connection connection, SqlDialect dialect) throws SQLException, IOException {
     String select = "SELECT id FROM " + head + " FOR UPDATE";
     String limit = "SET LOCAL idle_in_transaction_session_timeout = '%ds'";
@@ -150,7 +160,10 @@ final class SqlTables {
             .formatted(head, records));
   }
 
-  /** Replaces the head if it is the expected one, and locks it until the transaction ends. */
+  /**
+   * Replaces the row that identifies the latest stored state if it is the one that the update
+   * expects, and locks it until the transaction ends.
+   */
   boolean swapHead(Connection connection, Update update) throws SQLException {
     String sql =
         "UPDATE " + head + " SET height = ?, commitment = ?, head = ? WHERE id = 1 AND head ";

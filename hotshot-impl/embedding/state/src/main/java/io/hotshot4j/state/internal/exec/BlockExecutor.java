@@ -41,17 +41,23 @@ public final class BlockExecutor<R> {
 
   /**
    * The rejection reason for a request that has no effect because the header skips its calls. It
-   * mentions Members, because a node without that extension misreads the extension's part of a
-   * header as calls to skip.
+   * mentions the {@code Members} extension, because a node without that extension misreads the
+   * extension's part of a header as calls to skip.
    */
   private static final String SKIPPED =
       "has no effect, because the block's header skips calls of it. Either the leader is faulty, or"
           + " the network uses the extension Members, as every rollup does, and this node does not";
 
-  /** A block prunes this many expired requests, and 2 more for each that it adds. */
+  /**
+   * A block with requests removes up to this many expired ones from the state's table of executed
+   * requests, and 2 more for each that it adds.
+   */
   private static final int MIN_PRUNED = 64;
 
-  /** No call begins once a block has written this much, which bounds the memory of its layer. */
+  /**
+   * No call begins once a block has written this many bytes, which bounds the memory that its
+   * changes take until it is applied.
+   */
   private static final long FULL_BYTES = 8 << 20;
 
   private final StateMachine<R> machine;
@@ -104,7 +110,7 @@ public final class BlockExecutor<R> {
    * Prepares a block, without executing anything yet.
    *
    * @param hasMembers whether the network has the Members extension
-   * @param isAbandoned asked every few store operations; if true, the run ends with {@link
+   * @param isAbandoned asked every few store operations; if true, the execution ends with {@link
    *     ExecutionAbandoned}
    * @throws UnsupportedVersionFailure if the block needs a later version of the machine
    */
@@ -176,18 +182,19 @@ public final class BlockExecutor<R> {
   }
 
   /**
-   * Delivers the messages of the block's L1 entry, before any request. If the entry is invalid
-   * here, returns the reason and changes nothing. The block's limits never hold a message back.
+   * Executes the block's batch of L1 messages, before any request. If the batch is invalid here,
+   * returns the reason and changes nothing. The block's limits never hold a message back.
    *
-   * @throws NodeLocalFailure if a message has no outcome. After any exception, this run is unusable
+   * @throws NodeLocalFailure if a message fails in a way that other nodes may not share. After any
+   *     exception, this executor is unusable
    */
   public Optional<String> deliver(L1Entry entry) {
     begin();
     if (!regime.allowsEntries()) {
       return Optional.of("a block cannot have an L1 entry under " + regime);
     }
-    // Passes false for the end of an epoch: Speculation has already rejected an entry in an epoch's
-    // last block, before any hook ran.
+    // Pass false for endsEpoch: SpeculativeExecutor has already rejected L1 messages in an epoch's
+    // last block, before running any of the state machine's code.
     L1Step step =
         new L1Step(L1ProgressTable.position(state), blockContext.epoch().committee(), false);
     Optional<String> objection =
@@ -257,7 +264,7 @@ public final class BlockExecutor<R> {
    * Executes a request, or returns why it cannot come next in this block and changes nothing.
    *
    * @param skips asked before each call, by its index, whether to postpone it
-   * @throws NodeLocalFailure if the JVM fails to execute it. After any exception, this run is
+   * @throws NodeLocalFailure if the JVM fails to execute it. After any exception, this executor is
    *     unusable
    */
   public Optional<String> add(RequestEnvelope request, IntPredicate skips) {
@@ -445,7 +452,10 @@ public final class BlockExecutor<R> {
     return regime.rules() > 1 && work >= limits.perBlock();
   }
 
-  /** Ends the block. */
+  /**
+   * Runs the state machine's {@code endBlock} unless a migration is under way, prunes expired
+   * requests, and returns the state after the block.
+   */
   public SpeculativeState<R> finish() {
     List<Event> first = begin();
     List<Event> last =

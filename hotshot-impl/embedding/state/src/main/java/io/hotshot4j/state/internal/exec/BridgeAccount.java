@@ -53,7 +53,7 @@ public final class BridgeAccount {
     return new CanonicalWriter(48).i64(held).i64(tree.size()).hash(tree.root()).toBytes();
   }
 
-  /** Adds a deposit to the balance (rule W1). */
+  /** Adds a deposit from L1 to the balance that the state machine may withdraw (bridge rule W1). */
   void credit(long gwei) {
     long held = held() + gwei;
     if (held < 0) {

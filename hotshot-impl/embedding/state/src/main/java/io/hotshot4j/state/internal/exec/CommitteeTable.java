@@ -15,7 +15,10 @@ import io.hotshot4j.state.internal.trie.Trie;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The committee that the state names, and the members' approvals of another. */
+/**
+ * The state's records of the committee that the state machine has chosen, and of the members'
+ * approvals of a new one.
+ */
 public final class CommitteeTable {
   private final WriteOverlay state;
   private final Membership current;
@@ -30,14 +33,14 @@ public final class CommitteeTable {
   }
 
   /**
-   * Returns whether naming this committee would have no effect, because it differs from the current
-   * one and only the Members extension changes this network's members.
+   * Returns whether the state machine's choice of this next committee would have no effect, because
+   * it differs from the current one and only the Members extension changes this network's members.
    */
   boolean isOverridden(Committee next) {
     return hasMembers && !next.equals(current.committee());
   }
 
-  /** Returns the committee that a state names. */
+  /** Returns the committee that the state machine has chosen in this state, if any. */
   public static Optional<Committee> named(Trie state) {
     return state.get(KeySpace.COMMITTEE.prefix()).map(CommitteeTable::decode);
   }
@@ -67,9 +70,9 @@ public final class CommitteeTable {
   }
 
   /**
-   * Records a member's approval of a committee, names that committee once a quorum has approved it,
-   * and returns whether the state now names it. Approvals are keyed by the member's index, so those
-   * of past epochs do not pile up.
+   * Records a member's approval of a committee, stores it as the chosen next committee once a
+   * quorum has approved it, and returns whether it is now the chosen one. Approvals are keyed by
+   * the member's index, so those of past epochs do not pile up.
    */
   boolean approve(PublicKey client, Committee next) {
     Committee members = current.committee();

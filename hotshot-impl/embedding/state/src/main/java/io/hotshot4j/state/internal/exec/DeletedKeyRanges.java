@@ -39,7 +39,7 @@ final class DeletedKeyRanges {
     ends.put(first, last);
   }
 
-  /** Takes out a key that may have a value again. */
+  /** Removes a key from the range that contains it, because the key may have a value again. */
   void remove(Bytes key) {
     Map.Entry<Bytes, Bytes> gap = ends.floorEntry(key);
     if (gap != null && gap.getValue().compareTo(key) > 0) {

@@ -43,8 +43,9 @@ public final class ExecutedRequestTable {
       value.u8((isMerged ? CallResult.Status.REFUSED : each.status()).ordinal());
     }
     if (regime.hasThirdRules()) {
-      // The extra byte changes the state commitment, which stops a node of release 4. That release
-      // does not check the rules of a state that it opens or restores.
+      // Append a byte from state rules version 3 on. A node that lacks those rules, and does not
+      // check the rules of a state that it opens or restores, then computes another commitment and
+      // stops.
       value.u8(0);
     }
     state.set(key(request), Optional.of(value.toBytes()));

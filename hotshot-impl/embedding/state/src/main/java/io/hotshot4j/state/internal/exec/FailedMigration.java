@@ -2,7 +2,10 @@ package io.hotshot4j.state.internal.exec;
 
 import io.hotshot4j.api.HotShotException;
 
-/** Signals that a step of a migration has failed, so that there is no block. */
+/**
+ * Signals that a step of the state's migration to a new machine version has failed, so that the
+ * block with that step cannot be built or executed.
+ */
 public final class FailedMigration extends HotShotException {
   private static final long serialVersionUID = 1L;
 

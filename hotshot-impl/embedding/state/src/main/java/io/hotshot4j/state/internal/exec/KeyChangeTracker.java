@@ -19,7 +19,10 @@ public final class KeyChangeTracker {
    */
   private static final int MAX_KEYS = 32;
 
-  /** The round in which each slot has last changed. Published by the write of {@link #round}. */
+  /**
+   * For each hash bucket of keys, the value of the update counter {@link #round} when a key in it
+   * last changed. Published by the volatile write of that counter.
+   */
   private final int[] changed = new int[1 << SLOT_BITS];
 
   private volatile int round;
@@ -52,7 +55,10 @@ public final class KeyChangeTracker {
     }
   }
 
-  /** Returns an empty set. Call it before choosing the version to read. */
+  /**
+   * Returns an empty set for recording the keys that a reader reads. Call it before choosing the
+   * state version to read, so that no later change is missed.
+   */
   public ReadSet newReadSet() {
     return new ReadSet();
   }
@@ -62,7 +68,10 @@ public final class KeyChangeTracker {
     return round;
   }
 
-  /** Returns whether a request may have entered the request table after a round. */
+  /**
+   * Returns whether a request may have been executed since {@code round()}, the counter of state
+   * updates, had the value {@code since}.
+   */
   public boolean mayHaveRun(long expiry, Hash id, int since) {
     return allChanged - since > 0
         || changed[slot(ExecutedRequestTable.key(expiry, id))] - since > 0;

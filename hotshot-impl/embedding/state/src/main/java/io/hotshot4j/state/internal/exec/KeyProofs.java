@@ -14,12 +14,17 @@ public final class KeyProofs {
     return ofWhole(state, KeySpace.APPLICATION.key(key));
   }
 
-  /** Returns the encoded proof of the position on L1. */
+  /**
+   * Returns the encoded Merkle proof of the state's record of how far the chain has followed L1.
+   */
   public static Bytes position(Trie state) {
     return ofWhole(state, KeySpace.L1_POSITION.prefix()).write(new CanonicalWriter(1024)).toBytes();
   }
 
-  /** Returns the encoded proof of the bridge's account. */
+  /**
+   * Returns the encoded Merkle proof of the state's record of the L1 bridge's balance and
+   * withdrawals.
+   */
   public static Bytes account(Trie state) {
     return ofWhole(state, KeySpace.ACCOUNT.prefix()).write(new CanonicalWriter(1024)).toBytes();
   }

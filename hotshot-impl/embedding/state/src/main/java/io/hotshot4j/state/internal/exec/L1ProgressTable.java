@@ -10,11 +10,17 @@ import io.hotshot4j.state.internal.trie.Trie;
 import java.util.List;
 import java.util.Optional;
 
-/** The state's records about L1: the position, and the messages that have failed or must fail. */
+/**
+ * The state's records about L1: how far the chain has followed it, the messages that have failed,
+ * and those that the operators have agreed to fail without executing them.
+ */
 public final class L1ProgressTable {
   private L1ProgressTable() {}
 
-  /** Returns the position that a state records. */
+  /**
+   * Returns how far the chain has followed L1 in this state; empty before the first batch of L1
+   * messages.
+   */
   public static Optional<L1Position> position(Trie state) {
     return state.get(KeySpace.L1_POSITION.prefix()).map(L1ProgressTable::decode);
   }
@@ -43,7 +49,10 @@ public final class L1ProgressTable {
     return state.get(failureOf(index)).map(height -> new BlockHeight(height.toLong()));
   }
 
-  /** Returns the undelivered messages that the operators have agreed to fail. */
+  /**
+   * Returns the indexes of the undelivered L1 messages that a quorum of operators has agreed to
+   * mark as failed without executing them.
+   */
   public static List<Long> skips(Trie state) {
     return new WriteOverlay(state)
         .scan(KeySpace.L1_SKIPS.prefix(), Bytes.EMPTY)

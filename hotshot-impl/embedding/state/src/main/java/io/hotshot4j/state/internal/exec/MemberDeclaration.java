@@ -23,7 +23,10 @@ public enum MemberDeclaration {
   /** The member has the next version of the machine. All members must declare this. */
   READY(0x6873_7265),
 
-  /** The member's operator consents to the switch. A quorum must declare this. */
+  /**
+   * The member's operator consents to the next upgrade of the state machine or its rules. A quorum
+   * must declare this.
+   */
   APPROVED(0x6873_6170);
 
   private static final long PERIOD_MILLIS = 30_000;
@@ -39,21 +42,24 @@ public enum MemberDeclaration {
   }
 
   /**
-   * Returns the sequence number that encodes this declaration for the next upgrade after {@code
-   * current}.
+   * Returns the request sequence number that encodes this declaration for the next upgrade after
+   * {@code current}. A member declares by submitting an empty request with that number.
    */
   public long sequence(VersionRegime current) {
     return tag << Integer.SIZE | current.next().machineVersion();
   }
 
-  /** Returns the sequence number that consents to a version of the state rules, from 3 on. */
+  /**
+   * Returns the sequence number that a member puts in an empty request to consent to this version
+   * (3 or later) of the state rules.
+   */
   public static long ofRules(int rules) {
     return RULES_TAG << Integer.SIZE | rules;
   }
 
   /**
-   * Returns the sequence number that consents to marking an L1 message as failed without running
-   * its handler.
+   * Returns the sequence number that a member puts in an empty request to consent to marking an L1
+   * message as failed without running its handler.
    */
   public static long ofSkip(long index) {
     return SKIP_TAG << INDEX_BITS | Objects.checkIndex(index, 1L << INDEX_BITS);
@@ -65,8 +71,8 @@ public enum MemberDeclaration {
   }
 
   /**
-   * Returns whether a request, which the state has recorded, completes the declarations for a
-   * switch.
+   * Returns whether this request, which the state has recorded, triggers the next upgrade: with it,
+   * all members have declared that they are ready, or a quorum that it approves.
    */
   static boolean completesSwitch(
       RequestEnvelope request, WriteOverlay state, VersionRegime current, Committee members) {

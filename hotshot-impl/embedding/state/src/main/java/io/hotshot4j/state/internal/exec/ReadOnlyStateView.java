@@ -161,8 +161,8 @@ public class ReadOnlyStateView implements StateView {
 
   @Override
   public Optional<String> objectionToRecipient(Bytes to) {
-    // No dependOnAll() here: only the inbox address is used, which stays the same when the L1
-    // position changes.
+    // Do not record this read as a dependency of the admission check: only the address of the L1
+    // inbox contract is used, which stays the same as the chain advances on L1.
     return recipients.objectionTo(to, L1ProgressTable.position(overlay).map(L1Position::inbox));
   }
 

@@ -18,15 +18,17 @@ import java.util.Optional;
  * whether a migration to that machine version is in progress.
  */
 public record VersionRegime(int rules, int machineVersion, boolean isMigrating) {
-  /** The regime of a state that records none. */
+  /**
+   * The versions that apply if a state records none: version 1 of both the rules and the machine.
+   */
   public static final VersionRegime FIRST = new VersionRegime(1, 1, false);
 
-  /** Returns the regime that a state records. */
+  /** Returns the rules version, machine version and migration status that a state records. */
   public static VersionRegime of(Trie state) {
     return decode(state.get(KeySpace.REGIME.prefix()));
   }
 
-  /** Returns the regime of the initial state. */
+  /** Returns the versions of the rules and the machine for the initial state. */
   public static VersionRegime of(Genesis genesis) {
     GenesisStateVersions named = GenesisStateVersions.of(genesis);
     if (!named.isSupported()) {
@@ -38,8 +40,8 @@ public record VersionRegime(int rules, int machineVersion, boolean isMigrating) 
   }
 
   /**
-   * Returns the regime stored in a trie node, or empty if the node is not the leaf with the
-   * regime's key.
+   * Returns the rules and machine versions stored in a trie node, or empty if the node is not the
+   * leaf that holds them.
    */
   public static Optional<VersionRegime> in(TrieNode node) {
     return node.valueOf(KeySpace.REGIME.prefix()).map(value -> decode(Optional.of(value)));
@@ -62,8 +64,8 @@ public record VersionRegime(int rules, int machineVersion, boolean isMigrating) 
   }
 
   /**
-   * Returns the regime after the next upgrade. From state rules version 1, that is rules version 2;
-   * each later upgrade migrates to the next machine version.
+   * Returns the versions that apply after the next upgrade. From state rules version 1, that is
+   * rules version 2; each later upgrade migrates to the next machine version.
    */
   public VersionRegime next() {
     return rules == 1
@@ -86,7 +88,7 @@ public record VersionRegime(int rules, int machineVersion, boolean isMigrating) 
         : Optional.empty();
   }
 
-  /** Returns whether a block may have an entry from L1. */
+  /** Returns whether a block may have a batch of L1 messages under these versions. */
   public boolean allowsEntries() {
     return rules > 1 && !isMigrating;
   }

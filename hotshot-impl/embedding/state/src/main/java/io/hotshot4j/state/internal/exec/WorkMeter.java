@@ -5,8 +5,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the work of one call or hook at a time. The amounts depend only on the store operations
- * that it makes and on their results.
+ * Counts the work of one call or hook (such as {@code beginBlock}) at a time. The amounts depend
+ * only on the store operations that it makes and on their results.
  */
 final class WorkMeter {
   static final WorkLimits UNLIMITED = WorkLimits.of(Long.MAX_VALUE, Long.MAX_VALUE);

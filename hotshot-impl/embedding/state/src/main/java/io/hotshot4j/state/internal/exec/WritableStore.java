@@ -20,7 +20,10 @@ final class WritableStore extends ReadOnlyStateView implements Store {
   private static final int MAX_EVENT_BYTES = 1 << 20;
   private static final int EVENT_OVERHEAD = 64;
 
-  /** How many calls, messages and hooks of the block have done what later rules refuse. */
+  /**
+   * Counts the block's calls, L1 messages and hooks (such as {@code beginBlock}) that have done
+   * something that later state rules refuse, by kind of operation.
+   */
   final Map<ForbiddenOperation, Integer> tolerated = new EnumMap<>(ForbiddenOperation.class);
 
   private final Set<ForbiddenOperation> toleratedInCall = EnumSet.noneOf(ForbiddenOperation.class);
@@ -42,7 +45,10 @@ final class WritableStore extends ReadOnlyStateView implements Store {
     this.regime = regime;
   }
 
-  /** Begins a call, or a hook if there is no client. */
+  /**
+   * Prepares the store for a client's call or, if {@code sender} is empty, for another method of
+   * the state machine, such as {@code beginBlock}.
+   */
   void begin(Optional<PublicKey> sender, long workLimit) {
     client = sender;
     events.clear();
@@ -139,7 +145,8 @@ final class WritableStore extends ReadOnlyStateView implements Store {
 
   @Override
   public Optional<String> objectionToRecipient(Bytes to) {
-    // Never object during execution, where a state machine may also call its check.
+    // Accept every withdrawal recipient while a block executes, even if the state machine calls its
+    // admission check there: nodes may differ in which recipients they refuse, and would diverge.
     return Optional.empty();
   }
 

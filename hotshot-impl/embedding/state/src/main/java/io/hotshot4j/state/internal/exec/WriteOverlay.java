@@ -93,8 +93,8 @@ final class WriteOverlay {
     List<SubtreeRef> replaced = new ArrayList<>();
     Trie next = prefetcher.with(writes, replaced::add);
     parts.accept(next, replaced);
-    // Keep the writes with the lowest and the highest key, because they decide where an exhausted
-    // scan continues.
+    // Drop the stored writes from the heap, except those with the lowest and the highest key. They
+    // decide where an exhausted scan continues if it is advanced again.
     writes.subMap(writes.firstKey(), false, writes.lastKey(), false).clear();
     begin();
     return next;
@@ -108,7 +108,8 @@ final class WriteOverlay {
     try {
       entries.forEach((key, value) -> set(key, Optional.of(value)));
     } catch (Error e) {
-      // Failure policy: a part of the writes must never be decided.
+      // Failure policy: remember the failure, so that the block fails even if the state machine
+      // catches it. A block with only some of these writes must never be decided.
       fault = e;
       throw e;
     }
@@ -214,13 +215,17 @@ final class WriteOverlay {
     try {
       return read.get();
     } catch (RuntimeException | Error e) {
-      // Failure policy: this node's own failure must never become a transaction's outcome.
+      // Failure policy: remember the failure, so that the block fails even if the state machine
+      // catches it. This node's own failure must never become a transaction's outcome.
       fault = e;
       throw e;
     }
   }
 
-  /** Merges the trie's entries with the writes as they are at each step. */
+  /**
+   * Iterates over the trie's entries merged with the buffered writes, including writes made during
+   * the scan.
+   */
   private final class Scan extends Spliterators.AbstractSpliterator<Map.Entry<Bytes, Bytes>> {
     private final Bytes prefix;
     private final boolean isBackward;
@@ -231,7 +236,9 @@ final class WriteOverlay {
     private @Nullable TrieCursor cursor;
     private @Nullable SubtreeRef root = base.root();
 
-    /** The entry that the cursor has returned, until the scan passes it. */
+    /**
+     * The look-ahead entry from the trie's cursor, which the scan has not consumed yet, or null.
+     */
     private Map.@Nullable Entry<Bytes, Bytes> stored;
 
     Scan(Bytes prefix, Bytes position, boolean isBackward) {
@@ -259,8 +266,8 @@ final class WriteOverlay {
         }
         deletedRanges.add(isBackward ? position : start, isBackward ? start : position);
       }
-      // Set the position of an exhausted scan independently of the gaps, because an iterator may
-      // advance it again after a write.
+      // Set the position of an exhausted scan independently of the cached ranges of deleted keys,
+      // because an iterator may advance it again after a write.
       Bytes last = writes.isEmpty() ? null : writes.lastKey();
       if (!isBackward) {
         position =
@@ -269,7 +276,10 @@ final class WriteOverlay {
       return false;
     }
 
-    /** Returns the next key that is stored or written, outside the gaps. */
+    /**
+     * Returns the next entry from the trie or the buffered writes without consuming it, or null.
+     * Skips the ranges that are known to hold only deleted keys.
+     */
     private Map.@Nullable Entry<Bytes, Optional<Bytes>> peek() {
       Bytes beyond =
           isBackward ? deletedRanges.skipBackward(position) : deletedRanges.skipForward(position);

@@ -34,12 +34,16 @@ final class AdmissionQueue<R> {
     /** The order of admission, or 0 before it. */
     private long number;
 
-    /** The calls' current or last position in a wait queue. */
+    /**
+     * The request's current or last position in a queue for block space, or null if its calls were
+     * never in one.
+     */
     private BlockSpaceWaitQueue.@Nullable Position<R> position;
 
     /**
-     * The value of the congestion clock after which the calls count as crowded out, or {@code
-     * NEVER} if they wait for something other than block space.
+     * The reading of {@code CongestedTimeCounter}, which advances only during overload, after which
+     * the request has waited too long for block space; {@code NEVER} if it waits for something
+     * else.
      */
     private long mark = CongestedTimeCounter.NEVER;
 
@@ -47,12 +51,18 @@ final class AdmissionQueue<R> {
       return rank;
     }
 
-    /** Returns whether the calls have never been in a wait queue. */
+    /**
+     * Returns whether the request's calls have never been queued for block space, even as part of
+     * an earlier request.
+     */
     boolean isNew() {
       return position == null;
     }
 
-    /** Returns the entry for a further request with the same calls. */
+    /**
+     * Returns an entry with the same eviction rank and waiting time, for a new request that takes
+     * over calls of this one.
+     */
     Entry<R> successor() {
       Entry<R> next = new Entry<>();
       next.rank = rank;
@@ -125,7 +135,10 @@ final class AdmissionQueue<R> {
     heavy.onBlock();
   }
 
-  /** Notes that a block has run calls, at a time when blocks are full. */
+  /**
+   * Records that a block with calls was applied while blocks are full. This counts the elapsed time
+   * as overload, and lowers the wait queues' estimated service rates.
+   */
   void onFullBlock() {
     congestion.onSaturated();
     ordinary.onCrowdedOut();
@@ -149,7 +162,8 @@ final class AdmissionQueue<R> {
 
   /**
    * Moves a request to the wait queue and priority that now apply to it. Removes it from its wait
-   * queue instead if it is postponed or later requests have overtaken it.
+   * queue instead if it was tried and could not run, or much later requests have run first, since
+   * it then does not wait for block space.
    */
   void review(PendingRequest<R> pending, boolean isPostponed) {
     BlockSpaceWaitQueue.Position<R> at = pending.entry().position;
@@ -191,7 +205,10 @@ final class AdmissionQueue<R> {
     }
   }
 
-  /** Returns the lowest-ranked request below a rank, optionally only a submitted one. */
+  /**
+   * Returns the first request to evict among those ranked below {@code rank}. If {@code
+   * isSubmitted}, considers only requests that were submitted to the pool.
+   */
   Optional<PendingRequest<R>> below(EvictionRank rank, boolean isSubmitted) {
     for (PendingRequest<R> each : taken) {
       if (each.rank().compareTo(rank) >= 0) {

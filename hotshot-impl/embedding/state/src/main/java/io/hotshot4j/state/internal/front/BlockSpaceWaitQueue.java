@@ -6,15 +6,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Admitted requests that wait only for space in a block, unlike postponed ones. Any thread. */
+/**
+ * Admitted requests that wait only for space in a block, unlike those that were tried and could not
+ * run yet. Any thread.
+ */
 final class BlockSpaceWaitQueue<R> {
-  /** A call that is served within this time has not stood in a long queue. */
+  /**
+   * A request that is executed within this time of its submission shows that the queue is short for
+   * its priority.
+   */
   private static final long QUICK_NANOS = 1_000_000_000L;
 
   /**
    * The time per second that may be spent on checking requests that are then refused as excess
-   * load. Only a check reveals a request's priority, but it competes with blocks for the backend
-   * and the cache.
+   * load. Only the state machine's admission check reveals a request's priority, but it competes
+   * with blocks for the backend and the cache.
    */
   private static final long REFUSAL_NANOS = 125_000_000L;
 
@@ -82,7 +88,10 @@ final class BlockSpaceWaitQueue<R> {
     }
   }
 
-  /** Notes that a block has run so many calls of a request. */
+  /**
+   * Removes an executed request, and updates the estimated service rate with the number of its
+   * calls that have run.
+   */
   synchronized void onServed(PendingRequest<R> pending, Position<R> at, int calls) {
     if (waiting.remove(at, pending)) {
       // The calls that did not run are submitted again, so they still count as waiting when the
@@ -104,15 +113,22 @@ final class BlockSpaceWaitQueue<R> {
         && quickPriority <= pending.rank().priority();
   }
 
-  /** Returns whether a new request would wait too long, and can take the place of no other. */
+  /**
+   * Returns whether to refuse a new request, because it would wait too long for its deadline and no
+   * request of lower priority can be evicted for it.
+   */
   synchronized boolean refuses(long priority, long dueNanos) {
     return !hasBelow(priority) && isTooLong(priority, dueNanos);
   }
 
-  /** Notes that a request whose check began at this time has been refused. */
+  /**
+   * Records a request that was refused as excess load, and charges the time since {@code
+   * startNanos}, when its admission check began, to the time budget for checking such requests.
+   */
   synchronized void onRefused(long priority, long startNanos) {
     refusedPriority = priority;
-    // Limit the debt, because the check may have waited through an outage of the backend.
+    // Charge the admission check's duration to the token bucket, but limit the debt, because the
+    // check may have waited through an outage of the backend.
     refusals.takeWithLimitedDebt(scheduler.nanoTime() - startNanos);
   }
 

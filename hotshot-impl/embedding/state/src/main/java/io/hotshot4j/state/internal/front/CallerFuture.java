@@ -36,7 +36,10 @@ final class CallerFuture<T> extends CompletableFuture<T> {
     settled.complete(true);
   }
 
-  /** Completes this future if it is settled. Runs the caller's code. */
+  /**
+   * Completes this future if {@code settle} has recorded its outcome. The caller's dependent
+   * actions then run on this thread.
+   */
   void deliver() {
     Runnable action = completion;
     if (action != null) {
@@ -45,7 +48,10 @@ final class CallerFuture<T> extends CompletableFuture<T> {
     }
   }
 
-  /** Completes this future as soon as it is settled. No caller's code may depend on it. */
+  /**
+   * Makes this future complete as soon as {@code settle} records its outcome, bypassing the
+   * callback pool. Only for futures without dependent actions from user code, which could block.
+   */
   void deliverAtOnce() {
     var unused = settled.thenRun(this::deliver);
   }

@@ -22,14 +22,20 @@ final class CongestedTimeCounter {
     this.lastStepNanos = nanoTime.getAsLong() - QueueDelayEstimator.MAX_STEP_NANOS;
   }
 
-  /** Notes that something was served from a queue of this length. */
+  /**
+   * Records that an item was served from a queue of this length. The elapsed time counts as
+   * congested only if the queue is long.
+   */
   void onServed(int waiting) {
     if (waiting >= shortest) {
       onSaturated();
     }
   }
 
-  /** Notes that the server has made progress, and has had no capacity to spare. */
+  /**
+   * Records that the queue is being served at full capacity. Adds the time since the previous such
+   * call to the congested time, unless the gap is so long that it indicates an outage.
+   */
   synchronized void onSaturated() {
     long now = nanoTime.getAsLong();
     long step = now - lastStepNanos;

@@ -37,8 +37,8 @@ public final class ConsistentReads {
   private final Set<Read<?>> pending = ConcurrentHashMap.newKeySet();
 
   /**
-   * Supplies the {@code ConsistentReads} of a node's latest run, which changes when the node
-   * restarts.
+   * Supplies a node's current {@code ConsistentReads}, which is replaced when the node restarts its
+   * engine.
    */
   public interface Source {
     ConsistentReads reads();
@@ -64,7 +64,10 @@ public final class ConsistentReads {
     this.waits = new HeightWaits(node);
   }
 
-  /** Runs a query once a barrier that is signed after this call has been applied. */
+  /**
+   * Submits an empty request through consensus, and runs the query once that is applied. The
+   * request is signed after this call, so the query sees every write confirmed before it.
+   */
   public <T> CompletableFuture<T> linearizable(Function<StateView, T> query) {
     return read(frontend::barrier, () -> node.application().decided().read(migrated(query)));
   }
@@ -152,7 +155,8 @@ public final class ConsistentReads {
 
   private CompletableFuture<Void> reach(BlockHeight wanted) {
     // During a replay, wait at least for the height at the node's start, so that no read goes back
-    // in time. An outdated node replays no blocks.
+    // in time. A node that lacks the network's version replays no blocks, so it does not wait for
+    // that height.
     BlockHeight height =
         node.application().outdated().isPresent()
             ? wanted
@@ -171,9 +175,9 @@ public final class ConsistentReads {
   }
 
   /**
-   * Wraps a query so that it throws if this node is outdated or the state is in the middle of a
-   * migration. The check uses the same version that the query sees, since a migration or a restore
-   * may come at any time.
+   * Wraps a query so that it throws if this node lacks the network's version of the state machine
+   * or rules, or the state is in the middle of a migration. The check uses the same state that the
+   * query sees, since a migration or a restore may come at any time.
    */
   private <T> Function<StateView, T> migrated(Function<StateView, T> query) {
     return state -> {
@@ -232,7 +236,10 @@ public final class ConsistentReads {
     QUERYING
   }
 
-  /** One read. It holds its capacity until it leaves all queues, even after it has timed out. */
+  /**
+   * One pending read. It counts against the limit on pending reads until it leaves all queues, even
+   * after it has timed out.
+   */
   private final class Read<T> {
     private final CallerFuture<T> answer = new CallerFuture<>();
     private final long dueNanos = node.nextDueNanos();
@@ -240,8 +247,8 @@ public final class ConsistentReads {
     private volatile Phase phase = Phase.WAITING;
 
     /**
-     * The value of the congestion clock after which this read fails as busy; {@code NEVER} unless
-     * it is queued behind other queries.
+     * The reading of {@code CongestedTimeCounter}, which advances only during overload, after which
+     * this read fails as busy; {@code NEVER} unless it is queued behind other queries.
      */
     private volatile long mark = CongestedTimeCounter.NEVER;
 

@@ -11,7 +11,10 @@ import java.util.Comparator;
  */
 record EvictionRank(boolean isPostponed, long priority, long callBytes)
     implements Comparable<EvictionRank> {
-  /** The rank of a barrier, which is above that of any call. */
+  /**
+   * The highest rank, which is evicted last. It is for barriers: requests without calls, as
+   * linearizable reads use.
+   */
   static final EvictionRank FIRST = new EvictionRank(false, Long.MAX_VALUE, -1);
 
   /**

@@ -6,7 +6,7 @@ import io.hotshot4j.node.NodeRun;
 public interface FrontendScheduler {
   /** A node extension with which a simulator supplies its own scheduler. */
   interface Source {
-    /** Returns a scheduler that ends with the run. */
+    /** Returns a scheduler that stops when the node stops or restarts its engine. */
     FrontendScheduler open(NodeRun run);
   }
 
@@ -19,7 +19,10 @@ public interface FrontendScheduler {
   /** Runs a caller's code, which may block, on another thread. */
   void callBack(Runnable task);
 
-  /** Runs a caller's query, which may take long, on a thread that no answer depends on. */
+  /**
+   * Runs a caller's query, which may take long, on a separate thread, so that it cannot delay the
+   * results of transactions.
+   */
   default void query(Runnable task) {
     callBack(task);
   }

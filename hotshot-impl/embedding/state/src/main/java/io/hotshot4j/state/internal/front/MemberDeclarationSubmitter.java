@@ -24,7 +24,10 @@ public final class MemberDeclarationSubmitter {
   private final FrontendContext<?> node;
   private final RequestTracker<?> tracker;
 
-  /** The last expiry with which each sequence number was submitted. */
+  /**
+   * The expiry with which each declaration was last submitted, by the request sequence number that
+   * encodes the declaration.
+   */
   private final Map<Long, Long> submitted = new TreeMap<>();
 
   /** The version of the machine that the operator has approved, or 0. */
@@ -35,7 +38,10 @@ public final class MemberDeclarationSubmitter {
     this.tracker = tracker;
   }
 
-  /** Approves the switch to a version, unless it has been made. Any thread. */
+  /**
+   * Records the operator's approval of the upgrade to this state machine version, unless the
+   * network has already upgraded. Thread-safe.
+   */
   void approve(int machineVersion) {
     if (machineVersion < 1) {
       throw new IllegalArgumentException("the version must be at least 1, not " + machineVersion);

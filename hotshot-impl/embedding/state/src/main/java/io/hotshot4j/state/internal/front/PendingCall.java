@@ -53,7 +53,10 @@ record PendingCall<R>(Transaction transaction, CallerFuture<Applied<R>> answer) 
     return Payload.encodedLength(transaction);
   }
 
-  /** Records the outcome, unless the call is postponed. */
+  /**
+   * Records the outcome with which the caller's future will be completed. Does nothing if the call
+   * was postponed to a later block.
+   */
   void settle(BlockHeight height, CallResult<R> result) {
     if (result.status() != CallResult.Status.LATER) {
       answer.settle(() -> complete(height, result));

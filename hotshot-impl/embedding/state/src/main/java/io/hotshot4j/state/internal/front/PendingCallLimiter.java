@@ -5,7 +5,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Limits the calls and reads that are pending at a node. Any thread. */
 final class PendingCallLimiter {
-  /** About 100,000 small calls. */
+  /**
+   * The limit on the total size of pending calls, in bytes: enough for about 100,000 small ones.
+   */
   static final long BYTES = 32 << 20;
 
   /** The bytes that a call counts in addition to its transaction. */

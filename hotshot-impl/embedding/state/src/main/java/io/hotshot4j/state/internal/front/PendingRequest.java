@@ -57,8 +57,8 @@ final class PendingRequest<R> {
   }
 
   /**
-   * Returns a new request for the accepted calls, like {@code successor}, that also keeps the
-   * result of the last check.
+   * Returns a new request for the calls that the admission check has accepted. It keeps this
+   * request's deadline, eviction rank and age, and the time and read keys of that check.
    */
   PendingRequest<R> checkedPart(List<PendingCall<R>> accepted) {
     PendingRequest<R> part = successor(accepted);
@@ -71,8 +71,9 @@ final class PendingRequest<R> {
   }
 
   /**
-   * Returns the value of the congestion clock after which this request has waited too long for its
-   * first check, or {@code NEVER} once it is signed or verified.
+   * Returns the reading of {@code CongestedTimeCounter}, which advances only during overload, after
+   * which this request has waited too long for its first admission check, or {@code NEVER} once it
+   * is signed or verified.
    */
   long checkMark() {
     return request == null ? checkMark : CongestedTimeCounter.NEVER;
@@ -103,7 +104,10 @@ final class PendingRequest<R> {
     submittedHeight = appliedHeight;
   }
 
-  /** Returns one call for each transaction, or all the reads that share a barrier. */
+  /**
+   * Returns the waiting callers: one for each transaction or, for a request without transactions,
+   * the linearizable reads that wait for it to be applied.
+   */
   List<PendingCall<R>> calls() {
     return calls;
   }
@@ -113,7 +117,10 @@ final class PendingRequest<R> {
     return expiry;
   }
 
-  /** Returns the expected expiry on the monotonic clock, at most a lifetime after the arrival. */
+  /**
+   * Returns the expected expiry on the monotonic clock, at most the node's configured request
+   * lifetime after the request arrived.
+   */
   long dueNanos() {
     return dueNanos;
   }
@@ -168,7 +175,10 @@ final class PendingRequest<R> {
     return length;
   }
 
-  /** Returns whether another node may have it. */
+  /**
+   * Returns whether another node may have this request, so that it may run even if this node drops
+   * it.
+   */
   boolean mayBeElsewhere() {
     return isShared() || request != null;
   }

@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
  * Estimates a queue's delay from its length and its recent rate, and decides whether it is
  * overloaded. Any thread.
  *
- * <p>It counts <em>service time</em>, in which a pause without progress is at most 3 s. A slow
- * block therefore counts in full, and an outage hardly does.
+ * <p>It measures <em>service time</em>: elapsed time, with each pause without progress capped at 3
+ * s. A slow block therefore counts in full, and an outage hardly does.
  */
 final class QueueDelayEstimator {
   private static final long MAX_DELAY_NANOS = 10_000_000_000L;
@@ -22,8 +22,8 @@ final class QueueDelayEstimator {
   private static final int SHORTEST = 16;
 
   /**
-   * The minimum length of an overloaded queue if the delay limit is below 5 s, which the backlog of
-   * a few failed views would exceed.
+   * The minimum length at which a queue can count as overloaded if the tolerated delay is below 5
+   * s. It is higher than usual, because a few failed views alone would exceed that delay.
    */
   private static final int SHORTEST_IF_URGENT = 256;
 
@@ -39,7 +39,10 @@ final class QueueDelayEstimator {
   private final LongSupplier nanoTime;
   private final CongestedTimeCounter congestion;
 
-  /** The number of waiting entries by ticket, which is the service time at their arrival. */
+  /**
+   * The number of waiting items by their arrival time, on a clock that leaves out idle time and
+   * most of an outage.
+   */
   private final TreeMap<Long, Integer> tickets = new TreeMap<>();
 
   private int waiting;
@@ -65,7 +68,10 @@ final class QueueDelayEstimator {
     return leftNanos / 3 < MAX_DELAY_NANOS / 2 ? SHORTEST_IF_URGENT : SHORTEST;
   }
 
-  /** Returns the ticket for an entry that arrives now: the current service time, in nanoseconds. */
+  /**
+   * Returns the arrival time for an item that is queued now, in nanoseconds on a clock that leaves
+   * out idle time and most of an outage.
+   */
   synchronized long ticket() {
     return serviceNanos + (waiting == 0 ? 0 : unservedNanos);
   }
@@ -84,7 +90,10 @@ final class QueueDelayEstimator {
     tickets.computeIfPresent(ticket, (same, all) -> all == count ? null : all - count);
   }
 
-  /** Notes that the server is working, though perhaps for other queues. */
+  /**
+   * Counts the time since the last progress, at most 3 s, as waiting time. Called when the queue's
+   * consumer has done work, even if only for other queues.
+   */
   synchronized void onProgress() {
     long now = nanoTime.getAsLong();
     unservedNanos += Math.min(MAX_STEP_NANOS, now - lastStepNanos);
@@ -120,7 +129,8 @@ final class QueueDelayEstimator {
   synchronized boolean refuses(long dueNanos) {
     long now = nanoTime.getAsLong();
     long limit = Math.min(MAX_DELAY_NANOS, (dueNanos - now) / 3);
-    // The refusal of a request that is about to expire says nothing about the others.
+    // A recent refusal lowers the threshold for further ones, unless the refused request had less
+    // than half of this one's delay limit: one that is about to expire says nothing about others.
     boolean isRefusing = now - refusingUntilNanos < 0 && limit <= 2 * refusedLimitNanos;
     if (waiting < shortest(dueNanos - now)
         || waiting * recentNanos <= (isRefusing ? 1 : 1.5) * limit * recentCount

@@ -26,7 +26,10 @@ final class RequestCheckRunner<R> {
 
   /** Receives the result of each check. The request may have been closed meanwhile. */
   interface Listener<R> {
-    /** Reports the state machine's answer for each unsigned call. */
+    /**
+     * Reports the result of the state machine's admission check for each call of a request that
+     * this node has yet to sign.
+     */
     void onChecked(PendingRequest<R> pending, List<Admission> answers);
 
     /** Reports that a caller's request has a valid signature, and is not refused. */
@@ -133,7 +136,8 @@ final class RequestCheckRunner<R> {
       try {
         node.application().signatures().verifyAll(toVerify);
       } catch (RuntimeException e) {
-        // Failure policy: each job verifies its request again, and reports its own failure.
+        // Failure policy: ignore a failed batch verification. Each job verifies its request again,
+        // and reports its own failure.
       }
       return begun.stream().map(Supplier::get).toList();
     }
@@ -193,7 +197,10 @@ final class RequestCheckRunner<R> {
     calls.start();
   }
 
-  /** Returns whether a request has waited for half a lifetime behind the checks of others. */
+  /**
+   * Returns whether a request has waited for its first admission check, in an overloaded queue, for
+   * half of the configured request lifetime.
+   */
   boolean isCrowdedOut(PendingRequest<R> pending) {
     return (pending.isShared() ? requests : calls).congestion.hasPassed(pending.checkMark());
   }
@@ -228,8 +235,8 @@ final class RequestCheckRunner<R> {
       PendingRequest<R> pending, RequestEnvelope request, List<RequestEnvelope> toVerify) {
     Optional<String> objection = node.application().regime().objectionTo(request);
     if (objection.isPresent()) {
-      // The outcome is reported as in doubt, because this node may lag, or the rules may change
-      // before the request expires.
+      // Reject the request, but tell the caller that it may still run: this node may lag, or the
+      // state rules may change before the request expires.
       return () -> invalid(pending, request + " " + objection.get());
     }
     long start = node.scheduler().nanoTime();
@@ -258,10 +265,12 @@ final class RequestCheckRunner<R> {
     try {
       node.application().signatures().verify(request);
     } catch (DecodeException e) {
-      // The outcome is reported as in doubt, because a copy with a valid signature may have run.
+      // Reject the request, but tell the caller that its outcome is unknown, because a copy with a
+      // valid signature may have run.
       return invalid(pending, String.valueOf(e.getMessage()));
     }
-    // Fills the cache for the look-up on the scheduler's thread, which cannot wait for a backend.
+    // Look up whether the request has run, only to warm the cache. The scheduler's thread repeats
+    // this look-up, and must not wait for the backend.
     node.application().decided().trace(request);
     return () -> listener.onVerified(pending, request, RequestAdmission.priority(answers));
   }
@@ -301,9 +310,9 @@ final class RequestCheckRunner<R> {
   }
 
   /**
-   * Checks a submitted request again, and returns the action that reports the result. A batch stays
-   * pending while any of its calls is accepted. A leader skips the other calls, which then return
-   * to this node as postponed.
+   * Checks a submitted request again, and returns the action that reports the result. The request
+   * stays pending while any of its calls is accepted. A leader skips the other calls, which then
+   * return to this node as postponed.
    */
   private Runnable recheck(PendingRequest<R> pending, RequestEnvelope request) {
     List<Admission> answers = check(pending, request.client());

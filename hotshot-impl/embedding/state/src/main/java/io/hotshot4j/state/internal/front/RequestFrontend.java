@@ -41,7 +41,8 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
 
   private static final long TICK_MILLIS = 250;
 
-  // In an overload, calls wait for seconds anyway. Larger steps leave more CPU time for blocks.
+  // The longer intervals between batches and between timeout checks during an overload. Calls then
+  // wait for seconds anyway, and this leaves more CPU time for blocks.
   private static final long OVERLOAD_LINGER_MILLIS = 50;
   private static final long OVERLOAD_TICK_MILLIS = 1_000;
 
@@ -95,7 +96,9 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
     return declarations;
   }
 
-  /** Keeps the operator's approval from the node's previous run. */
+  /**
+   * Copies the operator's approvals of upgrades from the frontend used before the engine restarted.
+   */
   public void inheritApproval(RequestFrontend<?> previous) {
     declarations.inherit(previous.declarations);
   }

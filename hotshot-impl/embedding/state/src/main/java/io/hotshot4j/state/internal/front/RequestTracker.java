@@ -37,20 +37,29 @@ import org.jspecify.annotations.Nullable;
 
 /** Signs and submits requests, and follows each until it has run or cannot run any more. */
 final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
-  /** How long after its expiry a request waits for a block that confirms that. */
+  /**
+   * How long after its deadline a request waits for a block whose timestamp proves that it has
+   * expired. It then fails as {@code UNAVAILABLE}.
+   */
   static final long GRACE_NANOS = 10_000_000_000L;
 
-  /** A request counts as postponed once it has waited this long and for this many blocks. */
+  /**
+   * A request that has waited this long, and for {@code OVERDUE_BLOCKS} blocks, is presumed unable
+   * to run for now, and is evicted before others.
+   */
   private static final long OVERDUE_NANOS = 3_000_000_000L;
 
   private static final int OVERDUE_BLOCKS = 4;
 
-  /** After this time without a block, a barrier makes the leaders try the waiting calls again. */
+  /**
+   * After this time without a block, this node submits an empty request, which makes the leaders
+   * try the waiting calls again.
+   */
   private static final long IDLE_NANOS = 1_000_000_000L;
 
   /**
-   * A caller-signed request that is crowded out fails with BUSY this long before its deadline, so
-   * that the caller has time to try another node.
+   * A caller-signed request that has long waited for space in full blocks fails with BUSY this long
+   * before its deadline, so that the caller has time to try another node.
    */
   private static final long RETRY_NANOS = 5_000_000_000L;
 
@@ -102,8 +111,8 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
   /** Sends a request without transactions, which needs neither a check nor admission. */
   PendingRequest<R> sendBarrier(List<PendingCall<R>> reads) {
     PendingRequest<R> pending = newRequest(Kind.BARRIER, reads, node.nextExpiry());
-    // A barrier without reads only prompts the leaders for a block, so it gets the lowest rank and
-    // evicts nothing.
+    // An empty request that no read waits for only prompts the leaders for a block, so it gets the
+    // lowest eviction rank and evicts nothing.
     admitted.rerank(pending, reads.isEmpty() ? EvictionRank.LAST : EvictionRank.FIRST);
     sign(pending, List.of());
     return pending;
@@ -154,7 +163,10 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
     }
   }
 
-  /** Submits a barrier that nobody waits for. Any thread. */
+  /**
+   * Submits a barrier (a request without calls) to the pool, without tracking its outcome.
+   * Thread-safe.
+   */
   CompletionStage<SubmitResult> submitBarrier(RequestEnvelope barrier) {
     return CompletableFuture.completedStage(barrier)
         .thenComposeAsync(request -> offer(request, EvictionRank.FIRST), node.scheduler()::execute);
@@ -216,7 +228,8 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
   }
 
   /**
-   * Follows requests that their callers have signed, and that other nodes may have too.
+   * Checks, submits and tracks requests that their callers have signed, and that other nodes may
+   * have too.
    *
    * @param onChecked given each call, on any thread, once it has left the queue of unchecked ones
    */
@@ -358,7 +371,10 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
                     && Objects.requireNonNull(other.request()).encoded().equals(request.encoded()));
   }
 
-  /** Settles a request if the state remembers it from a block up to this height. */
+  /**
+   * Answers a request's callers if the state records that it was executed at or below height {@code
+   * upTo}.
+   */
   private void lookUp(PendingRequest<R> pending, RequestEnvelope request, long upTo) {
     try {
       DecidedState.Trace<R> trace = node.application().decided().trace(request);
@@ -421,7 +437,8 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
     admitted.onServed(pending, calls.size() - postponed.size());
     close(pending);
     answerEach(calls, i -> calls.get(i).settle(executed.height(), results.get(i)));
-    // Leaders run only one call of a batch whose blocks fail. Halving it isolates the cause.
+    // If only one call has run, resubmit the rest as two requests. Leaders run only one call of a
+    // request whose blocks keep failing, and bisecting it isolates the call at fault.
     int half = postponed.size() == calls.size() - 1 ? postponed.size() / 2 : 0;
     for (var part :
         List.of(postponed.subList(0, half), postponed.subList(half, postponed.size()))) {
@@ -452,7 +469,8 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
     checker.recheck(open, seen.height());
     remind(now);
     if (!open.isEmpty()) {
-      // A request may wait for block time, which stands still on an idle network.
+      // Ask for a block while requests are pending. They may need block timestamps to advance in
+      // order to run or expire, and an idle network produces no blocks.
       node.engine().requestBlock();
     }
   }
@@ -465,9 +483,9 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
   }
 
   /**
-   * Lowers the rank of a request that is postponed, overdue or no longer awaited by any caller, and
-   * updates its place in the wait queues. An observer never executes pending requests, so it can
-   * only tell from the waiting time that one is postponed.
+   * Lowers the eviction rank of a request that is postponed (tried, but unable to run yet), overdue
+   * or no longer awaited by any caller, and updates its place in the wait queues. An observer never
+   * executes pending requests, so it can only tell from the waiting time that one is postponed.
    */
   private void demote(PendingRequest<R> pending, RequestEnvelope request, long now) {
     boolean isPostponed = requestAdmission.isPostponed(request);
@@ -488,8 +506,8 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
   }
 
   /**
-   * Sends a barrier to make the leaders propose, if admitted requests have waited for 1 s without a
-   * block. An observer cannot ask for a block in any other way.
+   * Sends an empty request to make the leaders propose, if admitted requests have waited for 1 s
+   * without a block. An observer cannot ask for a block in any other way.
    */
   private void remind(long now) {
     if (admitted.isEmpty()) {
@@ -509,7 +527,8 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
                     ? "the state no longer tells whether it has run"
                     : "has not run",
                 obstacle(pending).map(why -> ": " + why).orElse(""));
-    // BUSY invites a retry, which cannot help a request that its caller has signed.
+    // Report an expiry due to overload as BUSY only if this node signed the request. BUSY invites a
+    // retry, but a request that its caller has signed would still be expired.
     boolean isBusy =
         !pending.isShared()
             && !pending.isUnobserved()
@@ -563,8 +582,8 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
   }
 
   /**
-   * Settles all calls, and then completes each caller's future in a separate callback task, because
-   * one caller's code may wait for another's result.
+   * Records the outcomes of all calls, and then completes each caller's future in a separate
+   * callback task, because one caller's code may wait for another's result.
    */
   private void answerEach(List<PendingCall<R>> calls, IntConsumer settle) {
     IntStream.range(0, calls.size()).forEach(settle);
