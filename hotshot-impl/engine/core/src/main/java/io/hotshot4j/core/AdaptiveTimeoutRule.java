@@ -26,8 +26,9 @@ final class AdaptiveTimeoutRule {
   private static final long SECOND = 1_000_000_000L;
 
   /**
-   * The number of consecutive silent views after which members may stop waiting for a leader. One
-   * is not enough, because the leader's link may only be busy with a payload.
+   * The number of a leader's consecutive views without a proposal or heartbeat after which members
+   * may stop waiting for it. One is not enough, because the leader's link may only be busy with a
+   * payload.
    */
   private static final int SILENT_VIEWS = 3;
 
@@ -41,7 +42,10 @@ final class AdaptiveTimeoutRule {
   private static final class Turn {
     long durationNanos;
 
-    /** The part of the duration that counts towards the backoff. */
+    /**
+     * The time of this leader's last view that counts as evidence of a slow network, and so can
+     * raise the timeout. It excludes delays that other, faulty members could have caused.
+     */
     long slowNanos;
 
     boolean failed;
@@ -51,7 +55,8 @@ final class AdaptiveTimeoutRule {
     int silentViews;
 
     /**
-     * The time from the start of the clock to the certificate, or the maximum if the view has none.
+     * The time from when the proposal was due until it was certified, or {@code Long.MAX_VALUE} if
+     * the view has no certificate.
      */
     long certifiedNanos = Long.MAX_VALUE;
 
@@ -60,7 +65,10 @@ final class AdaptiveTimeoutRule {
 
     long excessNanos;
 
-    /** The slow duration of the leader's last view with a large payload, and when it expires. */
+    /**
+     * The duration of the leader's last view with a large payload, or 0 if that was below the base
+     * timeout. It counts until {@code payloadExpiryNanos}.
+     */
     long payloadNanos;
 
     long payloadExpiryNanos;
@@ -106,15 +114,17 @@ final class AdaptiveTimeoutRule {
     if (!turns[leader].silent) {
       return fullNanos(minimumNanos(turns[leader], failedViews));
     }
-    // Before the first measurement, a message may take any time.
+    // Until the latency has been measured, give even an unresponsive leader the minimum timeout,
+    // because a message may take any time.
     long least = latency.guessedNanos() >= 0 ? 0 : minimumNanos;
     return Math.min(Math.max(least, overdueNanos()), maximumNanos);
   }
 
   /**
-   * Returns the minimum timeout for a leader. It is halved with each failed view, but still covers
-   * the leader's last view duration, a first heartbeat, and the two further certificates in the
-   * proposal.
+   * Returns the minimum view timeout for the leader whose last view {@code turn} describes. It is
+   * halved with each failed view, but not below a multiple of that last view's duration, nor below
+   * the time that the leader needs to signal that it is building a block and to broadcast two
+   * certificates with its proposal. It never exceeds its initial value.
    */
   private long minimumNanos(Turn turn, int failedViews) {
     long least =
@@ -152,7 +162,10 @@ final class AdaptiveTimeoutRule {
     return Math.min(Math.max(baseNanos(minimum), FACTOR * slowNanos), maximumNanos);
   }
 
-  /** Returns whether this leader's timeout is reduced by a halved minimum. */
+  /**
+   * Returns whether this leader's timeout is shorter than normal, because each failed view halves
+   * the minimum timeout.
+   */
   boolean isShortened(int leader, int failedViews) {
     return fullNanos(minimumNanos(turns[leader], failedViews)) < fullNanos(minimumNanos);
   }
@@ -183,10 +196,11 @@ final class AdaptiveTimeoutRule {
     return SHORTEST_NANOS + 2 * latencyNanos();
   }
 
-  /** Returns how long to wait before a statement is first retransmitted. */
+  /** Returns how long to wait before this member's proposal or vote is first retransmitted. */
   long retransmitNanos(int failedViews) {
     long halved = halvedNanos(failedViews);
-    // The first few measurements may shorten the wait, but not lengthen it.
+    // Cap the wait that follows from the provisional latency estimate, which faulty members can
+    // raise: the first few measurements may shorten the default wait, but not lengthen it.
     long most = halved * 9 / 10;
     long guessed = latency.guessedNanos();
     return Math.max(
@@ -203,8 +217,9 @@ final class AdaptiveTimeoutRule {
   }
 
   /**
-   * Returns the time that a leader gets for building: {@code buildNanos} if an honest member's
-   * build is provably slow, or else the rest of a budget that all leaders of a round share.
+   * Returns the extra time for the view of a leader that is still building its block. That is all
+   * of {@code buildNanos} if so many leaders build slowly that one must be honest. Otherwise it is
+   * limited to what the other leaders' last views have left of a shared time budget.
    */
   long extensionNanos(int leader, long buildNanos) {
     long left = Math.max(0, (turns.length - 4) / 3) * baseNanos(minimumNanos) * 2 / 5;
@@ -220,9 +235,10 @@ final class AdaptiveTimeoutRule {
   }
 
   /**
-   * Records whether a leader's build overran its view, and by how much the view exceeded its
-   * deadline. Once overruns prove that builds are slow, that proof lasts for two more overrunning
-   * views, enough to decide a block, and is then cleared.
+   * Records whether a view failed or ran late while its leader was building a block, and by how
+   * much it exceeded its deadline. Once so many leaders have overrun that one must be honest,
+   * leaders get the full build time. After two such views, enough to decide a block, the overruns
+   * are cleared.
    */
   void ended(int leader, boolean overran, long excessNanos) {
     turns[leader].excessNanos = excessNanos;
@@ -238,7 +254,10 @@ final class AdaptiveTimeoutRule {
     return turns[leader].failed;
   }
 
-  /** Returns whether this leader's last view failed without a sign that it can lead. */
+  /**
+   * Returns whether this leader's last view failed without a heartbeat or an acceptable proposal,
+   * and it has shown no sign of life since.
+   */
   boolean isSilent(int leader) {
     return turns[leader].silent;
   }
@@ -263,7 +282,7 @@ final class AdaptiveTimeoutRule {
 
   /**
    * Returns whether other leaders with a quorum of the stake have had their last proposals
-   * certified in less than this time. If so, the chain can do without this member's turns.
+   * certified in less than this time. If so, the chain can do without this member as a leader.
    */
   boolean othersAreCertifiedWithin(int member, long nanos) {
     return stakeOf(turn -> turn == turns[member] || turn.certifiedNanos >= nanos)
@@ -293,7 +312,8 @@ final class AdaptiveTimeoutRule {
 
   /**
    * Records a certified view. Faulty members can stretch an honest leader's view up to the base
-   * timeout, so of a shorter view only the build counts as slow.
+   * timeout, so if a view was shorter than that, only its build time is evidence for raising the
+   * timeout.
    *
    * @param nanos the time since the proposal was due, or 0 if unknown
    * @param buildNanos the time for which the leader sent heartbeats
@@ -308,7 +328,9 @@ final class AdaptiveTimeoutRule {
     turn.slowNanos = Math.max(buildNanos, nanos < baseNanos(minimumNanos) ? 0 : turn.durationNanos);
     if (votingNanos >= 0) {
       long sample = Math.max(0, Math.min(votingNanos, SECOND) - SHORTEST_NANOS);
-      // If everyone collects the votes, only the leader can delay the certificate.
+      // Attribute the latency sample to the leader and to the next leader, which collects the
+      // votes. If votes are broadcast, only the leader can delay the certificate, so it takes both
+      // roles.
       boolean everyone = turns.length <= Limits.VOTE_TO_EVERYONE_MEMBERS;
       latency.add(leader, everyone ? leader : leaders.leader(view.next()), sample);
     }
@@ -317,7 +339,8 @@ final class AdaptiveTimeoutRule {
 
   /**
    * Records that the views between these two failed, and returns whether that is new. A view whose
-   * minimum was halved does not count as slow, because faulty leaders can cause that.
+   * timeout was shortened by earlier failures is no evidence for raising the timeout, because
+   * faulty leaders can cause such failures.
    */
   boolean failedBetween(View before, View after, int failedViews) {
     boolean isNew = false;

@@ -56,7 +56,10 @@ final class BlockFetcher {
       this.dueNanos = dueNanos;
     }
 
-    /** Returns the next peer that has not been asked in this round, preferring reachable ones. */
+    /**
+     * Returns the next peer that has not been asked for this item, preferring reachable ones.
+     * Starts over once all have been asked.
+     */
     PeerId next(Predicate<PeerId> isPresent) {
       if (unasked.isEmpty()) {
         unasked.addAll(candidates);

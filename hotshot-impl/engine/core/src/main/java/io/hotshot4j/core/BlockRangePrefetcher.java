@@ -52,8 +52,8 @@ final class BlockRangePrefetcher {
   private long highest;
 
   /**
-   * The first height of the last range that was prefetched from the source while a lower range was
-   * still missing.
+   * The first height of the last range that was requested ahead from the main catch-up peer while a
+   * lower range was still missing.
    */
   private long sourceAhead;
 
@@ -65,7 +65,7 @@ final class BlockRangePrefetcher {
 
   private long redeliveredNanos;
 
-  /** The last member that was asked in addition to the source. */
+  /** The index of the last member that was asked for a range besides the main catch-up peer. */
   private int lastOther;
 
   /**
@@ -137,8 +137,9 @@ final class BlockRangePrefetcher {
         restingSince.put(member, state.now);
       }
     } else if (answered.isPresent()) {
-      // The estimates fall slowly, so a peer with short ranges cannot make the others send the same
-      // blocks many times, or more than the buffer holds.
+      // The estimated blocks and bytes per range at most halve with each response, so a peer with
+      // short ranges cannot make the others send the same blocks many times, or more than the
+      // buffer holds.
       stride = Math.max(range.blocks().size(), stride / 2);
       strideBytes = Math.max(bytes(range), strideBytes / 2);
       highest = Math.max(highest, range.decided().value());
@@ -162,14 +163,17 @@ final class BlockRangePrefetcher {
     return keptBytes;
   }
 
-  /** Stops waiting for requests to members that were offline: those are probably lost. */
+  /**
+   * Drops the pending requests that were sent to offline members, because they are probably lost.
+   * Called when catch-up selects its next main peer.
+   */
   void onNewTurn() {
     open.removeIf(request -> !request.present());
   }
 
   /**
-   * Redelivers the buffered range that contains the next block, if any, and sends the range
-   * requests that are due.
+   * Passes the buffered range that contains height {@code next}, if any, to the replica again.
+   * Sends the range requests that are due, first to {@code source}, the main catch-up peer.
    */
   void fetch(int source, long next) {
     redeliver(next);
@@ -203,9 +207,10 @@ final class BlockRangePrefetcher {
   }
 
   /**
-   * Asks the source for the first missing range, even if another member has been asked for it. The
-   * source is asked for a later range only if nothing is missing below the last such range, so
-   * other members cannot keep it busy with ranges that the node cannot use.
+   * Asks {@code source}, the main catch-up peer, for the first missing range, even if another
+   * member has been asked for it. The source is asked for a later range only if nothing is missing
+   * below the last such range, so other members cannot keep it busy with ranges that the node
+   * cannot use.
    */
   private void askSource(int source, long next, long missing) {
     OptionalLong free = isResting(source) ? OptionalLong.empty() : unrequested(missing);
@@ -256,8 +261,8 @@ final class BlockRangePrefetcher {
   }
 
   /**
-   * Requests a range from the next reachable member, other than the source, that has no pending
-   * request. Returns false if there is no such member.
+   * Requests a range from the next reachable member, other than the main catch-up peer {@code
+   * source}, that has no pending request. Returns false if there is no such member.
    */
   private boolean askAnother(int source, long from) {
     int size = suppliers.size();

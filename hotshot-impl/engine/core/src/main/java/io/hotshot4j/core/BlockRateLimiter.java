@@ -24,7 +24,10 @@ final class BlockRateLimiter {
     intervalNanos = Math.min(spacing.toNanos(), most);
   }
 
-  /** Counts a certified block that is not large. */
+  /**
+   * Takes a token from the bucket for a certified block. Large blocks are exempt from the rate
+   * limit, and go to {@code onLargeBlock} instead.
+   */
   void onBlock(long now) {
     long full = now - (BURST - 1) * intervalNanos;
     nextNanos = Math.min(Math.max(nextNanos, full), now) + intervalNanos;

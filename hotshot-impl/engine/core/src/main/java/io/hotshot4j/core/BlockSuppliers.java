@@ -24,7 +24,10 @@ final class BlockSuppliers {
   private final ResponseTimeEstimator answers;
   private Committee all;
 
-  /** The committee whose stakes weight the suppliers' reports: that of the latest known epoch. */
+  /**
+   * The committee of the latest known epoch. Its stakes weight the peers' claims about which blocks
+   * are decided or pruned.
+   */
   private Committee trusted;
 
   private long oneHonest;
@@ -62,7 +65,10 @@ final class BlockSuppliers {
     present.forEach(peer -> onPeer(peer, true));
   }
 
-  /** Returns the suppliers, with the stakes that determine their turns. */
+  /**
+   * Returns the peers that can be asked for blocks, with the stakes that determine how often each
+   * is asked.
+   */
   Committee committee() {
     return all;
   }
@@ -113,7 +119,10 @@ final class BlockSuppliers {
         : laterPresent.contains(peer(index));
   }
 
-  /** Returns the weight of a supplier's reports, which is 0 if it has left the committee. */
+  /**
+   * Returns a peer's stake in the latest known committee, or 0 if it has left. The stake weights
+   * its claims about which blocks are decided or pruned.
+   */
   long stake(int index) {
     return stake(all.member(index).key());
   }

@@ -45,7 +45,10 @@ final class BlockSynchronizer {
   private final ViewTimeoutSchedule schedule;
   private final BlockFetcher fetcher = new BlockFetcher();
 
-  /** The decided block directly below the latest gap, and when that gap was noticed. */
+  /**
+   * The last decided block at the time when data above it was found missing. {@code gapSinceNanos}
+   * has that time.
+   */
   private Block belowGap;
 
   private long gapSinceNanos;
@@ -125,15 +128,18 @@ final class BlockSynchronizer {
   }
 
   /**
-   * Returns whether validation of a proposal must wait for its whole payload (W2). This wait must
-   * not count as validation, which stops the view's clock: a leader could then prolong its view by
-   * withholding the payload.
+   * Returns whether validation of a proposal must wait for its whole payload, because the
+   * application needs more than the header (rule W2). This wait must not count as validation, which
+   * stops the view's clock: a leader could then prolong its view by withholding the payload.
    */
   private boolean awaitsWholePayload(Entry entry) {
     return !holdsWholePayload(entry) && !isCertified(entry) && needsPayload.test(entry.block());
   }
 
-  /** Whether this member has checked the whole payload under W2, as a DA member does. */
+  /**
+   * Whether the application needs this block's whole payload to validate it (rule W2), and this
+   * member holds that payload. It has then checked the payload as a DA committee member does.
+   */
   boolean hasCheckedPayload(Entry entry) {
     return holdsWholePayload(entry) && needsPayload.test(entry.block());
   }
@@ -207,8 +213,9 @@ final class BlockSynchronizer {
       if (byRanges) {
         catchUp.begin();
       }
-      // Also requests the single block during catch-up if the gap is shorter than a round of
-      // leaders. Faulty leaders can open such a gap, and the next view waits until it is closed.
+      // Also requests the single block during catch-up if the node is behind by fewer blocks than
+      // there are members. Faulty leaders can cause such a gap, and the next view waits until it is
+      // closed.
       if (!byRanges || gap(top) < state.committee.size()) {
         want(missing.certificate(), state.now);
       }
@@ -286,9 +293,9 @@ final class BlockSynchronizer {
   }
 
   /**
-   * Returns the peers to ask for a block: this step's supplier, the leader, the voters, and then
-   * the rest, which may have fetched it before the voters went offline. Each node starts at another
-   * voter.
+   * Returns the peers to ask for a block: the one that has just supplied a block, the leader, the
+   * voters, and then the rest, which may have fetched it before the voters went offline. Each node
+   * starts at another voter.
    */
   private List<PeerId> holders(View view, Optional<QuorumCertificate> qc) {
     Set<PeerId> peers = new LinkedHashSet<>();
@@ -355,7 +362,8 @@ final class BlockSynchronizer {
     }
     fetcher.forgetIf(this::isOfNoUse);
     if (leavesToRanges()) {
-      // No timer is needed: flush runs again after each supplier's turn in the catch-up.
+      // No fetch timer is needed while catch-up fetches ranges: the catch-up's own timer makes this
+      // method run again.
       state.cancelTimer(TimerKind.FETCH);
       return;
     }
@@ -370,8 +378,9 @@ final class BlockSynchronizer {
 
   /**
    * Returns whether to suspend requests for single blocks, because catch-up fetches the same blocks
-   * by ranges and already fills the link. This requires a gap longer than a round of leaders, which
-   * faulty leaders cannot open, so no view depends on this node then.
+   * by ranges and already fills the link. This requires the node to be behind by more blocks than
+   * there are members. Faulty leaders cannot cause that, so the others are evidently progressing
+   * without this node.
    */
   private boolean leavesToRanges() {
     long gap = waitingHeight - state.tree.decided().height().value();

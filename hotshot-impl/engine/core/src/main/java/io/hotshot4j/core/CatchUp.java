@@ -29,15 +29,15 @@ import java.util.stream.IntStream;
  */
 final class CatchUp {
   /**
-   * After peers had no ranges, missing blocks count as undecided for this long, and are fetched one
-   * by one.
+   * How long missing blocks are assumed to be undecided, and are fetched one by one, after a
+   * catch-up has ended because the peers had no more decided blocks.
    */
   private static final long FRUITLESS_NANOS = 4_000_000_000L;
 
   /**
-   * The divisor for the minimum progress between two rounds: a node that advances by less than its
-   * remaining gap divided by this seeks a snapshot. Otherwise a peer with all blocks could prevent
-   * that forever, by sending one at a time.
+   * The divisor for the minimum progress between two passes over all peers: a node that advances by
+   * less than its remaining gap divided by this seeks a snapshot. Otherwise a peer with all blocks
+   * could prevent that forever, by sending one at a time.
    */
   private static final long MIN_PROGRESS = 16;
 
@@ -48,22 +48,28 @@ final class CatchUp {
   private boolean underway;
   private OptionalLong fruitlessNanos = OptionalLong.empty();
 
-  /** The number of turns that have run out since a range last added blocks. */
+  /** How often the time allotted to a peer has run out since a response last added blocks. */
   private int silent;
 
-  /** Whether the source was not known to be reachable when its turn began. */
+  /** Whether the peer that is now asked for blocks was chosen without being known as reachable. */
   private boolean guessed;
 
-  /** Whether a range has added blocks in this round. */
+  /** Whether a response has added decided blocks during the current pass over all peers. */
   private boolean progressed;
 
-  /** The members that have had a turn in this round. */
+  /**
+   * The members that the current pass over all peers is done with: their time to supply blocks has
+   * run out, or they had none.
+   */
   private final TreeSet<Integer> passed = new TreeSet<>();
 
   /** The members that have reported no later block since a range last added blocks. */
   private final TreeSet<Integer> exhausted = new TreeSet<>();
 
-  /** The members that have reported pruned blocks in this round, and their decided heights. */
+  /**
+   * The members that have reported, in the current pass over all peers, that they have pruned the
+   * needed blocks, and their decided heights.
+   */
   private final TreeMap<Integer, Long> pruned = new TreeMap<>();
 
   /**
@@ -73,8 +79,8 @@ final class CatchUp {
   private long proven;
 
   /**
-   * This node's decided height and the time at the end of the last round which found that the next
-   * blocks are decided but pruned.
+   * This node's decided height and the time at the end of the last pass over all peers which found
+   * that the next blocks are decided but pruned.
    */
   private Optional<Stranded> stranded = Optional.empty();
 
@@ -159,7 +165,10 @@ final class CatchUp {
     pruned.clear();
   }
 
-  /** Records a supplier's reachability, and ends the turn of a source that is unreachable. */
+  /**
+   * Records whether a peer is reachable, and switches to the next peer if the one that is being
+   * asked for blocks is not.
+   */
   void onPeer(PeerId peer, boolean present) {
     suppliers.onPeer(peer, present);
     if (underway && suppliers.indexOf(peer) >= 0 && !suppliers.isPresent(rotation.current())) {
@@ -225,8 +234,8 @@ final class CatchUp {
   }
 
   /**
-   * Handles the catch-up timer: ends the current source's turn, or starts another round if no
-   * catch-up is running.
+   * Handles the catch-up timer: moves on to the next peer to ask for blocks, or starts a catch-up
+   * if none is running.
    */
   void onTimer() {
     if (!underway) {
@@ -292,8 +301,9 @@ final class CatchUp {
   }
 
   private void considerSnapshot(long known) {
-    // Waits between checks. Blocks too far below the next one with a commit proof are in no range,
-    // and need time to be fetched one by one.
+    // Leaves time for progress before checking again whether a snapshot is needed. Peers cannot
+    // serve a block in a range if the next commit proof is too far above it, so such blocks arrive
+    // slowly, one by one.
     if (stranded.isPresent() && state.now - stranded.get().nanos() < FRUITLESS_NANOS) {
       return;
     }

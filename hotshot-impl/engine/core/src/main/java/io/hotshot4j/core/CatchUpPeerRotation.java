@@ -16,8 +16,8 @@ final class CatchUpPeerRotation {
   private int current;
 
   /**
-   * Creates a rotation. Among members of equal stake, the first turn goes to the one that follows
-   * {@code start}.
+   * Creates a rotation. Among members of equal stake, the one that follows index {@code start} is
+   * asked for blocks first.
    */
   CatchUpPeerRotation(Committee committee, int start) {
     this.committee = committee;
@@ -25,12 +25,12 @@ final class CatchUpPeerRotation {
     this.current = start;
   }
 
-  /** Returns the member whose turn it is. */
+  /** Returns the index of the member that is currently asked for blocks. */
   int current() {
     return current;
   }
 
-  /** Starts the turn of the next eligible member; returns false if no member is eligible. */
+  /** Selects the next eligible member to ask for blocks; returns false if none is eligible. */
   boolean advance(IntPredicate eligible) {
     OptionalInt next = next(eligible);
     if (next.isEmpty()) {
@@ -45,8 +45,8 @@ final class CatchUpPeerRotation {
   }
 
   /**
-   * Skips the first turns of the members with larger stakes than this one. Otherwise all observers
-   * would begin with the largest member.
+   * Advances the rotation to the point at which members with this member's stake are first asked
+   * for blocks. Otherwise all observers would begin with the member that has the most stake.
    */
   void skipLargerThan(int member) {
     long stake = committee.member(member).stake();
@@ -56,13 +56,17 @@ final class CatchUpPeerRotation {
   }
 
   /**
-   * Refunds the current turn, so that it does not count against the member's turns in this cycle.
+   * Stops counting the current member's selection against the number of times that it may be asked
+   * for blocks in this cycle.
    */
   void cancel() {
     turns[current]--;
   }
 
-  /** Returns the member with the most stake per turn, of those that have a turn left. */
+  /**
+   * Returns the eligible member to ask for blocks next: the one with the highest stake / (times
+   * selected + 1), among those that have not used up their stake-weighted share of this cycle.
+   */
   private OptionalInt next(IntPredicate eligible) {
     OptionalInt best = OptionalInt.empty();
     double most = 0;

@@ -33,15 +33,18 @@ final class CertificationLatency {
     samples = new Sample[2 * stakes.length];
   }
 
-  /** Returns the latency, or -1 until enough views have been measured. */
+  /**
+   * Returns the estimated time from proposal to certificate, which faulty members cannot inflate,
+   * or -1 until enough views have been measured.
+   */
   long provenNanos() {
     return provenNanos;
   }
 
   /**
-   * Returns the proven latency once it is known and as many views as there are members have been
-   * measured. Until then, returns an estimate that faulty members can raise, or -1 before the first
-   * measurement.
+   * Returns the latency estimate that faulty members cannot inflate, once it is known and as many
+   * views as there are members have been measured. Until then, returns an estimate that faulty
+   * members can raise, or -1 before the first measurement.
    */
   long guessedNanos() {
     return provenNanos >= 0 && measuredViews >= stakes.length ? provenNanos : guessedNanos;
@@ -86,7 +89,8 @@ final class CertificationLatency {
       asLeader[sample.leader] -= weight;
       asCollector[sample.collector] -= weight;
       missing -= weight;
-      // If all samples together weigh too little, they can only lower the latency.
+      // If the samples cover too little stake to include a view with an honest leader and vote
+      // collector, they may lower the latency estimate but not raise it.
       provenNanos = missing > 0 ? Math.min(provenNanos, sample.nanos) : sample.nanos;
     }
     guessedNanos =

@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Casts this member's commit votes, and collects those of all members into certificates. It holds
- * at most one commit vote per member and view in the window.
+ * Casts this member's commit votes (second-round votes that decide a certified block without a
+ * child), and collects those of all members into certificates. It holds at most one commit vote per
+ * member and view, for views near the current one.
  */
 final class CommitVoteHandler {
   private final ReplicaState state;
@@ -32,15 +33,19 @@ final class CommitVoteHandler {
     this.votes =
         new VoteTally<>(
             state.membership, state.config.quorums(), CommitVote::signer, CommitVote::signature);
-    // A member casts no commit votes if it is in every quorum. Its forced rejoin would build on the
-    // QC in the last commit proof, so the proofs of its committee must contain a QC.
+    // A member without which there is no quorum casts no commit votes. If it lost its safety
+    // record, it would have to resume from the QC in the last commit proof, and a proof made of
+    // commit votes contains no QC.
     this.casts =
         state.membership.domain().hasCommitVotes()
             && state.broadcastsVotes
             && state.memberIndex.stream().noneMatch(state.committee::isInEveryQuorum);
   }
 
-  /** Casts a commit vote if the rule allows a new one; called after every input. */
+  /**
+   * Casts a commit vote, a second-round vote for the highest certified block, if the commit rule
+   * allows it and none was cast for that block. Called after every input.
+   */
   void consider() {
     boolean started = state.view().isAfter(state.record.highQc().view());
     if (casts && started && state.self.isPresent()) {

@@ -280,9 +280,10 @@ final class Committer {
   }
 
   /**
-   * Builds each block's proof: the leaves from it up to the first directly decided one, and that
-   * one's child or commit certificate. A block whose path is too long gets a descendant's proof, so
-   * an adversary that fails every other view for days cannot prevent a decision.
+   * Builds each block's proof: the leaves from it up to the first one that is final by its own
+   * certified child or commit certificate, and that child or certificate. A block whose path is too
+   * long gets a descendant's proof, so an adversary that fails every other view for days cannot
+   * prevent a decision.
    */
   private List<Effect.Decided> proven(
       List<Block> path, List<Leaf> beyond, Leaf child, QuorumCertificate childQc) {

@@ -74,11 +74,13 @@ public sealed interface Effect {
   }
 
   /**
-   * Lets a member without a safety record sign. The caller consults the safety guard, persists the
-   * record and replies with {@link Input.Returned}. A replica emits this at most once, and attests
-   * only blank reports until it gets the reply.
+   * Lets a member that has no safety record (the durable record of what it has signed) start
+   * signing. The caller consults the safety guard, persists the record and replies with {@link
+   * Input.Returned}. A replica emits this at most once, and until the reply signs only blank
+   * reports, which state that it has not seen the network start.
    *
-   * @param after a record with the signing floor and no statement
+   * @param after a record with no statement, only the signing floor: the highest view in which the
+   *     member may have signed before
    * @param reports verified replies to this replica's nonce: either reports from a quorum, or blank
    *     reports from members that form a quorum together with this one
    */

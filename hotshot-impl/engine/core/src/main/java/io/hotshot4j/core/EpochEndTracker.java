@@ -38,22 +38,28 @@ final class EpochEndTracker {
     return end.isPresent();
   }
 
-  /** Returns whether the ending block is decided. */
+  /** Returns whether the epoch's last block is decided. */
   boolean isComplete() {
     return state.membership.isEndedBy(state.tree.decided());
   }
 
-  /** Returns whether the end of the epoch is known and this is the leaf of its ending block. */
+  /** Returns whether the end of the epoch is known and this is the leaf of its last block. */
   boolean isAt(Hash leaf) {
     return end.isPresent() && end.get().block().commitment().equals(leaf);
   }
 
-  /** Returns whether only a closing block may extend this one. */
+  /**
+   * Returns whether a child of this block must be a closing block: an empty block that only serves
+   * to make the epoch's last block final.
+   */
   boolean closesAfter(Block parent) {
     return state.membership.isEndedBy(parent) || parent.header().isClosing();
   }
 
-  /** Returns whether the next proposal, which extends the highest certificate, must be closing. */
+  /**
+   * Returns whether the next proposal, which extends the highest certificate, must be a closing
+   * block: an empty block that only serves to make the epoch's last block final.
+   */
   boolean isClosing() {
     Entry parent = state.tree.find(state.record.highQc().leaf()).orElse(null);
     return parent != null && closesAfter(parent.block());
@@ -61,7 +67,9 @@ final class EpochEndTracker {
 
   /**
    * Returns why the rules for ending an epoch forbid a vote for this header, or empty if they allow
-   * it. Covers W1 and the part of V5 that does not need the application.
+   * it. Checks that the empty closing blocks, and only they, follow the epoch's last block, that
+   * the next committee and version are permissible (both V5), and that the last block has no
+   * payload where W1 forbids one.
    */
   Optional<String> objectionToVote(BlockHeader header, Block parent) {
     if (header.isClosing() != closesAfter(parent)) {
@@ -79,8 +87,9 @@ final class EpochEndTracker {
   }
 
   /**
-   * Returns whether a final chain reaches the end of the epoch: it contains an ending or closing
-   * block, or the child that makes it final is a closing block.
+   * Returns whether a final chain reaches the end of the epoch: it contains the epoch's last block
+   * or one of the empty closing blocks after it, or the child that makes it final is a closing
+   * block.
    */
   boolean isReachedBy(List<Block> chain, Leaf child) {
     for (Block block : chain) {
@@ -91,7 +100,10 @@ final class EpochEndTracker {
     return child.header().equals(CLOSING);
   }
 
-  /** Learns the end from a chain that {@linkplain #isReachedBy reaches} it. */
+  /**
+   * Records the epoch's last block and its proof of finality, from a final chain that {@linkplain
+   * #isReachedBy reaches} that block.
+   */
   void learn(List<Block> chain, Leaf child, QuorumCertificate childQc) {
     List<Block> fromEnd = chain.stream().dropWhile(block -> !closesAfter(block)).toList();
     if (fromEnd.isEmpty() || fromEnd.get(0).header().isClosing()) {
@@ -104,14 +116,17 @@ final class EpochEndTracker {
             childQc));
   }
 
-  /** Learns the end from a block that came with its proof, if it is an ending block. */
+  /** Records the end of the epoch if this final block is the epoch's last one. */
   void onFinal(Block block, CommitProof proof) {
     if (state.membership.isEndedBy(block)) {
       EpochEnd.of(block, proof).ifPresent(this::learn);
     }
   }
 
-  /** Learns an end whose certificate is verified, unless one is known already. */
+  /**
+   * Records the verified end of the epoch and stops this replica's signing, unless the end is known
+   * already.
+   */
   void learn(EpochEnd learnt) {
     if (end.isPresent()) {
       return;

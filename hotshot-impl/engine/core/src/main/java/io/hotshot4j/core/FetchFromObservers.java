@@ -20,10 +20,11 @@ import java.util.TreeSet;
 
 /**
  * Fetches blocks from observers between a forced rejoin and the first vote, because all members may
- * have lost them (L7f). Blocks are fetched only by hash, from the locked block down to its
- * ancestors. An observer's range of blocks is used only to raise the lock, because it may be from a
- * branch that an earlier forced rejoin abandoned. Dispersed payloads are retrieved only from
- * members, so their blocks are not fetched here.
+ * have lost them (L7f). In a forced rejoin, a member that every quorum needs resumes without its
+ * safety record. Blocks are fetched only by hash, from the locked block down to its ancestors. An
+ * observer's range of blocks is used only to raise the lock, because it may be from a branch that
+ * an earlier forced rejoin abandoned. Dispersed payloads are retrieved only from members, so their
+ * blocks are not fetched here.
  */
 final class FetchFromObservers {
   /**
@@ -66,8 +67,9 @@ final class FetchFromObservers {
   }
 
   /**
-   * Returns whether a timeout certificate above the signing floor is known. A quorum has then
-   * reported its locks since the rejoin, so this member's lock is at least as high.
+   * Returns whether a timeout certificate is known for a view above any in which this member may
+   * have signed before it lost its safety record. A quorum has then reported its locks since the
+   * loss, so this member's lock is at least as high.
    */
   private boolean knowsMembersLocks() {
     return state.record.highTc().filter(tc -> tc.view().isAfter(state.record.floor())).isPresent();

@@ -7,14 +7,15 @@ import java.util.Optional;
 /**
  * The progress of a member that is rejoining after losing its safety record.
  *
- * @param reported indices of the members whose reports it holds, in ascending order
+ * @param reported indices of the members that have reported their latest views to it, in ascending
+ *     order
  * @param unaware indices of the members that replied but have no record either, and no evidence
  *     that the network has started
  * @param weight the total stake of the members in {@code reported}
  * @param quorum the stake required
  * @param reachable the stake of all other members; rejoining is impossible if below {@code quorum}
- * @param floor the signing floor, once enough reports have arrived; the network must pass this view
- *     without the member
+ * @param floor the highest view in which it may have signed before, once enough reports have
+ *     arrived; the network must pass this view without the member
  */
 public record Homecoming(
     List<Integer> reported,
@@ -29,7 +30,10 @@ public record Homecoming(
     unaware = List.copyOf(unaware);
   }
 
-  /** Leaves {@code unaware} empty. Kept for compatibility. */
+  /**
+   * Creates a rejoin status with an empty {@code unaware}, the list of members that have not seen
+   * the network start. Kept for compatibility.
+   */
   @Deprecated
   public Homecoming(
       List<Integer> reported, long weight, long quorum, long reachable, Optional<View> floor) {

@@ -87,7 +87,8 @@ public sealed interface Input {
    *
    * @param from the peer
    * @param view the view of the message. {@link View#GENESIS} stands for certificates that the
-   *     replica knows and for a late proposal, which still count as a reminder or heartbeat
+   *     replica knows and for a late proposal, which still count as a sign of life from the peer,
+   *     or as a reminder to this leader to propose
    */
   record Stale(PeerId from, View view) implements Input {
     @Override
@@ -104,7 +105,10 @@ public sealed interface Input {
     }
   }
 
-  /** The record of an {@link Effect.Return} is durable. */
+  /**
+   * The new safety record that an {@link Effect.Return} asked to store is durable, so the rejoining
+   * member may sign.
+   */
   record Returned() implements Input {
     @Override
     public void accept(Visitor visitor) {

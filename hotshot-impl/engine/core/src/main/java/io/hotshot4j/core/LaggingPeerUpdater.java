@@ -56,7 +56,7 @@ final class LaggingPeerUpdater {
 
   /**
    * For each member, the earliest time at which this replica answers its next outdated timeout even
-   * without being one of the selected responders.
+   * without being one of the few members that are selected to answer it.
    */
   private final long[] timeoutAnswerNanos;
 
@@ -68,7 +68,10 @@ final class LaggingPeerUpdater {
     this.routing = routing;
   }
 
-  /** Answers the members that could not form the last certificate without this member's vote. */
+  /**
+   * If the previous view was certified, sends this member's vote, and possibly the certificate, to
+   * the members that retransmitted their votes in it and so may still lack the certificate.
+   */
   void onViewEntered() {
     View certified = state.record.highQc().view();
     if (state.view().follows(certified)) {
@@ -131,7 +134,10 @@ final class LaggingPeerUpdater {
     return state.record.highQc().view().isAfter(View.GENESIS) || state.record.highTc().isPresent();
   }
 
-  /** Answers a vote now if its view has ended, or else when that view is certified. */
+  /**
+   * Helps the sender of a late or retransmitted vote to catch up, with this member's own vote or
+   * certificates: now if the vote's view has ended, or else when that view is certified.
+   */
   void onVote(PeerId from, View view) {
     if (view.equals(state.view())
         && getsOnlyRetransmittedVotes(view)
@@ -160,10 +166,11 @@ final class LaggingPeerUpdater {
   }
 
   /**
-   * Answers a timeout for an earlier view with the highest certificates. In a large committee,
-   * ignores it early in the view, when it may only have crossed the collector's broadcast. A sender
-   * that broadcasts its timeouts is answered by all members so rarely that the answers cannot
-   * saturate the link.
+   * Sends the highest certificates to a peer whose timeout is for an earlier view. In a large
+   * committee, does nothing early in the current view, when the certificate that opened it may
+   * still be on its way to the peer. Apart from the few members selected to answer that peer,
+   * members apply a stricter rate limit, so that the answers to a broadcast timeout cannot saturate
+   * the link.
    */
   void onOldTimeout(PeerId from, View view) {
     if (!state.votesGoToEveryone()
@@ -185,8 +192,9 @@ final class LaggingPeerUpdater {
 
   /**
    * Answers a peer's retransmitted vote with this member's own vote and possibly its certificates.
-   * An exchange with the view's leader does not depend on being a responder, so that the leader
-   * obtains the certificate from any member that has it, and passes it on.
+   * Normally only a few selected members send certificates, but any member does if it or the peer
+   * leads that view, so that the leader obtains the certificate from any member that has it, and
+   * passes it on.
    */
   private void answerVote(PeerId peer, View view, long pauseNanos) {
     sendVote(peer, view);
@@ -216,9 +224,9 @@ final class LaggingPeerUpdater {
   }
 
   /**
-   * Sends the highest certificates to a peer that is behind, if this member is a selected responder
-   * or {@code isAddressed} is set. Returns false, and sends nothing, if it is too early to answer
-   * that peer.
+   * Sends the highest certificates to a peer that is behind, if this member is one of the few that
+   * are selected to answer that peer, or {@code isAddressed} is set. Returns false, and sends
+   * nothing, if it is too early to answer that peer.
    */
   private boolean answer(PeerId peer, View view, long pauseNanos, boolean isAddressed) {
     LastMessage last = sightings.get(peer);
@@ -242,9 +250,10 @@ final class LaggingPeerUpdater {
   }
 
   /**
-   * Sends the highest certificates to a peer. If the peer would take them for this leader's
-   * heartbeat, the leader stops idling instead, and its proposal carries them. A member that skips
-   * its turns as leader sends them only to non-members, and leaves the members to the others.
+   * Sends the highest certificates to a peer, with two exceptions if the peer is a member. A leader
+   * that has yet to propose makes its proposal due instead: that carries them too, and certificates
+   * alone would signal that it is building a block. A member that is too slow to lead sends
+   * nothing, and leaves the answer to the others.
    */
   private void sendCertificates(PeerId peer) {
     if (wouldLookLikeHeartbeat(peer)) {

@@ -32,8 +32,8 @@ final class LateProposalReminders {
   private boolean canBuild = true;
 
   /**
-   * Whether this member announces that it can lead again after a missed turn even though it cannot
-   * build a block yet, so that the others wait for it once more.
+   * Whether this member announces that it can lead again after it failed to propose in its view,
+   * even though it cannot build a block yet, so that the others wait for it once more.
    */
   private boolean isCatchingUp;
 
@@ -50,8 +50,8 @@ final class LateProposalReminders {
   }
 
   /**
-   * Resets the reminders and heartbeats for a new view, and records whether this member has missed
-   * a turn as leader in the views that it has left or skipped.
+   * Resets the reminders and heartbeats for a new view, and records whether this member has failed
+   * to propose as the leader of one of the views that it has left or skipped.
    */
   void onViewEntered() {
     long oldest = Math.max(view.value(), state.view().value() - state.committee.size());
@@ -80,12 +80,18 @@ final class LateProposalReminders {
     isCatchingUp = !can && (isCatchingUp || needsTurn);
   }
 
-  /** Whether this member has missed its turn and still could not propose. */
+  /**
+   * Whether this member failed to propose in a view that it led, and has not yet announced that it
+   * can lead again.
+   */
   boolean hasMissedTurn() {
     return missedTurn;
   }
 
-  /** Sends the heartbeats and reminders that are due. Called at the end of each step. */
+  /**
+   * Sends what is due: heartbeats, which show that this member is building a block or can lead
+   * again, or reminders to a leader whose proposal is late. Called at the end of each step.
+   */
   void consider(boolean building) {
     if (state.self.isEmpty() || state.standsBack) {
       return; // A heartbeat or reminder would tell the others that this member can lead.
@@ -126,8 +132,8 @@ final class LateProposalReminders {
 
   /**
    * Returns the certificates for a heartbeat or reminder. In a large committee, unless {@code
-   * areNeeded}, that is only the short root certificate, because the recipients probably have the
-   * highest ones.
+   * areNeeded}, that is only the epoch's initial certificate, which is short and has no signatures,
+   * because the recipients probably have the highest ones.
    */
   private Certificates certificates(boolean areNeeded) {
     return areNeeded || state.votesGoToEveryone()

@@ -36,7 +36,10 @@ final class Leader {
     this.justify = state.record.highQc();
   }
 
-  /** Resets the stage. {@link #consider} proposes later, after the step's decisions. */
+  /**
+   * Resets the progress of proposing for a new view. {@link #consider} proposes later, once the
+   * replica has decided the blocks that the current input makes final.
+   */
   void onViewEntered(EntryReason reason) {
     pipeline.onViewEntered(reason);
     stage = state.hasYetToPropose() ? Stage.WAITING : Stage.DONE;
@@ -116,7 +119,10 @@ final class Leader {
     }
   }
 
-  /** Proposes a built block, unless it is early, or its view has ended or timed out. */
+  /**
+   * Proposes a built block, unless it was built ahead of the time to propose, or its view has ended
+   * or timed out.
+   */
   void onBuilt(View view, Hash parent, BlockHeader header) {
     pipeline.onBuilt(view, parent, header);
     propose(view, parent, header);

@@ -7,8 +7,9 @@ package io.hotshot4j.core;
  */
 final class LeaderTurnSkipPolicy {
   /**
-   * The minimum delay at which this member counts as slow. Skipping a turn costs a failed view in
-   * each round, which is not worthwhile for a shorter delay.
+   * The minimum local delay (disk, signer or application) at which this member counts as too slow
+   * to lead. Not leading costs a failed view in each leader rotation, which is not worthwhile for a
+   * shorter delay.
    */
   private static final long MIN_DELAY_NANOS = 25_000_000L;
 
@@ -16,17 +17,24 @@ final class LeaderTurnSkipPolicy {
   private final AdaptiveTimeoutRule rule;
   private long delayNanos;
 
-  /** The delay at this member's last turn. The other leaders' views have been measured since. */
+  /**
+   * This member's local delay (disk, signer or application) when it last was the leader. The other
+   * leaders' views have been measured since.
+   */
   private long lastTurnNanos;
 
   private boolean isSlow;
 
-  /** The number of attempts that are left for a requested turn. */
+  /**
+   * In how many more of its own views this member tries to lead although it is slow, after {@code
+   * requestTurn}.
+   */
   private int attempts;
 
   /**
-   * When this member began to stand back. The wait for its next turn starts after the last one has
-   * ended, because that turn may itself take a view timeout.
+   * When this member last began to skip its views as leader. It tries to lead again one view
+   * timeout later. The wait starts only after its previous attempt has ended, because that attempt
+   * may itself take a view timeout.
    */
   private long sinceNanos;
 
@@ -40,8 +48,8 @@ final class LeaderTurnSkipPolicy {
   }
 
   /**
-   * Lets this member lead once even if it is slow. It gets two attempts, because its first turn may
-   * come before the others have received its heartbeat.
+   * Lets this member lead once even if it is slow. It gets two attempts, because its first view as
+   * leader may come before the others have learned that they should wait for it again.
    */
   void requestTurn() {
     attempts = 2;

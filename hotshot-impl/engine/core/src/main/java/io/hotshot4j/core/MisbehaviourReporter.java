@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * Reports misbehaviour at most once for each member, kind of statement and view. However many
- * conflicting votes a member signs in a view, only two are reported.
+ * conflicting votes a member signs in a view, only the first conflicting pair is reported.
  */
 final class MisbehaviourReporter {
   /** The kinds of statement. A member may sign one of each in a view. */

@@ -37,7 +37,10 @@ final class ProposalDueTime {
   /** When the proposal is due because another member has shown that it expects one. */
   private OptionalLong demandedNanos = OptionalLong.empty();
 
-  /** Whether the others may consider this member silent although it has seen no view fail. */
+  /**
+   * Whether the others may consider this member an unresponsive leader, after a restart or a missed
+   * proposal, although it has seen no view fail. It then proposes without waiting.
+   */
   private boolean mayLookSilent;
 
   ProposalDueTime(ReplicaState state, AdaptiveTimeoutRule rule, BlockPacing pacing) {
@@ -108,7 +111,10 @@ final class ProposalDueTime {
     return Math.min(spaced(due), demandedNanos.orElse(Long.MAX_VALUE));
   }
 
-  /** Applies the limit on the rate of blocks, unless the block would be large. */
+  /**
+   * Returns the proposal time {@code due}, postponed as far as the limit on the block rate
+   * requires. A block with many transactions is exempt.
+   */
   private long spaced(long due) {
     boolean isExempt =
         pacing.spacing().isZero() || BlockPacing.isLarge(state.config.genesis(), pending, 0);
@@ -121,15 +127,18 @@ final class ProposalDueTime {
   }
 
   /**
-   * Returns whether a trailing block is needed: one is configured, and the last decided block has
-   * transactions. The leader delays it like an idle block, so that no empty block is needed if more
-   * transactions arrive.
+   * Returns whether the last decided block has transactions, and the configuration requires a
+   * further (trailing) block after such a block. The leader delays it like an idle block, so that
+   * no empty block is needed if more transactions arrive.
    */
   boolean needsTrailingBlock() {
     return pacing.trailingBlock() && state.tree.decided().header().transactionCount() > 0;
   }
 
-  /** Returns when the round start delay ends for a proposal that becomes due now. */
+  /**
+   * Returns when a proposal that becomes due now may be built, after the configured {@code
+   * roundStartDelay}.
+   */
   long delayedUntilNanos() {
     return timing.delayedUntilNanos(state.pacemaker.enteredNanos(), state.now);
   }
@@ -137,9 +146,10 @@ final class ProposalDueTime {
   /**
    * Returns when this replica expects the leader's proposal, or empty if the leader may stay idle.
    * A proposal is expected if the leader has failed before, the epoch is closing, transactions are
-   * waiting here, a trailing block is needed, blocks have a fixed period, or another member has
-   * demanded one. A demand counts only if no other reason applies. Otherwise a member that times
-   * out at once could shorten the wait that the timing settings give a leader.
+   * waiting here, a block with transactions needs a configured follow-up block, blocks have a fixed
+   * period, or another member has demanded one. A demand counts only if no other reason applies.
+   * Otherwise a member that times out at once could shorten the wait that the timing settings give
+   * a leader.
    */
   OptionalLong dueNanos() {
     long entered = state.pacemaker.enteredNanos();
@@ -177,7 +187,10 @@ final class ProposalDueTime {
     return awaitsCommitVotes ? due + rule.overdueNanos() : due;
   }
 
-  /** Returns whether only the round start delay spaces blocks, so that a leader is never idle. */
+  /**
+   * Returns whether blocks are proposed at a fixed period, even without transactions: {@code
+   * roundStartDelay} is set and {@code maxProposeTime} is zero.
+   */
   private boolean hasBlockPeriod() {
     return state.config.timing().maxProposeTime().isZero()
         && !state.config.timing().roundStartDelay().isZero();

@@ -46,8 +46,8 @@ final class ProposalPipeline {
   // ---------------------------------------------------------------- the next proposer
 
   /**
-   * Updates the next proposer at the start of a view. After a failed view, that is the current
-   * leader again, because a block that it built early is useless.
+   * Updates the leader to which transactions are forwarded, at the start of a view. After a failed
+   * view, that is the current leader again, because a block that it built early is useless.
    */
   void onViewEntered(EntryReason reason) {
     boolean failed = reason == EntryReason.TC || reason == EntryReason.JOIN || passedOver;
@@ -55,7 +55,11 @@ final class ProposalPipeline {
     openFrom(failed ? state.view() : View.max(open, state.view()));
   }
 
-  /** Advances the next proposer past the current view, and under load past the following one. */
+  /**
+   * Redirects forwarded transactions to the next view's leader, now that this view has its
+   * proposal. Under load, that leader builds its block early, so other nodes forward to the one
+   * after it.
+   */
   void onProposal(Block block) {
     View next = state.view().next();
     openFrom(View.max(open, isLoaded(block) && !state.leads(next) ? next.next() : next));
@@ -68,8 +72,9 @@ final class ProposalPipeline {
   }
 
   /**
-   * Announces the next proposer. This member skips its own view at or below its signing floor,
-   * because it may have proposed there before it lost its record.
+   * Directs forwarded transactions to the leader of view {@code first}. Uses the following view
+   * instead if this member is that leader and cannot propose, because it may have done so before it
+   * lost its safety record.
    */
   private void openFrom(View first) {
     open = state.leads(first) && !first.isAfter(state.record.floor()) ? first.next() : first;

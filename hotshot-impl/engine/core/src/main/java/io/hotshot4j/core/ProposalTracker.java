@@ -18,7 +18,10 @@ final class ProposalTracker {
     this.misbehaviour = misbehaviour;
   }
 
-  /** Keeps a proposal for the current view or an earlier one, and returns whether it is new. */
+  /**
+   * Keeps a proposal for the current view or an earlier one, and returns whether it was kept as
+   * new.
+   */
   boolean add(Proposal proposal) {
     View view = proposal.view();
     Block block = proposal.block();

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
  * @param proof its commit proof; empty for the genesis block, or to build on the decided block
  *     itself
  * @param undecided the stored blocks above it
- * @param wayBack the nonce for report requests, which must be new at every start; empty unless the
- *     member has lost its safety record
+ * @param wayBack the nonce with which a rejoining member asks the others for their latest views,
+ *     which must be new at every start; empty unless the member has lost its safety record
  */
 public record Recovered(
     SafetyRecord record,
@@ -51,12 +51,18 @@ public record Recovered(
     undecided = List.copyOf(undecided);
   }
 
-  /** The view of the directly decided block in the last proof. */
+  /**
+   * Returns the view of the block that the last commit proof finalizes by its own certificate or
+   * certified child: the last decided block or a descendant. Without a proof, returns the last
+   * decided block's view.
+   */
   View settled() {
     return proof.map(last -> last.directlyDecided().view()).orElse(decided.view());
   }
 
-  /** Returns the record, updated with the quorum certificate in the decided block's proof. */
+  /**
+   * Returns the safety record, updated with the quorum certificate in the decided block's proof.
+   */
   SafetyRecord learnt() {
     return proof.flatMap(CommitProof::quorumCertificate).map(record::learning).orElse(record);
   }
@@ -69,8 +75,8 @@ public record Recovered(
 
   /**
    * Returns the part of this stored chain that belongs to an epoch, with the safety guard's record
-   * for that epoch. If the guard is in a later epoch, the replica only follows the chain and asks
-   * for no reports.
+   * for that epoch. If the guard is in a later epoch, the replica only follows the chain and does
+   * not try to rejoin.
    *
    * @param guard the safety guard, which has {@linkplain SafetyGuard#enter entered} the epoch
    * @param nonce supplies a new nonce if the node has no safety record

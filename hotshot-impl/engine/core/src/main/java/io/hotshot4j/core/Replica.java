@@ -175,10 +175,12 @@ public final class Replica implements Input.Visitor {
   }
 
   /**
-   * Sets how long this member's disk, signer or application delays each statement, whatever the
-   * block contains. A member that is far slower than a quorum gives up its turns as leader.
+   * Sets how long this member's disk, signer or application delays each message that it signs,
+   * whatever the block contains. A member that is far slower than a quorum gives up its turns as
+   * leader.
    *
-   * @param canBuild false while the application lacks the parent's state, or statements are stuck
+   * @param canBuild false while the application lacks the parent's state, or messages are stuck
+   *     waiting to be signed
    * @param needsTurn whether transactions wait that only this member can propose
    */
   public void setOwnDelay(long delayNanos, boolean canBuild, boolean needsTurn) {
@@ -198,7 +200,10 @@ public final class Replica implements Input.Visitor {
     return step(nowNanos, new RoundTrip(nanos));
   }
 
-  /** Sets which dispersed proposals are validated only once their whole payload is held (W2). */
+  /**
+   * Sets which proposals, if payloads are dispersed as shares, need their whole payload and not
+   * only their header to be validated (rule W2).
+   */
   public void requirePayloads(Predicate<Block> needed) {
     synchronizer.requirePayloads(needed);
   }
@@ -258,7 +263,8 @@ public final class Replica implements Input.Visitor {
   }
 
   /**
-   * Replaces the safety record with one that a joint recovery has derived from it, and returns the
+   * Replaces the safety record with one derived from it by a joint recovery, the procedure that
+   * continues the chain when the members that still have records are not a quorum. Returns the
    * effects as {@link #step} does. The caller stores the record, and then passes {@link
    * Input.Returned} if the member had none.
    */
@@ -268,13 +274,18 @@ public final class Replica implements Input.Visitor {
 
   /**
    * Enters a later view and times out in it, and returns the effects as {@link #step} does. This is
-   * safe only during a joint recovery (R6).
+   * safe only during a joint recovery, in which the members agree on a view to continue from after
+   * too many have lost their safety records (rule R6).
    */
   public List<Effect> skipTo(long nowNanos, View view) {
     return step(nowNanos, new SkippedTo(view));
   }
 
-  /** Returns the epoch's end once it is known. The caller must pass it to {@link #onEnd} too. */
+  /**
+   * Returns the epoch's last block with its proof, once known. Even if the replica has found it by
+   * itself, the caller must then call {@link #onEnd}, which tells the replica the later committee
+   * that it can ask for missing blocks.
+   */
   public Optional<EpochEnd> end() {
     return state.ending.end();
   }
@@ -493,7 +504,10 @@ public final class Replica implements Input.Visitor {
     hear(state.config.self().toPeerId(), input.message());
   }
 
-  /** Resumes signing, starting with the first view above the signing floor. */
+  /**
+   * Resumes signing once a rejoining member's new safety record is durable, starting above the
+   * highest view in which it may have signed before.
+   */
   @Override
   public void onReturned(Input.Returned input) {
     if (state.ending.isKnown() || state.memberIndex.isEmpty()) {

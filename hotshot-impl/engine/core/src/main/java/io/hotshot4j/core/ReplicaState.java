@@ -62,7 +62,10 @@ final class ReplicaState {
    */
   Optional<OptionalInt> signingHold = Optional.empty();
 
-  /** The safety record after all attests emitted so far, with the latest known certificates. */
+  /**
+   * The safety record after all signing requests ({@code Effect.Attest}) emitted so far, with the
+   * latest known certificates.
+   */
   SafetyRecord record;
 
   /**
@@ -158,17 +161,17 @@ final class ReplicaState {
   }
 
   /**
-   * Returns whether this member is in every quorum, and its lock predates the loss of its safety
-   * record. After a forced rejoin, it may then still learn of certified blocks above the QC that
-   * its timeout reports (L7c).
+   * Returns whether every quorum needs this member, and its lock (highest QC) dates from before it
+   * lost its safety record. Having been forced to rejoin without the others' help, it may then
+   * still learn of certified blocks above the QC that its timeout reports (L7c).
    */
   boolean isRegainingLock() {
     return record.floor().isAfter(record.highQc().view().next()) && isInEveryQuorum();
   }
 
   /**
-   * Ends the signing hold, and returns whether this member may now sign because nothing else
-   * prevented it.
+   * Lifts the host's temporary ban on signing, and returns whether this member may now sign because
+   * nothing else prevented it.
    */
   boolean endHold() {
     boolean signs = signingHold.filter(OptionalInt::isPresent).isPresent() && !ending.isKnown();
@@ -256,7 +259,10 @@ final class ReplicaState {
     return committee.size() <= Limits.VOTE_TO_EVERYONE_MEMBERS;
   }
 
-  /** Whether this node is one of the {@link ResponderSelector} for a task. */
+  /**
+   * Whether this node is among the few that {@link ResponderSelector} picks for this attempt at a
+   * task that any member could do, such as answering a lagging peer.
+   */
   boolean isResponder(long task, int attempt) {
     return ResponderSelector.include(committee.size(), memberIndex.orElse(-1), task, attempt);
   }
@@ -328,7 +334,8 @@ final class ReplicaState {
   /** Remembers a block, and hands it to the log if its payload is held already. */
   Optional<Entry> insert(Block block, QuorumCertificate justify) {
     Optional<Entry> added = tree.insert(block, justify);
-    // The certificate may have arrived first, and in an idle network no child repeats it.
+    // Apply the highest QC to the tree again: it may have arrived before its block, and in an idle
+    // network no child block will carry it.
     tree.certify(record.highQc());
     added.filter(Entry::payloadHeld).ifPresent(this::store);
     return added;

@@ -83,7 +83,8 @@ final class Retransmitter {
     } else if (timeout.isPresent()) {
       return sentNanos + routing.waitNanos();
     }
-    // A leader waits for one more message delay than a voter, and its proposal is long.
+    // A leader waits twice as long before it retransmits: it needs one more message delay than a
+    // voter to see the certificate, and its proposal is costly to resend.
     long least = (state.leads(state.view()) ? 2 : 1) * schedule.retransmitNanos();
     return sentNanos + Math.max(repeatNanos, Math.min(least, LONGEST_REPEAT_NANOS));
   }
@@ -229,9 +230,9 @@ final class Retransmitter {
   }
 
   /**
-   * Returns whether the payload or share for a recorded vote is held, which V6 requires for
-   * repeated votes too. If that data is not in the log, the vote was never signed: the runtime
-   * dropped it, because the data was lost in the same step.
+   * Returns whether the payload or share for a recorded vote is held, which the data availability
+   * rule (V6) requires for repeated votes too. If that data is not in the log, the vote was never
+   * signed: the runtime dropped it, because the data was lost in the same step.
    */
   private boolean isKept(SafetyRecord.LeafChoice choice) {
     return !state.dispersed()

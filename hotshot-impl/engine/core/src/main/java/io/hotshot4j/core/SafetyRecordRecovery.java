@@ -45,7 +45,10 @@ final class SafetyRecordRecovery {
    */
   private final boolean mayFound;
 
-  /** The latest report of each member that has a record. */
+  /**
+   * The latest reply, with its highest views, of each member that has a safety record, by member
+   * index.
+   */
   private final TreeMap<Integer, Report> reports = new TreeMap<>();
 
   /** The first report of each member that had not seen the network start. */
@@ -70,7 +73,8 @@ final class SafetyRecordRecovery {
 
   /**
    * Records the nodes that the application has named as the next committee. If this node is one of
-   * them and has no safety record, it starts to ask for reports.
+   * them and has no safety record, it starts to ask the current members for their latest views,
+   * from which it creates one.
    */
   void onNamed(Collection<PeerId> peers) {
     boolean wasOpen = isOpen();
@@ -82,14 +86,18 @@ final class SafetyRecordRecovery {
     }
   }
 
-  /** Whether reports are still awaited. */
+  /**
+   * Whether this node still waits for members to report their latest views, which it needs to
+   * create its safety record.
+   */
   private boolean isOpen() {
     return nonce.isPresent() && !complete && (self >= 0 || named) && !state.ending.isKnown();
   }
 
   /**
    * Returns the progress of rejoining, or empty if this node need not rejoin or has passed its
-   * signing floor. The floor may date from an earlier start, whose reports were not kept.
+   * signing floor, the highest view in which it may have signed before. The floor may date from an
+   * earlier start, whose reports were not kept.
    */
   Optional<Homecoming> progress() {
     boolean observes =
@@ -113,7 +121,10 @@ final class SafetyRecordRecovery {
     return state.config.rules().thresholds().quorum();
   }
 
-  /** Requests reports from all members that have not reported a record, and schedules a retry. */
+  /**
+   * Asks the members for their latest views, except those that have already answered from a safety
+   * record, and schedules a retry.
+   */
   void ask() {
     if (!isOpen()) {
       return;
@@ -132,7 +143,10 @@ final class SafetyRecordRecovery {
     comeBackIfPossible();
   }
 
-  /** Requests a report from a member that may just have connected, unless it reported a record. */
+  /**
+   * Asks a member that may just have connected for its latest views, unless it has already answered
+   * from a safety record.
+   */
   void ask(PeerId peer) {
     boolean answers =
         state.member(peer).isPresent() && !reports.containsKey(state.member(peer).getAsInt());
@@ -152,7 +166,10 @@ final class SafetyRecordRecovery {
     }
   }
 
-  /** Counts a verified report if it answers this start's request. */
+  /**
+   * Counts a member's verified report of its latest views, if it carries the nonce that this node
+   * chose at startup.
+   */
   void onReport(Report report) {
     if (!isOpen()
         || !report.nonce().equals(nonce.get())
@@ -202,7 +219,9 @@ final class SafetyRecordRecovery {
     state.emit(new Effect.Return(after, List.copyOf(because)));
   }
 
-  /** Continues with this record, and asks for no more reports. */
+  /**
+   * Makes this the replica's safety record, and stops asking the members for their latest views.
+   */
   void adopt(SafetyRecord record) {
     complete = true;
     state.cancelTimer(TimerKind.REPORTS);
@@ -210,9 +229,9 @@ final class SafetyRecordRecovery {
   }
 
   /**
-   * Times out at once in a view at or below the signing floor, if this member joined before
-   * anything was certified. It may sign nothing else in those views, and the others may need its
-   * timeouts.
+   * Times out at once in a view at or below the signing floor (the highest view in which this
+   * member may have signed before), if this member joined before anything was certified. It may
+   * sign nothing else in those views, and the others may need its timeouts.
    */
   void giveUpToFloor() {
     View view = state.view();

@@ -30,8 +30,8 @@ final class SafetyReportSender {
   }
 
   /**
-   * Sets the named future members, whose report requests are answered too. Replaces the previous
-   * set.
+   * Sets the nodes that the application has named for the next committee, which may ask for this
+   * member's latest views as members may. Replaces the previous set.
    */
   void onNamed(Collection<PeerId> peers) {
     named.clear();
@@ -43,10 +43,13 @@ final class SafetyReportSender {
     return named.contains(peer) || state.member(peer).isPresent();
   }
 
-  /** Sends a report if this member has one that it can prove, and returns whether it did. */
+  /**
+   * Sends a peer a signed report of this member's latest views, if its certificates can justify
+   * those views, and returns whether it did.
+   */
   boolean answer(PeerId from, Hash nonce) {
-    // A member that neither signs nor rejoins does not answer, because it has a safety record that
-    // this replica does not see.
+    // Do not answer if this member has a safety record but may not sign: this replica does not see
+    // that record, so it could report views that are too low.
     if (state.memberIndex.isEmpty()
         || state.self.isEmpty() && !rejoins
         || state.ending.isKnown()
@@ -71,11 +74,11 @@ final class SafetyReportSender {
   }
 
   /**
-   * Returns whether this member must not send a report now: it is in every quorum, and its lock has
-   * risen since it timed out in the current view. A report would store the new lock, and after a
-   * restart a timeout can be repeated only if it names the stored lock. The view cannot end without
-   * this member's timeout. The requester cannot help to end it either, because the report would put
-   * its signing floor above that view.
+   * Returns whether this member must not report its latest views to a rejoining peer now: every
+   * quorum needs this member, and its lock has risen since it timed out in the current view.
+   * Reporting would store the new lock, and after a restart a timeout can be repeated only if it
+   * names the stored lock. The view could then never end. Nor would the report let the peer help to
+   * end it, because the peer may sign only above the reported views.
    */
   private boolean mustKeepTimeout() {
     return state.isInEveryQuorum()

@@ -14,12 +14,16 @@ import org.jspecify.annotations.Nullable;
  * would cost as much as one healthy view for each member.
  */
 final class TimeoutRouting {
-  /** The number of draws from the leader schedule, which favours members by their stake. */
+  /**
+   * The number of pseudorandom samples of the leader schedule that yield the candidates for
+   * collecting timeouts. The schedule favours members by their stake.
+   */
   private static final int DRAWS = 32;
 
   /**
-   * The number of certificate broadcasts whose transit time is added to the wait for each
-   * collector: twice the number of certificates per member that a collector receives and sends.
+   * The time allowed for each member that collects timeouts, in multiples of the time to broadcast
+   * one certificate. It is twice the number of certificates per member that such a collector
+   * receives and sends.
    */
   private static final int BROADCASTS = 6;
 
@@ -32,13 +36,13 @@ final class TimeoutRouting {
   /** How often this member has repeated its timeout in this view. */
   private int repeats;
 
-  /** The view of the highest certificate at the last repetition. */
+  /** The view of this member's highest QC when it last retransmitted its timeout. */
   private @Nullable View lastRepeatedWith;
 
   /**
-   * The value of {@code lastRepeatedWith} in the last earlier view in which the timeout had to be
-   * repeated. The leader of this certified view failed as a collector, and is not asked first
-   * again.
+   * The certified view whose leader was the preferred collector of timeouts in the last earlier
+   * view in which this member had to retransmit its timeout. That leader failed to form a timeout
+   * certificate, so it is not asked first again.
    */
   private @Nullable View failedToCollect;
 

@@ -24,7 +24,10 @@ final class TimeoutVoteHandler {
   private final BiConsumer<View, EntryReason> enter;
   private final TimeoutCollector collector;
 
-  /** The last view in which this member has broadcast a timeout as a collector. */
+  /**
+   * The last view in which this member, as a collector of timeouts, has relayed one of them to
+   * everyone.
+   */
   private View announced = View.GENESIS;
 
   /** The last view in which another member's timeout has arrived, and when the first one did. */
@@ -81,10 +84,10 @@ final class TimeoutVoteHandler {
   }
 
   /**
-   * Resends the statements that the replica could not repeat at startup because signing was on
-   * hold. A member that is in every quorum only times out, so that no vote from before the hold
-   * completes a certificate. It stays in its view, because a signing floor covers only views that a
-   * certificate opened (J2).
+   * Resends the stored messages of the current view once the host lifts the ban on signing that it
+   * set at startup. A member that every quorum needs sends only a timeout, so that no vote from
+   * before the ban completes a certificate. It does not skip to a later view: if it lost its safety
+   * record, it would be protected from signing twice only in views that a certificate opened (J2).
    */
   void afterHold() {
     if (!state.maySign()) {
@@ -99,7 +102,10 @@ final class TimeoutVoteHandler {
     }
   }
 
-  /** Counts a member's timeout, and changes the view or joins it if there are enough. */
+  /**
+   * Counts a member's timeout. With a quorum of timeouts, enters the next view. With enough to
+   * include an honest member, times out in their view too.
+   */
   void onTimeout(PeerId from, Timeout timeout) {
     state.own.check(timeout);
     certifier.learn(timeout.highQc(), timeout.timeoutCertificate());
@@ -108,7 +114,8 @@ final class TimeoutVoteHandler {
     timeout.vote().ifPresent(certifier::onVote);
     if (state.view().isAfter(view)) {
       if (collects) {
-        // The vote in the timeout has just completed a quorum certificate.
+        // Broadcast the quorum certificate that the vote attached to this timeout has just
+        // completed.
         state.send(Recipients.EVERYONE, state.certificates());
       }
       peerUpdater.onOldTimeout(from, view);
@@ -179,7 +186,8 @@ final class TimeoutVoteHandler {
     certifier.learn(formed);
     PeerId next = state.peer(state.leader());
     if (onlyHere) {
-      // The timeout certificate has the quorum certificate that the next leader needs.
+      // Broadcast the timeout certificate with only a short placeholder for the highest QC, because
+      // it already contains the QC that the next leader needs.
       state.send(Recipients.EVERYONE, state.rootCertificateAnd(Optional.of(formed)));
     } else if (!state.isSelf(next) && !state.standsBack) {
       state.send(Recipients.only(next), state.certificates());
@@ -187,8 +195,9 @@ final class TimeoutVoteHandler {
   }
 
   /**
-   * Enters a view in which at least one honest member has timed out, and times out too. A replica
-   * that is validating votes first: the others may have timed out only because they were faster.
+   * Enters a view in which at least one honest member has timed out, and times out too. If the
+   * replica is still validating the proposal, it does not time out yet, so that it can vote: the
+   * others may have timed out only because they were faster.
    */
   void join(View view) {
     if (view.isAfter(state.view())) {

@@ -6,7 +6,7 @@ public enum TimerKind {
   VIEW,
   /** The leader's wait for transactions has ended, or a heartbeat or reminder is due. */
   PROPOSE,
-  /** The statements of the current view are due for retransmission. */
+  /** This member's signed messages of the current view are due for retransmission. */
   RESEND,
   /** The current leader has been unreachable long enough to time out its view. */
   LEADER_GONE,
@@ -14,6 +14,9 @@ public enum TimerKind {
   FETCH,
   /** Decided blocks are due to be requested from another peer. */
   CATCH_UP,
-  /** Report requests are due to be repeated to members that have not replied. */
+  /**
+   * A member without a safety record is due to ask again for the latest views of the members that
+   * have not replied.
+   */
   REPORTS
 }

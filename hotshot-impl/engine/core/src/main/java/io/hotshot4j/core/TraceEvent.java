@@ -36,10 +36,16 @@ public sealed interface TraceEvent {
   /** The replica did not vote for a proposal; {@code why} names the rule that it broke. */
   record NotVoted(View view, Hash leaf, String why) implements TraceEvent {}
 
-  /** This member has lost its safety record and is requesting reports. */
+  /**
+   * This member has lost its safety record and is asking the others for their latest views in order
+   * to rejoin.
+   */
   record ReportsAwaited(Homecoming progress) implements TraceEvent {}
 
-  /** This member has rejoined, and signs again in views above the signing floor. */
+  /**
+   * This member has rejoined, and signs again in views above {@code floor}, the highest in which it
+   * may have signed before it lost its safety record.
+   */
   record Returned(View floor) implements TraceEvent {}
 
   /**

@@ -27,8 +27,8 @@ final class ViewStopwatch {
   }
 
   /**
-   * Sets the timeout, and the time at which it starts. A running clock is never set back, and stops
-   * only if nothing is due after all.
+   * Sets the view's timeout, which counts from when the proposal is due. Once the count has begun,
+   * its start is never postponed, and it is cancelled only if no proposal is expected after all.
    *
    * @param due when the proposal is due, or empty while the leader may be idle
    */
@@ -86,12 +86,12 @@ final class ViewStopwatch {
     return proposedNanos.isPresent();
   }
 
-  /** Returns when the clock starts, or empty while the leader may be idle. */
+  /** Returns when the view's timeout starts to count, or empty while the leader may be idle. */
   OptionalLong startNanos() {
     return dueNanos;
   }
 
-  /** Returns the time on the clock, which excludes validation. */
+  /** Returns the time since the view's proposal was due, excluding the time spent on validation. */
   long elapsedNanos(long now) {
     return Math.max(0, validatingSinceNanos.orElse(now) - dueNanos.orElse(now) - validatedNanos);
   }

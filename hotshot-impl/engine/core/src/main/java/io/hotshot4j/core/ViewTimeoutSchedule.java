@@ -50,15 +50,18 @@ final class ViewTimeoutSchedule {
 
   private long payloadTimeoutNanos;
 
-  /** The timeout that the proposal got, unless it was shortened or had already expired. */
+  /**
+   * The view timeout in force when the proposal arrived. Empty before then, or if failed views had
+   * shortened the timeout, or this member had already timed out.
+   */
   private OptionalLong grantedNanos = OptionalLong.empty();
 
   /** The block of this view, if the application has rejected it. */
   private Optional<Hash> rejected = Optional.empty();
 
   /**
-   * The time until which an observer waits for the later leader that it has switched to in this
-   * view.
+   * The time until which an observer waits for a later leader to propose its transactions, after it
+   * has given up on the leader that it first forwarded them to in this view.
    */
   private OptionalLong passedOverUntilNanos = OptionalLong.empty();
 
@@ -68,7 +71,10 @@ final class ViewTimeoutSchedule {
    */
   private boolean hadUndecided;
 
-  /** Whether a trailing block was needed when the timers were last set. */
+  /**
+   * Whether, when the timers were last set, the last decided block had transactions and the
+   * configuration required a further block after it.
+   */
   private boolean neededTrailing;
 
   private boolean changed;
@@ -205,8 +211,8 @@ final class ViewTimeoutSchedule {
   }
 
   /**
-   * Restarts the view timer when an observer, which cannot time out, switches to the next leader.
-   * That leader gets the same timeout.
+   * Restarts the view timer when an observer, which cannot time out, gives up on a leader and
+   * forwards its transactions to the next one. That leader gets the same timeout.
    */
   void onPassedOver() {
     long until = state.now + timeoutNanos();
@@ -254,7 +260,8 @@ final class ViewTimeoutSchedule {
 
   /**
    * Returns whether the leader's heartbeats show that it is building a block. That takes three,
-   * because an honest leader may send its certificates twice for other reasons.
+   * because a heartbeat is just a {@code Certificates} message, which an honest leader may send
+   * twice for other reasons.
    */
   private boolean isBuilding() {
     return heartbeats >= 3;
@@ -276,7 +283,7 @@ final class ViewTimeoutSchedule {
    * proves that each of them has a timeout certificate.
    */
   void onSkipped(View before, View after) {
-    // In a committee of one, each failed view doubles the timeout anyway.
+    // Records no failures in a committee of one, where each failed view doubles the timeout anyway.
     if (!after.follows(before) && state.committee.size() > 1) {
       boolean isWaived = after.follows(state.view()) && !leaderIsActive && isWaitWaived();
       changed |= rule.failedBetween(before, after, state.pacemaker.failedViews());
@@ -332,12 +339,12 @@ final class ViewTimeoutSchedule {
     boolean awaitsBuild = isBuilding() && rejected.isEmpty();
     long extension = awaitsBuild ? rule.extensionNanos(state.leader(), state.buildNanos()) : 0;
     if (clock.hasProposal()) {
-      // Limits the extension once the proposal has arrived: the rest of the build time would only
-      // prolong a view that some members have left.
+      // Once the proposal has arrived, limits the extra time granted for building it to twice what
+      // it took. More would only prolong a view that some members have left.
       long built = clock.awaitedNanos(state.now);
       extension = Math.min(extension, 2 * built);
-      // Gives the leader at least its build time again. Its own validation may reuse the result of
-      // the build, but the voters must execute the block.
+      // A leader extends its own deadline by at least the time that it took to build. Its own
+      // validation may reuse the result of the build, but the voters must execute the block.
       extension = Math.max(extension, state.leads(state.view()) ? built : 0);
     }
     long at = Math.min(limit, clock.deadlineNanos(limit) + extension);
@@ -345,8 +352,9 @@ final class ViewTimeoutSchedule {
   }
 
   /**
-   * The maximum duration of the current view. Validation extends it, because a member may have to
-   * validate the parent first, and decided blocks of faulty leaders would keep resetting a backoff.
+   * Returns the maximum duration of the current view. It is extended for validation, because a
+   * member may have to validate both the parent and the block. The timeout backoff cannot provide
+   * that time, because faulty leaders could keep resetting it by having their own blocks decided.
    */
   private long longestViewNanos() {
     long configured = state.config.timing().viewTimeout().toNanos();
@@ -405,7 +413,7 @@ final class ViewTimeoutSchedule {
     return Math.min(Math.max(nanos, payloadTimeoutNanos), state.pacemaker.timeoutNanos());
   }
 
-  /** How long to wait before a statement is first retransmitted. */
+  /** How long to wait before this member's proposal or vote is first retransmitted. */
   long retransmitNanos() {
     int halvings = state.votesGoToEveryone() ? state.pacemaker.failedViews() : 0;
     return Math.min(rule.retransmitNanos(halvings), state.pacemaker.timeoutNanos() / 2);

@@ -13,9 +13,9 @@ import io.hotshot4j.core.tree.Entry;
 import java.util.Optional;
 
 /**
- * Votes once for the current view's proposal, as soon as every rule allows it. V1 to V4 are in
- * {@link VoteRule}, V5 is the size limit and the application's verdict, and V6 is in {@link
- * AvailabilityRule}.
+ * Votes once for the current view's proposal, as soon as every rule allows it. The consensus rules
+ * V1 to V4 are in {@link VoteRule}, V5 is the size limit and the application's verdict, and V6
+ * (data availability) is in {@link AvailabilityRule}.
  */
 final class Voter {
   private final ReplicaState state;
@@ -42,7 +42,10 @@ final class Voter {
     candidate = Optional.empty();
   }
 
-  /** Records the current view's proposal, or a copy of it with a better timeout certificate. */
+  /**
+   * Records the current view's proposal, or a copy of it with a timeout certificate that permits a
+   * lower parent QC.
+   */
   void onProposal(Proposal proposal) {
     candidate = Optional.of(proposal);
   }
@@ -96,9 +99,10 @@ final class Voter {
   }
 
   /**
-   * Returns whether the proposal extends a certificate below this member's highest one while the
-   * member is regaining its lock after a forced rejoin. V4 does not cover this: it relies on
-   * timeouts to report the locks, and the timeout of such a member may not.
+   * Returns whether the proposal extends a QC below this member's highest one, while the member is
+   * relearning the lock that it lost with its safety record. The normal locking rule (V4) does not
+   * cover this: it relies on timeouts to report the locks, and such a member's timeout may have
+   * reported too low a QC.
    */
   private boolean isBelowRegainedLock(Proposal proposal) {
     return state.record.highQc().view().isAfter(proposal.justify().view())
@@ -106,8 +110,9 @@ final class Voter {
   }
 
   /**
-   * Returns the reason not to vote that follows from the header alone, if any. This is the part of
-   * V5 that does not need the application.
+   * Returns the reason not to vote that follows from the header alone, if any. Checks the block
+   * size and the rules for ending an epoch: the part of block validity (V5) that does not need the
+   * application.
    */
   private Optional<String> objectionToHeader(BlockHeader header, Block parent) {
     Genesis genesis = state.config.genesis();

@@ -79,7 +79,10 @@ public interface StateMachine<R> {
     throw new UnsupportedOperationException("this state machine has no onL1Message");
   }
 
-  /** Returns the limits on work for a version of this machine. State rules version 1 has none. */
+  /**
+   * Returns the limits on metered work (similar to gas) for a version of this machine. They do not
+   * apply under version 1 of the state rules, the library's own execution rules.
+   */
   default WorkLimits workLimits(int machineVersion) {
     return WorkLimits.DEFAULT;
   }
@@ -96,9 +99,9 @@ public interface StateMachine<R> {
 
   /**
    * Converts the state to {@link StateView#machineVersion} from the version before it. It runs once
-   * in each block after a switch, in place of transactions and hooks, until it returns true. Keep
-   * the position in the store, and return false before the work limit of a block or {@link
-   * Store#MAX_WRITTEN_BYTES} is reached.
+   * in each block after the network switches to a new machine version, in place of transactions and
+   * hooks, until it returns true. Keep the position in the store, and return false before the work
+   * limit of a block or {@link Store#MAX_WRITTEN_BYTES} is reached.
    *
    * @return whether the migration is complete
    * @throws Exception if it has a fault. The network then decides nothing until the members run

@@ -77,8 +77,8 @@ public interface StateView {
   }
 
   /**
-   * Returns how far the chain has followed L1, or empty before the first batch. While a message is
-   * executed, this is the position after its batch.
+   * Returns how far the chain has followed L1, or empty before the first batch of L1 messages.
+   * While a message is executed, this is the position after its batch.
    */
   default Optional<L1Position> l1Position() {
     return Optional.empty();
@@ -115,7 +115,8 @@ public interface StateView {
    * Returns why a {@linkplain Store#withdraw withdrawal} to an address would be lost, for {@link
    * StateMachine#check} to refuse it. This covers precompiled contracts and the bridge, and on a
    * node that reads L1 also the light client and the stake table. A later release may refuse more.
-   * Nodes can differ in the answer, so a {@link Store} never objects.
+   * Nodes can differ in the answer, so during execution, on a {@link Store}, the result is always
+   * empty.
    */
   default Optional<String> objectionToRecipient(Bytes to) {
     return Optional.empty();

@@ -107,7 +107,7 @@ public interface Store extends StateView {
    */
   default void charge(long units) {}
 
-  /** Returns the work that this call has used so far. */
+  /** Returns the units of metered work (similar to gas) that this call has used so far. */
   default long workUsed() {
     return 0;
   }

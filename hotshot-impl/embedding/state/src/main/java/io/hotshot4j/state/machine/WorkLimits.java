@@ -44,21 +44,24 @@ public final class WorkLimits {
   }
 
   /**
-   * Returns the most that a message from L1 may use. One that needs more fails, and is refunded.
-   * Before state rules version 3, {@link #perCall} applies instead.
+   * Returns the most units of work that a message from L1 may use. One that needs more fails, and
+   * is refunded. Before state rules version 3, {@link #perCall} applies instead.
    */
   public long perMessage() {
     return perMessage;
   }
 
-  /** Returns the most that a call may use. One that needs more fails as if it had thrown. */
+  /**
+   * Returns the most units of work that a call may use. One that needs more fails as if it had
+   * thrown.
+   */
   public long perCall() {
     return perCall;
   }
 
   /**
-   * Returns the work after which a block begins no further call. Each hook, and each step of a
-   * migration, may use as much.
+   * Returns the work after which a block begins no further call. Each {@code beginBlock} or {@code
+   * endBlock} hook, and each step of a migration, may use as much.
    */
   public long perBlock() {
     return perBlock;

@@ -17,7 +17,10 @@ public final class ReceiptUnavailableException extends HotShotException {
     this.oldestAvailable = oldestAvailable.value();
   }
 
-  /** Returns the first height after the gap. It rises as the node prunes its receipts. */
+  /**
+   * Returns the first height above the missing receipts, from which a subscriber can continue. It
+   * rises as the node prunes its receipts.
+   */
   public BlockHeight oldestAvailable() {
     return new BlockHeight(oldestAvailable);
   }

@@ -25,8 +25,9 @@ public final class RequestException extends HotShotException {
     UNAVAILABLE,
 
     /**
-     * The state machine's check has refused the transaction at this node. It is in doubt if the
-     * caller has signed it or it was admitted before, because another node may still admit it.
+     * The state machine's check has refused the transaction at this node. The transaction may still
+     * take effect if the caller has signed it or it was admitted before, because another node may
+     * still admit it.
      */
     NOT_ADMITTED,
 

@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Derives shapes from Java types. */
+/** Derives from a Java type its {@code Shape}, which reads and writes the type's values as JSON. */
 final class JsonShapeFactory {
   private static final Shape LONG = new Scalar.Whole(Long.MIN_VALUE, Long.MAX_VALUE);
   private static final Shape INT = new Scalar.Whole(Integer.MIN_VALUE, Integer.MAX_VALUE);
@@ -39,7 +39,7 @@ final class JsonShapeFactory {
 
   private JsonShapeFactory() {}
 
-  /** Returns the shape of a type that occurs within the {@code outer} types. */
+  /** Returns the JSON reader and writer for a type that is nested in the {@code outer} types. */
   static Shape of(Type type, List<Type> outer) {
     Shape scalar = SCALARS.get(type);
     if (scalar != null) {

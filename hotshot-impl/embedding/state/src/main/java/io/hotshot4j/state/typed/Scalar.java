@@ -247,7 +247,10 @@ interface Scalar extends Shape {
     }
   }
 
-  /** A string. Escaping all but ASCII needs no Unicode tables, which differ between JDKs. */
+  /**
+   * The JSON form of a string. All non-ASCII characters are escaped, so that the encoding does not
+   * depend on Unicode tables, which differ between JDKs.
+   */
   record Text() implements Scalar {
     private static final int ESCAPE_LENGTH = 6;
 

@@ -133,7 +133,10 @@ interface Shape {
     }
   }
 
-  /** An alternative, and the first version of the machine that has it. */
+  /**
+   * An enum constant or a subtype of a sealed interface, and the first version of the state machine
+   * that accepts it.
+   */
   record Case<T>(T value, int since) {}
 
   /**

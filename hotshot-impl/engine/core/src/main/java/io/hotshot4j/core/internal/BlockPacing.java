@@ -10,14 +10,15 @@ import java.time.Duration;
  * @param trailingBlock whether another block is decided after each one with transactions
  */
 public record BlockPacing(Duration spacing, boolean trailingBlock) {
-  /** No limit and no trailing block. */
+  /** No limit on the block rate, and no extra block after one with transactions. */
   public static final BlockPacing NONE = new BlockPacing(Duration.ZERO, false);
 
   private static final int LARGE_FRACTION = 32;
 
   /**
    * Returns whether a payload has more than a 32nd of the transactions or bytes that a block may
-   * have. The overhead of such a block no longer matters.
+   * have. Such a block is exempt from the limit on the block rate, because its fixed cost no longer
+   * matters.
    */
   public static boolean isLarge(Genesis genesis, int transactions, long bytes) {
     return bytes > genesis.maxBlockBytes() / LARGE_FRACTION

@@ -74,8 +74,8 @@ public sealed interface InternalEffect {
   }
 
   /**
-   * Asks the runtime to store the proven end of the epoch, which must be durable before the ending
-   * block is decided.
+   * Asks the runtime to store the proven end of the epoch, which must be durable before the epoch's
+   * last block is decided.
    */
   record EndEpoch(EpochEnd end) implements InternalEffect {
     @Override

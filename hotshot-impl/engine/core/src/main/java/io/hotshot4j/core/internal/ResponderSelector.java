@@ -8,19 +8,26 @@ import io.hotshot4j.core.Limits;
  * of the committee. Further attempts select further members, and in the end each one.
  */
 public final class ResponderSelector {
-  /** The number of members in the first attempt. */
+  /**
+   * The number of members selected for the first attempt at a task that any member could do, such
+   * as answering a lagging peer.
+   */
   public static final int FIRST = 3;
 
-  /** The number of members that take part in every later attempt. */
+  /** The number of members that are selected for every retry of a task that any member could do. */
   public static final int REGULAR = 7;
 
-  /** The number of other members in each attempt from the third on. */
+  /**
+   * The number of extra members, different each time, that are selected for a task from its third
+   * attempt on.
+   */
   private static final int ROTATING = 8;
 
   private ResponderSelector() {}
 
   /**
-   * Returns whether a member takes part. In a small committee, every node does.
+   * Returns whether a member is selected for a task that any member could do, such as answering a
+   * lagging peer. In a small committee, every node is.
    *
    * @param member an index in the committee, or -1 for another node
    * @param task identifies the task, so that different tasks go to different members
@@ -34,8 +41,8 @@ public final class ResponderSelector {
   }
 
   /**
-   * Returns whether a member is among the rotating responders that join the regular ones in this
-   * attempt.
+   * Returns whether a member is among the extra members, different each time, that are selected for
+   * a task from its third attempt on.
    */
   public static boolean isRotatedIn(int members, int member, long task, int attempt) {
     long first = REGULAR + ROTATING * (attempt - 2L);

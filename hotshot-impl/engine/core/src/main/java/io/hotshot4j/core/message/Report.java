@@ -24,7 +24,8 @@ import java.util.Optional;
  *     member
  * @param signer the index of the replying member
  * @param votedView the view of its last vote
- * @param timeoutView the view of its last timeout, or its signing floor if that is higher
+ * @param timeoutView the view of its last timeout, or its signing floor (the highest view in which
+ *     it may have signed before it rejoined) if that is higher
  * @param highQc its highest quorum certificate
  * @param highTc its highest timeout certificate, if any
  * @param signature covers all other fields, with the certificates represented by their views

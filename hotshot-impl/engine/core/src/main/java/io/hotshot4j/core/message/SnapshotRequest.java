@@ -5,14 +5,18 @@ import io.hotshot4j.api.types.Hash;
 /**
  * Requests a snapshot of the application's state, for a node that lacks the chain.
  *
- * @param snapshot the SHA-256 of the requested content, or {@link Hash#ZERO} to request an offer
+ * @param snapshot the SHA-256 of the requested content, or {@link Hash#ZERO} to request a
+ *     description of the peer's latest snapshot
  * @param chunk the index of the requested chunk, from 0
  */
 public record SnapshotRequest(Hash snapshot, int chunk) implements Message {
   /** Asks which snapshot a peer offers. */
   public static final SnapshotRequest OFFER = new SnapshotRequest(Hash.ZERO, 0);
 
-  /** Returns whether this requests an offer rather than content. */
+  /**
+   * Returns whether this requests a description of the peer's latest snapshot rather than a chunk
+   * of it.
+   */
   public boolean isForOffer() {
     return snapshot.equals(Hash.ZERO);
   }

@@ -7,9 +7,9 @@ import io.hotshot4j.api.types.Hash;
 import java.util.Optional;
 
 /**
- * The reply to a {@link SnapshotRequest}: the sender's offer, and the requested chunk if it belongs
- * to that snapshot. Every chunk but the last has {@link #MAX_CHUNK_BYTES}, or as many as fit in a
- * frame if that is fewer.
+ * The reply to a {@link SnapshotRequest}: a description of the sender's latest snapshot, and the
+ * requested chunk if it belongs to that snapshot. Every chunk but the last has {@link
+ * #MAX_CHUNK_BYTES}, or as many as fit in a frame if that is fewer.
  *
  * @param offer the latest snapshot, if any
  * @param chunk the chunk's index

@@ -3,8 +3,8 @@ package io.hotshot4j.core.pacemaker;
 import java.util.Arrays;
 
 /**
- * The adaptive view timeout of earlier releases: 3 times the measured view duration, with an
- * allowance for leaders that have not failed, doubled while nothing is decided.
+ * An adaptive view timeout: 3 times the measured view duration, with an allowance for leaders that
+ * have not failed, doubled while nothing is decided.
  *
  * @deprecated the replica does not use it, because it lets a faulty minority keep honest leaders'
  *     views too short. There is no public replacement
@@ -17,12 +17,15 @@ public final class Patience {
   /** The timeout for a leader that has not failed: it covers a pause, latency or a lost payload. */
   private static final long TRUSTED_NANOS = 1_000_000_000L;
 
-  /** Larger committees halve that timeout, because more consecutive leaders can be offline. */
+  /**
+   * The committee size above which the timeout for a leader that has not failed is halved, because
+   * more consecutive leaders can be offline.
+   */
   private static final int FEW_MEMBERS = 16;
 
   private static final int ROOM = 3;
 
-  /** Lets a timeout of one second grow to nine hours. */
+  /** The maximum number of times that the timeout doubles, which takes one second to nine hours. */
   private static final int MAX_DOUBLINGS = 15;
 
   private final int tooManyToBeFaulty;
@@ -94,8 +97,8 @@ public final class Patience {
       // Views have become slower, so this measurement replaces all earlier ones.
       Arrays.fill(latest, nanos);
     }
-    // Takes the duration a third of the way up, because a faulty leader can delay two views: its
-    // own, and the certificate of the one before.
+    // Takes the 33rd percentile of the recent view durations, because a faulty leader can delay two
+    // views: its own, and the certificate of the one before.
     long[] sorted = latest.clone();
     Arrays.sort(sorted);
     needed = Math.max(MIN_NANOS, ROOM * sorted[sorted.length / 3]);

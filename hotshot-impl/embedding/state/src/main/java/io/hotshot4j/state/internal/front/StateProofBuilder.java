@@ -31,8 +31,9 @@ record StateProofBuilder(VersionedStore.Pin pin, HotShotNode engine) {
   }
 
   /**
-   * Returns the certified proof of a key. Omits the epoch ends before the epoch that the client
-   * already knows, unless the proof links its block to one of them.
+   * Returns the proof of a key's value, with the chain of epoch-end proofs from which a client
+   * learns the committee. The chain starts at the client's {@code known} epoch, or earlier if the
+   * proved block is hash-linked to the end of an earlier epoch.
    */
   CertifiedStateProof prove(Bytes key, Epoch known) {
     long height = pin.version().height().value();

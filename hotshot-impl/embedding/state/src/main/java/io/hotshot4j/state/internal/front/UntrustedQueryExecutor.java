@@ -36,7 +36,10 @@ public final class UntrustedQueryExecutor<R> {
     this.reads = reads;
   }
 
-  /** Returns the queue in which the other methods must run. */
+  /**
+   * Returns the read queue for untrusted clients. Callers must run this class's queries,
+   * simulations and searches through it.
+   */
   public ConsistentReads reads() {
     return reads;
   }

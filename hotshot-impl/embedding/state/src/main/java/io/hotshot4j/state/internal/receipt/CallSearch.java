@@ -34,7 +34,10 @@ public final class CallSearch {
   private static final int GROUP = ReceiptLog.BATCH;
   private static final int PAGE_BYTES = 256 << 10;
 
-  /** A page begins no further group of blocks after it has read this much. */
+  /**
+   * The bytes of receipts after which the search for one page of results stops, once it has
+   * finished its current batch of blocks.
+   */
   private static final int READ_BYTES = 8 << 20;
 
   private static final Pattern CURSOR = Pattern.compile("(\\d{1,18})-(\\d{1,9})");
@@ -72,7 +75,10 @@ public final class CallSearch {
 
   private record Match(PastCall call, Position position) {}
 
-  /** Returns a page of the calls up to a height whose client or request id is the subject. */
+  /**
+   * Returns one page of the executed transactions, newest first and up to height {@code upTo},
+   * whose client key or request id equals {@code subject}.
+   */
   public CallPage page(
       ReceiptLog log, BlockHeight upTo, Bytes subject, Optional<String> cursor, int limit)
       throws IOException {
@@ -133,7 +139,10 @@ public final class CallSearch {
           new BlockHeight(oldest));
     }
 
-    /** Reads a group in ascending order, and keeps its newest matches that fit into the page. */
+    /**
+     * Reads the receipts of the {@code GROUP} blocks from height {@code first}, and keeps the
+     * newest matching calls that fit into the result page.
+     */
     private void read(long first) throws IOException {
       // Read up to the requested height even if log.newest() is lower: a block's state becomes
       // readable just before the log counts its receipt.
@@ -151,7 +160,8 @@ public final class CallSearch {
               seen);
           readBytes += reader.lastBytes;
         } catch (ReceiptUnavailableException e) {
-          // The history ends at a lost receipt, so that a page never hides a gap.
+          // A receipt is missing. Drop the matches below it and report that the history begins
+          // above it, so that a page never hides a gap.
           isWhole = false;
           oldest = e.oldestAvailable().value();
           matches.forEach(it -> foundBytes -= size(it.call()));

@@ -43,7 +43,10 @@ public final class ReceiptLog {
 
   private volatile boolean isClosed;
 
-  /** Whether the backend may hold receipts from before a gap. */
+  /**
+   * Whether the backend may hold old receipts that are not part of this log, such as those from
+   * before a snapshot restore. The next append deletes them.
+   */
   private boolean mayHaveLeftovers = true;
 
   /** Returns a log for the state at this height, which keeps nothing until it is opened. */
@@ -63,7 +66,8 @@ public final class ReceiptLog {
     limit = bytes;
     onChange = listener;
     if (bytes > 0) {
-      // A release without receipts, or a snapshot, leaves a state whose block has no entry.
+      // The latest block has no log entry if its state came from a snapshot or was written without
+      // receipts. The log then starts empty.
       Optional<ReceiptLogEntry> stored = entry(latest.height());
       latest = stored.orElse(latest);
       oldest = latest.oldest();
@@ -102,14 +106,15 @@ public final class ReceiptLog {
     long total = latest.totalBytes() + ReceiptLogEntry.cost(receipt);
     long height = latest.oldest();
     long part = latest.firstPart();
-    // Limit the receipts pruned per block. The limit frees more than is added, but spreads the work
-    // after the size limit has been lowered.
+    // Cap the number of receipts pruned per block, to spread the work after the size limit has been
+    // lowered. The cap still lets a block free more bytes than it adds.
     long last =
         Math.min(
             latest.height(),
             height + BATCH + ReceiptLogEntry.cost(receipt) / ReceiptLogEntry.OVERHEAD);
     for (; total > limit && height <= last; height++) {
-      // A damaged entry is pruned at once, and its parts with those of the next one.
+      // Prune a damaged log entry at once. The extra records that hold its receipt, if that is
+      // large, are deleted with those of the next intact entry.
       Optional<ReceiptLogEntry> entry = entry(height);
       if (entry.isPresent() && total - entry.get().totalBytes() < limit) {
         break;
@@ -173,7 +178,10 @@ public final class ReceiptLog {
     onChange.run();
   }
 
-  /** Tells readers that another log may take over the backend. Any thread. */
+  /**
+   * Marks this log as closed, so that readers stop relying on it: after a restart, a new log may
+   * write to the same backend. Any thread.
+   */
   public void close() {
     isClosed = true;
   }

@@ -49,10 +49,16 @@ record ReceiptLogEntry(
   private static final int FORMAT = 1;
   private static final int FIELD_BYTES = 53;
 
-  /** The ids of all entries and parts. They lie far below those of the state. */
+  /**
+   * The range of all backend record ids that the receipt log uses. They lie far below those of the
+   * state.
+   */
   static final Range ALL = new Range(ENTRIES, (-1L << 61) - 1);
 
-  /** Returns the description of an empty log that continues after this height. */
+  /**
+   * Returns a placeholder for the latest entry of an empty log, whose first receipt will be that of
+   * {@code height + 1}.
+   */
   static ReceiptLogEntry empty(long height) {
     return new ReceiptLogEntry(height, height + 1, 0, 0, 0, 0, 0);
   }
@@ -80,12 +86,19 @@ record ReceiptLogEntry(
     return length <= INLINE_BYTES ? 0 : (length - 1) / PART_BYTES + 1;
   }
 
-  /** Returns the first of this receipt's parts, which is {@link #nextPart} if it has none. */
+  /**
+   * Returns the number of the first part (a separate record with a slice of a large receipt) of
+   * this entry's receipt, or {@link #nextPart} if it has no parts.
+   */
   long ownPart() {
     return nextPart - parts(length);
   }
 
-  /** Returns the entry of the next block, in a log that then begins at this height and part. */
+  /**
+   * Returns the log entry for the next block's receipt. The entry also records where the log begins
+   * after pruning: at {@code fromHeight}, and at number {@code fromPart} of the records that hold
+   * slices of large receipts.
+   */
   ReceiptLogEntry next(Bytes receipt, long fromHeight, long fromPart) {
     return new ReceiptLogEntry(
         height + 1,

@@ -25,7 +25,7 @@ final class ReceiptReader {
 
   /**
    * The log from which {@code batch} was read. After a restart the batch is read again, because the
-   * new log may number its parts differently.
+   * new log may store large receipts under other record ids.
    */
   private @Nullable ReceiptLog batchSource;
 

@@ -22,16 +22,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The subscriptions of a node, which outlive its runs. Each has a thread that reads from the log at
- * its own pace, so nothing is queued for a slow one. Any thread.
+ * The receipt subscriptions of a node, which survive its restarts within the process. Each has a
+ * thread that reads from the log at its own pace, so nothing is queued for a slow one. Any thread.
  */
 public final class Subscriptions {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(Subscriptions.class);
   private static final long CLOSE_NANOS = 5_000_000_000L;
 
   /**
-   * The interval at which an idle subscriber polls, to notice a restart of the node, a confirmed
-   * state or a repaired backend.
+   * The interval at which an idle subscriber polls, to notice a restart of the node, that its state
+   * is no longer in doubt, or a repaired backend.
    */
   private static final long RETRY_MILLIS = 250;
 
@@ -44,7 +44,8 @@ public final class Subscriptions {
   /**
    * Starts a subscription.
    *
-   * @param source returns the log of the node's latest run, or empty while its state is in doubt
+   * @param source returns the node's current receipt log, which a restart replaces, or empty while
+   *     its state is in doubt
    */
   public synchronized Subscription add(
       Supplier<Optional<ReceiptLog>> source, BlockHeight from, ReceiptHandler handler) {
@@ -118,7 +119,8 @@ public final class Subscriptions {
         }
         end(nodeFailure);
       } catch (Throwable e) {
-        // Failure policy: only this subscription ends. Its owner may not be watching.
+        // Failure policy: only this subscription ends. Log the failure, because the subscriber may
+        // not be watching ended().
         if (!isStopping) {
           LOG.get()
               .warn(

@@ -17,8 +17,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes updates to a backend one at a time, each with a new head. Only flushes may be written from
- * several threads.
+ * Writes updates to a state backend one at a time. Each replaces the head record, which identifies
+ * the stored version. Only queued flushes (batches of state changes) may be written from several
+ * threads.
  */
 final class BackendWriter {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(BackendWriter.class);
@@ -45,7 +46,10 @@ final class BackendWriter {
 
   private boolean hasWarned;
 
-  /** Whether an unfinished restore may have left records above those of the state. */
+  /**
+   * Whether an unfinished snapshot restore may have left records with ids above those of the state.
+   * The next write deletes them.
+   */
   private boolean mayHaveLeftovers = true;
 
   BackendWriter(
@@ -56,7 +60,7 @@ final class BackendWriter {
     this.head = head;
   }
 
-  /** Returns the head of the last write. Any thread. */
+  /** Returns the head record, which identifies the stored version, as last written. Any thread. */
   HeadRecord head() {
     return head;
   }
@@ -83,7 +87,10 @@ final class BackendWriter {
     begun = next;
   }
 
-  /** Returns a record, other than a node, that the unwritten flush adds. Any thread. */
+  /**
+   * Returns the record with this id from the batch that is queued or being written, or null. Does
+   * not find trie nodes. Any thread.
+   */
   @Nullable Bytes unwrittenRecord(Long id) {
     FlushBatch next = begun;
     return next == null ? null : next.changes().record(id);
@@ -99,8 +106,9 @@ final class BackendWriter {
         begun = null;
       }
     } catch (RuntimeException e) {
-      // Failure policy: refuse all later writes, because the backend's content is now unknown.
-      // During a restore, write has already read the backend's head record back to find out.
+      // Failure policy: the write has thrown, so the backend's content is unknown; refuse all later
+      // writes. A snapshot restore is exempt here: during one, write() itself asks the backend
+      // whether the update took effect, and refuses later writes if it cannot tell.
       if (!isRestoring) {
         failure = e;
       }
@@ -154,7 +162,8 @@ final class BackendWriter {
               StaleRecordLists.merge(removed),
               added));
     } catch (IOException e) {
-      // The node outlives a failed restore only if it knows what the backend holds.
+      // During a snapshot restore, check whether the failed write took effect: the node can keep
+      // running after a failed restore only if it knows what the backend holds.
       var failed = new BackendException("cannot write to " + backend + ": " + e.getMessage(), e);
       if (!isRestoring || !isStored(encoded, failed)) {
         throw failed;
@@ -197,7 +206,7 @@ final class BackendWriter {
         return !found.equals(stored);
       }
     } catch (IOException | RuntimeException e) {
-      // Failure policy: reported with the write.
+      // Failure policy: attach this read error to the exception of the failed write.
       failed.addSuppressed(new IOException("cannot read the head either", e));
     }
     failure = failed;

@@ -6,8 +6,9 @@ import java.time.Duration;
  * Settings for how much work is batched into one call to a backend.
  *
  * @param flushBytes the heap size of the unwritten changes at which a flush begins
- * @param flushesPerSweep the number of flushes over which a {@link StaleRecordSweep} of a small
- *     state is spread; with 1, each flush sweeps everything, whatever the state's size
+ * @param flushesPerSweep the number of flushes over which the deletion of a small state's obsolete
+ *     records ({@link StaleRecordSweep}) is spread; with 1, each flush covers all record ids,
+ *     whatever the state's size
  * @param idsPerRead the maximum number of records in one read
  */
 public record BatchingSettings(long flushBytes, int flushesPerSweep, int idsPerRead) {
@@ -46,7 +47,10 @@ public record BatchingSettings(long flushBytes, int flushesPerSweep, int idsPerR
         Math.max(5, 15 * Math.min(flushBytes, MAX_DATABASE_BYTES) / MAX_DATABASE_BYTES));
   }
 
-  /** Returns how many stripes a flush sweeps. */
+  /**
+   * Returns from how many stripes (partitions of the record ids) one flush deletes obsolete
+   * records, for a state of this size.
+   */
   int stripes(long stateBytes) {
     long flushes = flushesPerSweep == 1 ? 1 : Math.max(flushesPerSweep, stateBytes / SWEPT_BYTES);
     return (int) Math.max(1, StaleRecordSweep.STRIPES / flushes);

@@ -6,7 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One write to the backend: its head, its new nodes, its other changes and its step of the sweep.
+ * One batched write to the backend: the new head record, the new trie nodes, the other changed
+ * records, and the progress of deleting obsolete records before and after this write.
  */
 record FlushBatch(
     HeadRecord head,

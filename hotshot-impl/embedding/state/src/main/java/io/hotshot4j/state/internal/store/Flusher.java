@@ -9,7 +9,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** The thread that writes flushes. It also begins one when the changes are old or have ceased. */
+/**
+ * The background thread that writes batches of state changes to the backend. It also starts a flush
+ * itself when the unwritten changes are old, or blocks have stopped arriving.
+ */
 public final class Flusher implements AutoCloseable {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(Flusher.class);
 
@@ -32,7 +35,10 @@ public final class Flusher implements AutoCloseable {
     this.onFailure = onFailure;
   }
 
-  /** Takes over the writing, before the first block. The thread ends with its first failure. */
+  /**
+   * Starts the thread that writes the store's changes to the backend from now on. Call it before
+   * the first block. The thread ends with its first failure.
+   */
   public static Flusher start(
       VersionedStore versions,
       BatchingSettings batching,

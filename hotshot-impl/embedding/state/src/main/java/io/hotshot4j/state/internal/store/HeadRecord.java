@@ -16,7 +16,8 @@ import io.hotshot4j.transport.PeerId;
  * @param owner the node that writes to the backend
  * @param revision a number that differs for each write
  * @param nextId the first id above the records of the state
- * @param firstStale the number of the oldest list of {@link StaleRecordLists} records
+ * @param firstStale the number of the oldest list of records that await deletion ({@link
+ *     StaleRecordLists})
  * @param nextStale the number of the next such list
  */
 record HeadRecord(
@@ -29,7 +30,10 @@ record HeadRecord(
     long nextStale) {
   private static final int FORMAT = 1;
 
-  /** Returns the head of the next write. */
+  /**
+   * Returns the head record for the next write, with the next revision and these values of {@code
+   * version}, {@code nextId}, {@code firstStale} and {@code nextStale}.
+   */
   HeadRecord next(StateVersion after, long id, long first, long next) {
     return new HeadRecord(genesis, owner, revision + 1, after, id, first, next);
   }

@@ -48,8 +48,9 @@ final class StaleRecordLists {
   }
 
   /**
-   * Returns the ids that a step of the sweep deletes: the stale records that are due, and the lists
-   * whose records have then all been deleted.
+   * Returns the record ids to delete when garbage collection advances from {@code before} to {@code
+   * after}: the obsolete records that this step covers, and the stored lists of such records that
+   * it completes.
    */
   static List<Range> read(
       CachingTrieNodeLoader records, StaleRecordSweep before, StaleRecordSweep after) {

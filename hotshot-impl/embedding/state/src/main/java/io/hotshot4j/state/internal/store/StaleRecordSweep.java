@@ -5,20 +5,23 @@ import java.util.Arrays;
 /**
  * Tracks the progress of deleting the records in the {@link StaleRecordLists} lists. Immutable.
  *
- * <p>A database rewrites a page for each scattered deletion. So the ids are divided into stripes
- * that take turns, and each turn finds several stale records on a page. Only the oldest position is
- * stored: ids are not reused, so a restart may delete them again.
+ * <p>A database rewrites a page for each scattered deletion. So the ids are divided into partitions
+ * (stripes) that are cleaned in rotation, and each cleaning finds several stale records on a page.
+ * Only the oldest position is stored: ids are not reused, so a restart may delete them again.
  */
 final class StaleRecordSweep {
   static final int STRIPES = 32;
 
   /**
-   * The number of consecutive ids that belong to the same stripe. Their records fill dozens of
-   * pages.
+   * The number of consecutive ids that belong to the same stripe, a partition of the record ids
+   * whose obsolete records are deleted together. Their records fill dozens of pages.
    */
   private static final int WIDTH = 1024;
 
-  /** The first list that has not been deleted from each stripe. */
+  /**
+   * For each stripe (partition of the record ids), the number of the first list of obsolete records
+   * that has yet to be processed for that stripe.
+   */
   private final long[] positions;
 
   private final int nextStripe;
@@ -34,8 +37,9 @@ final class StaleRecordSweep {
   }
 
   /**
-   * Returns the progress after the next {@code stripes} stripes have had their records deleted for
-   * all lists below {@code untilList}.
+   * Returns the progress after one more deletion step. The step covers the next {@code stripes}
+   * partitions of the record ids, and the lists of obsolete records numbered below {@code
+   * untilList}.
    */
   StaleRecordSweep advance(int stripes, long untilList) {
     long[] next = positions.clone();
@@ -45,20 +49,21 @@ final class StaleRecordSweep {
     return new StaleRecordSweep(next, (nextStripe + stripes) % STRIPES);
   }
 
-  /** Returns the first list that has not been deleted completely. */
+  /** Returns the number of the first list of obsolete records that are not all deleted yet. */
   long oldest() {
     return positions[nextStripe];
   }
 
-  /** Returns the first list of which nothing has been deleted. */
+  /** Returns the number of the first list of obsolete records of which none is deleted yet. */
   long newest() {
     return positions[(nextStripe + STRIPES - 1) % STRIPES];
   }
 
   /**
-   * Returns whether the range that begins at an id, in this stale list, has been deleted. The
-   * history's records have negative ids and are deleted with the first stripe that reaches their
-   * list, so that a restart finds no version whose nodes are missing.
+   * Returns whether the id range that begins at {@code id}, in this numbered list of obsolete
+   * records, has been deleted. The records that describe past versions (negative ids) are deleted
+   * in the first step that touches their list, so that a restart finds no version whose trie nodes
+   * are missing.
    */
   boolean hasDeleted(long list, long id) {
     return list < (id < 0 ? newest() : positions[(int) (id / WIDTH % STRIPES)]);

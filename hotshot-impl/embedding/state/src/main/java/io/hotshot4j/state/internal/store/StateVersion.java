@@ -17,7 +17,8 @@ import java.util.Optional;
  *
  * @param leaf the block's commitment
  * @param millis its timestamp
- * @param decision present only in a latest version that this run of the node has applied
+ * @param decision the block and its commit proof; present only in a latest version that the node
+ *     has applied since it started
  */
 public record StateVersion(
     BlockHeight height, Hash leaf, long millis, Trie trie, Optional<DecidedHeader> decision) {
@@ -26,12 +27,16 @@ public record StateVersion(
         block.height(), block.commitment(), block.header().timestampMillis(), trie, decision);
   }
 
-  /** Returns the same block with another trie, and without the decision. */
+  /**
+   * Returns a copy with another trie, and without {@code decision}, the block and its commit proof.
+   */
   StateVersion with(Trie other) {
     return new StateVersion(height, leaf, millis, other, Optional.empty());
   }
 
-  /** Writes everything but the decision. */
+  /**
+   * Encodes the trie's root and the block's height, commitment and time, but not {@code decision}.
+   */
   CanonicalWriter write(CanonicalWriter writer) {
     SubtreeRef root = Objects.requireNonNullElse(trie.root(), new SubtreeRef(Hash.ZERO, 0, 0));
     return root.write(writer).i64(root.id()).i64(height.value()).hash(leaf).i64(millis);

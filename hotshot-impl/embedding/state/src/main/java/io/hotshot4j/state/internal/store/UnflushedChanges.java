@@ -22,12 +22,12 @@ final class UnflushedChanges {
 
   private static final int RANGE_BYTES = 40;
 
-  /** The records other than nodes. */
+  /** The records to write, by id, other than trie nodes. */
   private final TreeMap<Long, Bytes> added = new TreeMap<>();
 
   private final List<Range> removed = new ArrayList<>();
 
-  /** The nodes of the last flush that have been replaced. */
+  /** The ids of stored records, mainly trie nodes, that these changes make obsolete. */
   private final List<Range> stale = new ArrayList<>();
 
   private long bytes;
@@ -73,7 +73,10 @@ final class UnflushedChanges {
     stale.add(ids);
   }
 
-  /** Adds the lists of stale records, numbered from {@code first}, and returns the next number. */
+  /**
+   * Adds records that list the obsolete record ids, for later deletion. Numbers these lists from
+   * {@code first}, and returns the next unused number.
+   */
   long addStaleLists(long first) {
     long next = first;
     for (Bytes list : StaleRecordLists.encode(StaleRecordLists.merge(stale))) {

@@ -23,8 +23,9 @@ import java.util.stream.LongStream;
  * synchronizes everything except {@link #decision}.
  *
  * <p>A flush adds a record for each version that it supersedes, and the {@link BlockWritesRecord}
- * of those that were not flushed. It puts them first in its {@link StaleRecordLists} lists, so they
- * exist exactly as long as the versions can be rebuilt.
+ * of those that were not flushed. It lists these records for later deletion ({@link
+ * StaleRecordLists}), ahead of the replaced trie nodes, so they exist exactly as long as the
+ * versions can be rebuilt.
  */
 final class VersionHistory {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(VersionHistory.class);
@@ -41,7 +42,10 @@ final class VersionHistory {
    */
   private static final int MARK_OFFSET = 48;
 
-  /** The bytes of a version in addition to its decision: its entry, its record and its list. */
+  /**
+   * The estimated bytes of bookkeeping for a retained version, excluding its block header and
+   * commit proof: its in-memory entry, its stored record and its list of obsolete records.
+   */
   private static final int VERSION_OVERHEAD = 1024;
 
   private final CachingTrieNodeLoader records;
@@ -138,7 +142,10 @@ final class VersionHistory {
     return FIRST_WRITES_ID - height;
   }
 
-  /** Returns the ids of the records that a flush adds for the versions since the last one. */
+  /**
+   * Returns the ids of the history records (version descriptions and block writes) that a flush at
+   * height {@code next} adds, if the previous flush was at height {@code last}.
+   */
   List<Range> recordsBetween(long last, long next) {
     List<Range> ids = new ArrayList<>();
     if (isKept() && next > last) {
@@ -207,7 +214,7 @@ final class VersionHistory {
     bytes = 0;
   }
 
-  /** Returns the stored decision of a superseded version. */
+  /** Reads the block and commit proof that are stored with the past version at this height. */
   Optional<DecidedHeader> decision(long height) {
     long id = FIRST_ID - height;
     try {

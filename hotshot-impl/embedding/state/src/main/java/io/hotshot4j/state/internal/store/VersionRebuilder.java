@@ -11,7 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/** Rebuilds past versions from a flush and the {@link BlockWritesRecord} after it. Thread-safe. */
+/**
+ * Rebuilds a past version of the state by applying each later block's {@link BlockWritesRecord} to
+ * the last trie that was stored before it. Thread-safe.
+ */
 final class VersionRebuilder {
   private static final int CACHE_BYTES = 16 << 20;
 

@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
  * changed, and those of a pinned or retained version are not deleted, so readers and the writer do
  * not wait for each other.
  *
- * <p>The backend holds a flush, and the consensus log the blocks above it. A flush <i>begins</i> by
- * numbering the new nodes of the latest version, and is then written while further blocks are
- * committed. At most one is unwritten at a time.
+ * <p>The backend holds the state as of the last flush (batched write), and the consensus log the
+ * blocks above it. A flush <i>begins</i> by numbering the new nodes of the latest version, and is
+ * then written while further blocks are committed. At most one is unwritten at a time.
  */
 public final class VersionedStore {
   private final StateBackend backend;
@@ -53,17 +53,20 @@ public final class VersionedStore {
   private final VersionHistory history;
   private UnflushedChanges unflushed = new UnflushedChanges();
 
-  /** The record of the latest block's writes, if the history needs one and they fit. */
+  /**
+   * The encoded writes of the latest block, from which its version can be rebuilt. Empty if no past
+   * versions are retained, or the writes are too large for one record.
+   */
   private Optional<Bytes> latestWrites = Optional.empty();
 
-  /** The head of the last flush that has begun. */
+  /** The backend's root record as of the last queued flush, which may not be written yet. */
   private HeadRecord head;
 
   private StaleRecordSweep sweep;
 
   /**
-   * The number of further stale lists that the sweep may process. The limit works off a backlog
-   * without a long pause.
+   * How many further lists of obsolete records the next flush may start to delete. The limit works
+   * off a backlog without a long pause.
    */
   private long sweepLists;
 
@@ -100,7 +103,10 @@ public final class VersionedStore {
       }
     }
 
-    /** Returns the decision at a height from the pinned version to the latest, if it is kept. */
+    /**
+     * Returns the decided block and its commit proof at a height from the pinned version to the
+     * latest, if it is kept.
+     */
     public Optional<DecidedHeader> decision(long height) {
       return height == latest.height().value() ? latest.decision() : history.decision(height);
     }
@@ -150,7 +156,10 @@ public final class VersionedStore {
     writer = new BackendWriter(backend, nodes, stored, head);
   }
 
-  /** Returns how many writes have led to a stored head; the maximum if it is damaged. */
+  /**
+   * Returns the write counter in an encoded head record (the backend's root record), or {@code
+   * Long.MAX_VALUE} if the record is damaged.
+   */
   public static long revisionOf(Bytes stored) {
     try {
       return HeadRecord.decode(stored, ref -> Objects.requireNonNull(ref.unsaved())).revision();
@@ -325,7 +334,10 @@ public final class VersionedStore {
     }
   }
 
-  /** Begins a flush, unless the last one is still unwritten. Any thread. */
+  /**
+   * Queues the unwritten changes as a flush to the backend, unless the previous flush is still
+   * unwritten. Any thread.
+   */
   public void beginFlush() {
     if (tryBegin()) {
       onWork.run();
@@ -352,8 +364,8 @@ public final class VersionedStore {
   private boolean tryBegin() {
     synchronized (lock) {
       if (writer.isIdle() && hasChanges()) {
-        // Mark the history's records as stale. Their ids are negative, so they come first in the
-        // stale lists.
+        // Schedule the records that describe past versions for later deletion. Their ids are
+        // negative, so they are listed before the trie nodes of those versions.
         history
             .recordsBetween(head.version().height().value(), current.height().value())
             .forEach(unflushed::markStale);
@@ -368,7 +380,10 @@ public final class VersionedStore {
     }
   }
 
-  /** Numbers the new nodes and the lists of stale records, and chooses the lists to delete. */
+  /**
+   * Prepares a write to the backend: assigns record ids to the new trie nodes, lists the records
+   * that have become obsolete, and chooses which earlier obsolete records to delete.
+   */
   private FlushBatch plan(
       StateVersion version, long firstId, UnflushedChanges changes, int stripes) {
     List<SubtreeRef> created = new ArrayList<>();
@@ -377,7 +392,8 @@ public final class VersionedStore {
     sweepLists += 2 * (nextStale - head.nextStale()) + 2;
     long needed = firstNeeded();
     long until = Math.min(needed, sweep.newest() + sweepLists);
-    // A backlog from earlier runs is deleted from all stripes, or short runs would never reduce it.
+    // If obsolete records are left from before a restart, delete from all stripes (partitions of
+    // the ids) at once. Otherwise a node that restarts often would never reduce the backlog.
     boolean isBacklog = until < needed && sweep.oldest() == sweep.newest();
     StaleRecordSweep after = sweep.advance(isBacklog ? StaleRecordSweep.STRIPES : stripes, until);
     sweepLists = 0;
@@ -466,8 +482,9 @@ public final class VersionedStore {
   }
 
   /**
-   * Returns the number of the first stale list that a retained version still needs. The last flush
-   * counts as retained, because the current version builds on it.
+   * Returns the number of the first list of replaced records that must not be deleted yet, because
+   * a retained version needs them. The last flushed version counts as retained, because the current
+   * one builds on it.
    */
   private long firstRetained() {
     return history.oldest().map(VersionHistory.Entry::firstList).orElse(head.nextStale());

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class PathPrefetcher {
   /**
    * The number of waiting keys at which their paths are loaded. Loading during a call's writes, and
-   * not only at the end of the block, makes that time count in the budgets of leaders and voters.
+   * not only at the end of the block, makes that time count towards the time limits for building
+   * and validating the block.
    */
   private static final int KEYS_PER_ROUND = 512;
 

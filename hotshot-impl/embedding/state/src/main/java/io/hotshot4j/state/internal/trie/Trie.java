@@ -120,7 +120,11 @@ public record Trie(TrieNodeLoader nodes, @Nullable SubtreeRef root) {
     return SubtreeRef.to(TrieNode.branch(first, depth, slots, children));
   }
 
-  /** Returns the part of a subtree that belongs in one slot of a branch at or above it. */
+  /**
+   * Returns the part of subtree {@code ref}, whose root is {@code node}, that belongs under child
+   * {@code slot} of a branch at nibble {@code depth}, or null. That branch is at or above the
+   * subtree's root.
+   */
   private static @Nullable SubtreeRef part(
       @Nullable SubtreeRef ref, @Nullable TrieNode node, int depth, int slot) {
     if (node == null) {

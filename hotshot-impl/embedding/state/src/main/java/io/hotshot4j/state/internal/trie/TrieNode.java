@@ -51,7 +51,10 @@ public final class TrieNode {
     return new TrieNode(key, 2 * key.length() + 1, value, 0, List.of());
   }
 
-  /** Returns a branch whose prefix is the start of a key. Bit i of {@code slots} is for slot i. */
+  /**
+   * Returns a branch whose prefix is the first {@code depth} nibbles of a key. Bit i of {@code
+   * slots} is set if the branch has a child at index i.
+   */
   static TrieNode branch(Bytes key, int depth, int slots, List<SubtreeRef> children) {
     byte[] path = key.slice(0, (depth + 1) / 2).toByteArray();
     if (depth % 2 == 1) {
@@ -60,14 +63,20 @@ public final class TrieNode {
     return new TrieNode(Bytes.wrap(path), depth, Bytes.EMPTY, slots, children);
   }
 
-  /** Returns the slot that a key takes in a branch of this depth. */
+  /**
+   * Returns a key's child index in a branch at this depth: 0 if the key ends there, or else 1 plus
+   * its nibble at that depth.
+   */
   static int slot(Bytes key, int depth) {
     return depth / 2 >= key.length()
         ? 0
         : 1 + (key.get(depth / 2) >> (depth % 2 == 0 ? 4 : 0) & 15);
   }
 
-  /** Returns the first depth, between two limits, at which two keys take different slots. */
+  /**
+   * Returns the first nibble position, starting at {@code from}, at which two keys differ, or
+   * {@code limit} if they agree up to there.
+   */
   static int shared(Bytes one, Bytes other, int from, int limit) {
     // Fast path for equal keys, which is common: each written leaf compares its whole key.
     int depth = one.equals(other) ? Math.max(from, limit) : from;

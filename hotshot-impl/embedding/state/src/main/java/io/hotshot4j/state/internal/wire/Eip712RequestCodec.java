@@ -28,12 +28,17 @@ public final class Eip712RequestCodec {
 
   private Eip712RequestCodec() {}
 
-  /** Returns whether a transaction claims to have this form. */
+  /**
+   * Returns whether a transaction claims to have the form of an EIP-712 request, without verifying
+   * it.
+   */
   public static boolean matches(Transaction request) {
     return !request.bytes().isEmpty() && request.bytes().get(0) == VERSION;
   }
 
-  /** Returns the cost of verifying a request of either form, in Ed25519 signatures. */
+  /**
+   * Returns the cost of verifying a request, whether EIP-712 or native, in Ed25519 verifications.
+   */
   public static int weight(Transaction request) {
     return matches(request) ? WEIGHT : 1;
   }

@@ -10,28 +10,31 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Encodes and decodes an L1 entry as a block's first transaction. Its first byte is a version that
- * no request has.
+ * Encodes and decodes an L1 entry (a batch of L1 data that members have signed) as a block's first
+ * transaction. Its first byte is a version that no request has.
  */
 public final class L1EntryCodec {
   private static final int VERSION = 2;
 
   private L1EntryCodec() {}
 
-  /** Returns the transaction with which a block begins. */
+  /** Encodes a signed batch of L1 data as a transaction, which must be the first in its block. */
   public static Transaction encode(L1Entry entry) {
     Bytes encoded = entry.encoded();
     return Transaction.of(
         new CanonicalWriter(1 + encoded.length()).u8(VERSION).raw(encoded).toBytes());
   }
 
-  /** Returns the length of a payload with only the largest entry of so many members. */
+  /**
+   * Returns the maximum length of a payload that holds only an L1 entry (a signed batch of L1
+   * data), for a committee of this size.
+   */
   public static int maxPayloadBytes(int members) {
-    // Subtracts the namespace, which this transaction lacks.
+    // L1Entry.maxBytes includes an 8-byte namespace prefix. Subtract it, as this encoding has none.
     return 2 * Integer.BYTES + 1 + L1Entry.maxBytes(members) - Long.BYTES;
   }
 
-  /** Returns the entry with which a block's transactions begin, if any. */
+  /** Decodes the signed batch of L1 data in a block's first transaction, if there is one. */
   public static Optional<L1Entry> entry(List<Transaction> block) throws DecodeException {
     if (!hasEntry(block)) {
       return Optional.empty();
@@ -43,8 +46,9 @@ public final class L1EntryCodec {
   }
 
   /**
-   * Returns a block's requests: its transactions without a leading L1 entry or rules switch. A
-   * second entry or switch stays in the result, where it is a malformed request.
+   * Returns a block's client requests: its transactions without a leading system transaction, which
+   * is a signed batch of L1 data or an upgrade of the state rules. A second system transaction
+   * stays in the result, where it is a malformed request.
    */
   public static List<Transaction> requests(List<Transaction> block) {
     return hasEntry(block) || RulesUpgradeCodec.rules(block).isPresent()

@@ -26,7 +26,8 @@ import java.util.function.Function;
  * A signed request, which is one transaction to the engine.
  *
  * @param expiry block time in milliseconds
- * @param calls the state machine's transactions; none for the barrier of a linearizable read
+ * @param calls the state machine's transactions; none in the no-op request that a linearizable read
+ *     waits for
  * @param id the hash of everything except the signature
  */
 public record RequestEnvelope(
@@ -96,7 +97,7 @@ public record RequestEnvelope(
         .i64(expiry);
   }
 
-  /** Returns the id of a request without calls. */
+  /** Returns the id of a barrier: a request without calls, which a linearizable read waits for. */
   public static Hash barrierId(PublicKey client, long sequence, long expiry) {
     return start(VERSION, OVERHEAD, client, sequence, expiry).i32(0).sha256();
   }
@@ -146,7 +147,10 @@ public record RequestEnvelope(
     return Eip712RequestCodec.matches(encoded);
   }
 
-  /** Returns what a verifier must confirm, unless the client is an Ethereum account. */
+  /**
+   * Returns the key, statement and signature with which to verify this request. Not for requests of
+   * Ethereum accounts.
+   */
   public Claim claim(SigningDomain domain) {
     return new Claim(client, Statement.request(domain, id), signature);
   }

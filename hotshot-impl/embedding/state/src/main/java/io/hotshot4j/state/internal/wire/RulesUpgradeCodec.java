@@ -8,8 +8,8 @@ import java.util.OptionalInt;
 
 /**
  * Encodes and decodes the transaction that switches the state rules, which is the only one in its
- * block. Releases up to 4 reject it, so none of their blocks contains one, and their nodes cannot
- * get past such a block.
+ * block. Nodes that do not support such a switch reject it, so none of their blocks contains one,
+ * and they cannot get past such a block.
  */
 public final class RulesUpgradeCodec {
   private static final byte VERSION = 3;
