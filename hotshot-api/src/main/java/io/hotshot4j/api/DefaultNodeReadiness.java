@@ -3,7 +3,10 @@ package io.hotshot4j.api;
 import java.util.Locale;
 import java.util.Objects;
 
-/** The implementation of {@link NodeReadiness}, and the answers that follow from a status. */
+/**
+ * The implementation of {@link NodeReadiness}, and the methods that derive a node's readiness from
+ * its status.
+ */
 record DefaultNodeReadiness(Reason reason, String detail) implements NodeReadiness {
   /**
    * The number of certified blocks by which the application may trail while the node still counts
@@ -37,7 +40,8 @@ record DefaultNodeReadiness(Reason reason, String detail) implements NodeReadine
 
   /**
    * Describes the lack of a quorum. Appends the transport's connection problem if there is one,
-   * such as a refused connection, because the general advice would then mislead.
+   * such as a refused connection, in place of the usual advice to start the other members, which
+   * would then mislead.
    */
   private static String withoutQuorum(NodeStatus status) {
     return "waiting for a quorum of members, peers present: "

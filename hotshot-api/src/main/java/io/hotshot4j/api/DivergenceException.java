@@ -14,13 +14,14 @@ import org.jspecify.annotations.Nullable;
  * the commitment is never checked. If {@code validate} throws, the block is applied unchecked. If
  * its stage is incomplete after 10 s, blocks go unchecked for 100 s.
  *
- * <p>The node also continues if a correct application could have disagreed. The state may already
- * include a replayed block or, on empty storage or with {@code REJOINING}, one from before the
- * start. An observer that has rejected every block since its start may have a placeholder for
- * {@code validate}. Both cases report {@code STATE_UNCONFIRMED}. Nothing is reported for an
- * observer that returns the parent's commitment, the initial one or zero. These exceptions end once
- * the application accepts a block whose transactions change the commitment. An application that
- * reports its commitment at the start is checked from its first new block.
+ * <p>The node also continues if a correct application could have disagreed. First, its state may
+ * already include the block: one that is replayed or, on empty storage or with {@code REJOINING},
+ * one decided before the node's start. Second, an observer (a non-voting node) that has rejected
+ * every block since its start may have only a stub for {@code validate}. In both cases the node's
+ * readiness is {@code STATE_UNCONFIRMED}. Nothing is reported for an observer that returns the
+ * parent's commitment, the initial one or zero. These exemptions end once the application accepts a
+ * block whose transactions change the commitment. An application that reports its commitment at the
+ * start is checked from its first new block.
  *
  * <p>Reset the application's state whenever you replace the storage. A database that is ahead can
  * be taken for diverged if the node restarts before catching up, or if the commitment is only a
@@ -54,7 +55,10 @@ public final class DivergenceException extends HotShotException {
     return new BlockHeight(height);
   }
 
-  /** Returns the network's commitment to the state after that block. */
+  /**
+   * Returns the network's commitment to the state after the block at which the difference was
+   * found.
+   */
   public Hash expected() {
     return Hash.parse(expected);
   }

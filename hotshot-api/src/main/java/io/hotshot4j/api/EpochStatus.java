@@ -7,13 +7,19 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** A node's epoch at one point in time, and the change that would end it. */
+/**
+ * A node's epoch at one point in time, and the pending change of members or protocol version that
+ * would end that epoch.
+ */
 public interface EpochStatus {
 
   /** Returns the epoch that the node is in, with its committee and protocol version. */
   Membership membership();
 
-  /** Returns the change that is due in the state that this node has applied, if any. */
+  /**
+   * Returns the pending change of members or protocol version, if any, according to the application
+   * state that this node has applied.
+   */
   Optional<Change> change();
 
   /**
@@ -21,8 +27,9 @@ public interface EpochStatus {
    * become one, a connected quorum of the current committee has confirmed that it is up to date,
    * and that committee has certified a block. If payloads are dispersed, the current members must
    * also have taken over the payloads that this node stored as a member, whole or as shares. If the
-   * chain settles on L1, they must have stored the signatures that contracts need. Until then, a
-   * former member must keep running. This is the only check that an operator needs.
+   * chain settles on L1, they must have stored the signatures that the L1 contracts need to verify
+   * it. Until then, a former member must keep running. This is the only check that an operator
+   * needs.
    */
   boolean mayLeave();
 
@@ -55,37 +62,51 @@ public interface EpochStatus {
 
   /** A change of members or protocol version that waits for the members to be ready. */
   interface Change {
-    /** Returns the committee that the application has named; it may be the current one. */
+    /**
+     * Returns the committee that the application has chosen for the next epoch; it may be the
+     * current one.
+     */
     Committee committee();
 
     /** Returns the highest protocol version that this node's operator allows. */
     int protocolVersion();
 
-    /** Returns when this node first saw that the change is due, by its own clock. */
+    /**
+     * Returns when this node first saw that this change of members or protocol version is pending,
+     * by its own clock.
+     */
     Instant dueSince();
 
     /**
-     * Returns when this node stops waiting for the named members that are not ready, by its own
-     * clock. From then on, quorums of the current and of the named members are enough. Each member
-     * measures this waiting time by itself, and starts again after a restart. The time may have
-     * passed. The result is empty if all named members are ready.
+     * Returns when this node stops waiting for members of the next committee that are not ready for
+     * the epoch change, by its own clock. From then on, quorums of the current and of the next
+     * committee are enough. Each member measures this waiting time by itself, and starts again
+     * after a restart. The time may have passed. The result is empty if all members of the next
+     * committee are ready.
      */
     default Optional<Instant> patienceEnds() {
       return Optional.empty();
     }
 
     /**
-     * Returns why this node neither proposes nor votes for the change, and what to do, if the
-     * members that are ready could not sign for L1.
+     * Returns why this node neither proposes nor votes for the epoch change, and what to do; empty
+     * if it is not holding the change back. It does so until the ready members that can sign for
+     * the L1 contracts are a quorum of both the current and the next committee.
      */
     default Optional<String> heldBack() {
       return Optional.empty();
     }
 
-    /** Returns the current and named members that are ready for this committee and version. */
+    /**
+     * Returns the members of the current and next committees that have announced that they are
+     * ready for the next epoch's committee and protocol version.
+     */
     List<PublicKey> ready();
 
-    /** Returns the current and named members that are not ready for this committee and version. */
+    /**
+     * Returns the members of the current and next committees that have not announced that they are
+     * ready for the next epoch's committee and protocol version.
+     */
     List<PublicKey> missing();
   }
 }

@@ -10,8 +10,9 @@ import java.util.List;
 
 /**
  * Proof that members holding at least a third of the stake are Byzantine. Members that lost their
- * safety records and were misled by such a group into signing again are indistinguishable from
- * Byzantine ones. Every certificate has been verified; anyone with the genesis can verify it again.
+ * records of what they had signed and were misled by such a group into signing again are
+ * indistinguishable from Byzantine ones. Every certificate has been verified; anyone with the
+ * genesis can verify it again.
  *
  * @param what a description of the conflict
  * @param accusations the conflicting statements; incomplete or empty if this node lacks the

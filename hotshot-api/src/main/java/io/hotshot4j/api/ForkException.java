@@ -1,9 +1,10 @@
 package io.hotshot4j.api;
 
 /**
- * Signals that the node detected a fork and stopped. Either a recovery from backups or a forced
- * rejoin has abandoned this node's last blocks, or at least a third of the stake is Byzantine. In
- * the second case, the chain cannot be trusted until the operators have agreed on how to proceed.
+ * Signals that the node detected a fork and stopped. Either operators have continued the chain from
+ * an older block after a loss of storage (a recovery from backups or a forced rejoin), abandoning
+ * this node's last blocks, or at least a third of the stake is Byzantine. In the second case, the
+ * chain cannot be trusted until the operators have agreed on how to proceed.
  */
 public final class ForkException extends HotShotException {
   private static final long serialVersionUID = 1L;

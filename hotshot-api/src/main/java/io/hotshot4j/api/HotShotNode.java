@@ -25,15 +25,16 @@ public interface HotShotNode extends AutoCloseable {
    * Submits a transaction to the pool without blocking. The stage completes once the pool accepts
    * or rejects it, before it is decided. The stage fails if the node is not running, with a {@link
    * NodeRemovedException} if its key has been removed from the committee, with another {@link
-   * NotAdmittedException} if it is an observer whose transactions the members do not take, a
-   * {@linkplain SigningHold held} node, or a member that has no block of the last 5 minutes and has
-   * not reached the others (in the first 30 s after a start, the stage waits for them), or with a
-   * {@link TransactionRefusedException} if the application reports that it can never be valid.
+   * NotAdmittedException} if it is an observer whose transactions the members do not take, a node
+   * that is {@linkplain SigningHold barred from signing}, or a member that has no block of the last
+   * 5 minutes and has not reached the others (in the first 30 s after a start, the stage waits for
+   * them), or with a {@link TransactionRefusedException} if the application reports that it can
+   * never be valid.
    *
-   * <p>The pool drops bytes that it holds or remembers as decided. Its memory is bounded, is only
-   * partly restored at a restart, and omits blocks skipped with a snapshot; a faulty leader can
-   * ignore it. The same bytes can therefore be decided more than once, and replay protection is the
-   * application's job.
+   * <p>The pool drops a transaction that it already holds or remembers as decided. Its record of
+   * decided transactions is bounded, is only partly restored at a restart, and omits blocks skipped
+   * with a snapshot; a faulty leader can ignore it. The same bytes can therefore be decided more
+   * than once, and replay protection is the application's job.
    */
   CompletionStage<SubmitResult> submit(Transaction transaction);
 
@@ -47,7 +48,8 @@ public interface HotShotNode extends AutoCloseable {
 
   /**
    * Like {@link #submit}, for a transaction that this node accepted before a restart and the host
-   * has stored. A removed member still takes it for 10 minutes after its epoch has ended.
+   * has stored. A node that has been removed from the committee still accepts it for 10 minutes
+   * after its last epoch has ended.
    */
   default CompletionStage<SubmitResult> resubmit(Transaction transaction) {
     return submit(transaction);
@@ -97,10 +99,11 @@ public interface HotShotNode extends AutoCloseable {
   NodeStatus status();
 
   /**
-   * Returns whether the node is fit to serve clients. It is ready if it is running, has rejoined,
-   * reaches a quorum, has learned how far the network is, and its application agrees with the chain
-   * and is close to that height. A ready node is behind once its application trails by more than 8
-   * blocks and more than 3 s. Does not block, and need not be called regularly.
+   * Returns whether the node is fit to serve clients. It is ready if it is running, is not waiting
+   * to sign again after losing its voting record, reaches a quorum, has learned how far the network
+   * is, and its application agrees with the chain and is close to that height. A ready node is
+   * behind once its application trails by more than 8 blocks and more than 3 s. Does not block, and
+   * need not be called regularly.
    *
    * <p>It is {@linkplain NodeReadiness.Reason#STALLED stalled} while a callback of the application
    * has taken longer than half of the view timeout, or 10 s if that is more, and while pending work
@@ -113,10 +116,11 @@ public interface HotShotNode extends AutoCloseable {
   }
 
   /**
-   * Returns whether this member is fetching the retained blocks below a peer's snapshot, so that
-   * {@link #decided} is about to return older blocks. That begins before the application restores
-   * the snapshot. It is false while the member has been disconnected for more than five seconds.
-   * Those blocks, and the ones that it has given up on, may still arrive later. Does not block.
+   * Returns whether this member is fetching older blocks that it must retain but skipped by
+   * starting from a peer's snapshot, so that {@link #decided} is about to return older blocks.
+   * Fetching begins before the application restores the snapshot. The result is false while the
+   * member has been disconnected for more than five seconds. Missing blocks may still arrive after
+   * it has become false, even those that the member has given up on. Does not block.
    */
   default boolean isFetchingHistory() {
     return false;
@@ -130,8 +134,8 @@ public interface HotShotNode extends AutoCloseable {
   /**
    * Returns the decided block at a height, or empty if it is undecided or pruned. If payloads are
    * dispersed, the result is also empty unless this node has the payload. The node then retrieves
-   * it, unless retrieval is off. From protocol version 3 on, a block has the empty payload once
-   * shares have proven that none matches its header.
+   * it, unless retrieval is off. From protocol version 3 on, a block has the empty payload once its
+   * erasure-coded shares have proven that no payload matches its header.
    *
    * @throws java.io.UncheckedIOException if the storage cannot read the block
    */
@@ -149,8 +153,8 @@ public interface HotShotNode extends AutoCloseable {
   }
 
   /**
-   * Returns this member's share of a decided block's dispersed payload. A member that stores the
-   * full payload computes its share from it. An empty payload has no shares.
+   * Returns this member's erasure-coded share of a decided block's dispersed payload. A member that
+   * stores the full payload computes its share from it. An empty payload has no shares.
    *
    * @throws java.io.UncheckedIOException if the storage cannot read the block
    */
@@ -166,8 +170,9 @@ public interface HotShotNode extends AutoCloseable {
   /**
    * Returns why this node's epoch and applied state may be older than the network's, as a clause
    * for operators. It is empty if the node has caught up with a quorum of the latest members that
-   * it knows. A member that has been restored from a backup counts only once it has rejoined.
-   * Unlike {@link #readiness}, this ignores whether blocks are being decided.
+   * it knows. A member that has been restored from a backup counts as caught up only once it has
+   * rejoined, that is, may sign again. Unlike {@link #readiness}, this ignores whether blocks are
+   * being decided.
    *
    * <p>Does not block. The node may have to ask the members first, so call it again for their
    * answers.
@@ -177,17 +182,19 @@ public interface HotShotNode extends AutoCloseable {
   }
 
   /**
-   * Returns the committees and ends of all epochs that this node knows. The result stays current.
+   * Returns the committees and last blocks of all epochs that this node knows. The result stays
+   * current.
    */
   default EpochHistory epochs() {
     throw new UnsupportedOperationException(getClass().getName() + " does not know epochs");
   }
 
   /**
-   * Returns the current members, including this node, that are known to run a release with epochs,
-   * and asks the others. Does not block; call it again for their answers. Use it before an
-   * application produces blocks that older releases would reject. Answers are not signed, so never
-   * rely on them for safety. Members on an older release log the question as a rejected frame.
+   * Returns the current members, including this node, that are known to run a release of this
+   * library that supports epoch changes, and asks the others. Does not block; call it again for
+   * their answers. Use it before an application produces blocks that older releases would reject.
+   * Answers are not signed, so never rely on them for safety. Members on an older release log the
+   * question as a rejected frame.
    */
   default Set<PublicKey> pollEpochSupport() {
     return Set.of();
@@ -243,8 +250,9 @@ public interface HotShotNode extends AutoCloseable {
   }
 
   /**
-   * Reports durations and votes to a listener until the node stops. Without a listener or a JFR
-   * recording, nothing is timed.
+   * Reports the durations of this node's steps, such as building and validating, and the members'
+   * votes to a listener until the node stops. Without a listener or a JFR recording, nothing is
+   * timed.
    */
   default void addStepListener(StepListener listener) {}
 

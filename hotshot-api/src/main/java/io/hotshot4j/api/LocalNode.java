@@ -10,7 +10,7 @@ public interface LocalNode {
   /** Returns the network's genesis. */
   Genesis genesis();
 
-  /** Returns the suite with this node's key. */
+  /** Returns the crypto suite with this node's key. */
   CryptoSuite crypto();
 
   /** Returns this node's address on a transport. */
@@ -18,10 +18,13 @@ public interface LocalNode {
     return crypto().signer().publicKey().toPeerId();
   }
 
-  /** Returns the path of the node's locked home, in which a transport may keep files. */
+  /** Returns the path of the node's locked data directory, in which a transport may keep files. */
   Optional<String> home();
 
-  /** Returns whether the home shows that the node has started in this network before. */
+  /**
+   * Returns whether the node's data directory shows that the node has started in this network
+   * before.
+   */
   boolean hasRun();
 
   /**
@@ -29,7 +32,10 @@ public interface LocalNode {
    */
   void suggestTiming(Timing timing);
 
-  /** Returns the timing that was last {@linkplain #suggestTiming suggested} in this home. */
+  /**
+   * Returns the timing that was last {@linkplain #suggestTiming suggested} to this node, as stored
+   * in its data directory.
+   */
   default Optional<Timing> storedTiming() {
     return Optional.empty();
   }
@@ -40,7 +46,10 @@ public interface LocalNode {
    */
   default void displace(String reason) {}
 
-  /** Returns whether the previous transport has {@linkplain #displace displaced} this node. */
+  /**
+   * Returns whether the previous transport was closed because it {@linkplain #displace reported}
+   * that another process has this node's key.
+   */
   default boolean wasDisplaced() {
     return false;
   }

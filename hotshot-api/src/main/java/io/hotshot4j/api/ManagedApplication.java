@@ -7,9 +7,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullUnmarked;
 
 /**
- * An application that needs its engine and has resources of its own. If the application factory of
- * hotshot-node's {@code Node} returns one, the node calls these methods, also when extensions wrap
- * it. With a bare engine, the caller does.
+ * An application that needs a reference to the {@code HotShotNode} (the engine) that runs it, and
+ * has resources to close. If the application factory of hotshot-node's {@code Node} returns one,
+ * the node calls these methods, also when extensions wrap it. Code that starts an engine without
+ * {@code Node} must call them itself.
  */
 public interface ManagedApplication extends Application, AutoCloseable {
   /** Returns the timing that the engine must use in place of the configured one. */
@@ -18,8 +19,8 @@ public interface ManagedApplication extends Application, AutoCloseable {
   }
 
   /**
-   * Returns the transport that the engine must use, for an application with frames of its own.
-   * Closing it must close the given one.
+   * Returns the transport that the engine must use, for an application that sends network messages
+   * of its own. Closing the result must close the given one.
    *
    * @param self this node's address
    */

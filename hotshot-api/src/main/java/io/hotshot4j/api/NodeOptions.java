@@ -5,7 +5,8 @@ import java.time.Duration;
 /**
  * The local settings of a node. None of them is part of the genesis.
  *
- * @param startMode how a member without a safety record starts
+ * @param startMode how a member without a safety record (the stored record of what it has signed)
+ *     starts
  * @param timing when the node proposes and times out
  * @param pool the limits of the transaction pool
  * @param verifyThreads the number of signature verification threads, 0 to 64; 0 verifies on the
@@ -14,7 +15,7 @@ import java.time.Duration;
  *     #RETAIN_ALL} or {@link #AUTOMATIC}. With snapshots, all blocks above the latest snapshot are
  *     also kept
  * @param snapshotEvery the number of blocks between application snapshots, or {@link #AUTOMATIC}; 0
- *     disables snapshots. A large streamed state skips some
+ *     disables snapshots. Some are skipped if a state that is streamed in chunks is large
  * @param maxSnapshotBytes the size limit for snapshots taken or restored from a peer; the heap must
  *     be able to hold a few snapshots of this size. It does not apply to streamed snapshots
  * @param retrieval whether to fetch missing payloads of decided blocks from peers, if payloads are
@@ -45,8 +46,9 @@ public record NodeOptions(
    * <p>It takes a snapshot once the blocks since the last one have about 2 to 4 times that
    * snapshot's size, and otherwise hourly, but never for less than 8 MiB of blocks.
    *
-   * <p>A block counts its payload and 1 KiB, or only the 1 KiB if it was applied before the node's
-   * start. A storage that reports no free space keeps the minimum of blocks.
+   * <p>For these sizes, a block counts as its payload plus 1 KiB, or only the 1 KiB if it was
+   * applied before the node's start. A storage that reports no free space keeps the minimum of
+   * blocks.
    */
   public static final long AUTOMATIC = Long.MAX_VALUE / 3;
 
@@ -159,9 +161,10 @@ public record NodeOptions(
    * Returns a copy with this snapshot interval, in blocks; 0 disables snapshots.
    *
    * <p>Use the same interval on all members, so that they can continue each other's streamed
-   * downloads. Other downloads start again after a failure. A streamed state of 4 MiB or more skips
-   * some heights: with 1 GiB, a node takes at most about one snapshot every 9 minutes, and fewer if
-   * taking one is slow. A member sends snapshots to current and next members at 64 MiB/s in total.
+   * downloads. Other downloads start again after a failure. If the state is streamed in chunks and
+   * has 4 MiB or more, the node skips some snapshots: with 1 GiB, a node takes at most about one
+   * snapshot every 9 minutes, and fewer if taking one is slow. A member sends snapshots to current
+   * and next members at 64 MiB/s in total.
    *
    * <p>If the application fails to take a snapshot, the node tries again after 1, 2, 4 ... blocks,
    * or at the next block if the failure was at an empty one. A snapshot above 1 MiB must leave 16

@@ -13,10 +13,11 @@ package io.hotshot4j.api;
  * that blocks, or whose stage is incomplete while no later one completes. For a streamed restore,
  * it counts from the last chunk.
  *
- * <p>If nothing is decided despite a transaction, a requested block or a ready change, or the DA
- * committee has no quorum, the limit grows by 3 s per tolerated fault, and by three times the
- * propose delay and the last build and validation. While a change waits, it grows by another 3 view
- * timeouts, and one per tolerated fault. Skipped transactions and a shrinking backlog do not count.
+ * <p>If nothing is decided despite a transaction, a requested block or an epoch change for which
+ * the members are ready, or the DA committee has no quorum, the limit grows by 3 s per tolerated
+ * fault, and by three times the propose delay and the last build and validation. While an epoch
+ * change waits, the limit grows by another 3 view timeouts, and one per tolerated fault. Skipped
+ * transactions and a shrinking backlog do not count as a stall.
  */
 public interface NodeReadiness {
 
@@ -26,7 +27,10 @@ public interface NodeReadiness {
     READY,
     /** The node is stopping, has stopped or has failed. */
     NOT_RUNNING,
-    /** The member has no safety record and may not sign yet; see {@link NodeStatus#rejoining}. */
+    /**
+     * The member has no record of what it has signed (its safety record) and may not sign yet; see
+     * {@link NodeStatus#rejoining}.
+     */
     REJOINING,
     /** The reachable members do not hold a quorum of the stake. */
     NOT_CONNECTED,
@@ -59,7 +63,10 @@ public interface NodeReadiness {
      * is not ready.
      */
     APPLICATION_NOT_READY,
-    /** A {@link SigningHold} keeps the node from signing, as its chain may lack settled blocks. */
+    /**
+     * A {@link SigningHold} keeps the node from signing, as its chain may lack blocks that have
+     * already been posted to L1.
+     */
     HELD,
 
     /**
@@ -86,8 +93,9 @@ public interface NodeReadiness {
   }
 
   /**
-   * Returns the readiness derived from a status alone: the node is ready if it is running, has
-   * rejoined and is connected. This ignores lag, so prefer {@link HotShotNode#readiness}.
+   * Returns the readiness derived from a status alone: the node is ready if it is running, is not
+   * waiting to sign again after losing its voting record, and is connected. This ignores lag, so
+   * prefer {@link HotShotNode#readiness}.
    */
   static NodeReadiness ignoringLag(NodeStatus status) {
     return DefaultNodeReadiness.ignoringLag(status);

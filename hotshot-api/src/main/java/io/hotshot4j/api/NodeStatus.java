@@ -26,7 +26,8 @@ import java.util.Optional;
  * @param viewsTimedOut the number of views in which this node timed out since it started
  * @param framesRejected the number of inbound frames that were malformed, invalid or over a limit
  * @param lastRejection a description of the last rejected frame
- * @param rejoining the progress of a member without a safety record; empty once it has rejoined
+ * @param rejoining the progress of a member that lacks the record of what it has signed; empty once
+ *     it may sign again
  * @param connected whether the reachable members, including this node, hold a quorum of the stake;
  *     this does not imply that blocks are being decided
  * @param connectionProblem why the transport cannot reach the network, if known: for example, a

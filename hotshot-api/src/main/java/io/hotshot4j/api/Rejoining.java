@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The progress of a member that has no safety record and may not sign yet. Reports from a quorum of
- * the stake determine its signing floor, the highest view in which it may have signed. It rejoins
- * once the network passes that view. If no member has a record, a quorum bootstraps a new network.
+ * The progress of a member that has no safety record (the stored record of what it has signed) and
+ * may not sign yet. Reports from a quorum of the stake determine its signing floor, the highest
+ * view in which it may have signed. It rejoins once the network passes that view. If no member has
+ * a record, a quorum bootstraps a new network.
  *
  * @param reported the members that have reported their progress since this node started
  * @param reportedStake their total stake
@@ -29,7 +30,9 @@ public record Rejoining(
     withoutRecord = List.copyOf(withoutRecord);
   }
 
-  /** Creates a report in which no other member is known to lack a safety record. */
+  /**
+   * Creates a report in which no other member is known to lack its record of what it has signed.
+   */
   public Rejoining(
       List<PublicKey> reported, long reportedStake, long quorumStake, Optional<View> floor) {
     this(reported, reportedStake, quorumStake, floor, List.of());
@@ -38,7 +41,8 @@ public record Rejoining(
   @Override
   public String toString() {
     if (floor.isPresent() && reportedStake < quorumStake) {
-      // The signing floor is known, so the member no longer waits for reports.
+      // The highest view in which the member may have signed (its signing floor) is known, so it no
+      // longer waits for the other members' progress reports.
       return "signs in views above " + floor.get();
     }
     boolean mayBeNew = reported.isEmpty() && !withoutRecord.isEmpty();

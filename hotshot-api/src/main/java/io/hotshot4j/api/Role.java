@@ -4,6 +4,9 @@ package io.hotshot4j.api;
 public enum Role {
   /** Proposes and votes for blocks, and follows the chain. */
   MEMBER,
-  /** Follows, verifies, serves and forwards, but does not sign. Includes rejoining members. */
+  /**
+   * Follows and verifies the chain, serves blocks and forwards transactions, but does not vote or
+   * propose. Includes members that may not sign yet because they lack their voting record.
+   */
   OBSERVER
 }

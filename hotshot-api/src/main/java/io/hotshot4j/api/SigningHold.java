@@ -12,17 +12,19 @@ import java.util.Optional;
  */
 public interface SigningHold {
   /**
-   * Returns why the node starts held, or empty. Called once, before the node signs anything.
+   * Returns why the node must start with signing suspended, or empty if it may sign. Called once,
+   * before the node signs anything.
    *
-   * @param isForced whether the member has not voted since a forced rejoin, in any earlier start
-   *     too, or takes part in a recovery from backups
+   * @param isForced whether the chain may have lost blocks: the member takes part in a recovery
+   *     from backups, or has not voted since it was forced, in this start or an earlier one, to
+   *     rejoin without the other members' progress reports
    * @param decided the height of the stored chain
    */
   Optional<String> atStart(boolean isForced, BlockHeight decided);
 
   /**
-   * Returns why the node is still held. Called several times a second until it returns empty, and
-   * must not block.
+   * Returns why the node must still not sign. Called several times a second until it returns empty,
+   * and must not block.
    *
    * @param locked the certified blocks above the decided ones, which the node would extend
    */

@@ -19,7 +19,10 @@ public interface StepListener {
     VALIDATE,
     /** The application's {@code onDecide}, {@code onDecideHeader} or {@code onPayload}. */
     DECIDE,
-    /** From handing a safety record to the storage until it and the log before it are durable. */
+    /**
+     * The time from handing the storage a safety record (the record of what this member signs)
+     * until that record and all earlier writes are durable.
+     */
     SYNC,
     /** The signer's work on a consensus statement. */
     SIGN,
@@ -40,14 +43,15 @@ public interface StepListener {
   default void onVote(PublicKey member) {}
 
   /**
-   * This member has begun to skip a transaction, because the {@linkplain
+   * This member has begun to leave a transaction out of its blocks, because the {@linkplain
    * io.hotshot4j.api.app.Application application fails on it}. Its retries are not reported.
    */
   default void onSkipped(Hash transaction) {}
 
   /**
-   * Reports that this member has skipped its turn as leader, because a step takes it far longer
-   * than a quorum needs to vote: {@link Step#SYNC}, {@link Step#SIGN} or {@link Step#VALIDATE}.
+   * Reports that this member has chosen not to propose in a view that it leads, because a step
+   * takes it far longer than a quorum needs to vote: {@link Step#SYNC}, {@link Step#SIGN} or {@link
+   * Step#VALIDATE}.
    */
   default void onStoodBack(Step cause) {}
 }

@@ -36,10 +36,10 @@ import org.jspecify.annotations.NullUnmarked;
  * stage fails. Any other {@link Error} may stop the node, whichever method throws it.
  *
  * <ul>
- *   <li><b>A draft fails</b> if {@code build} or {@code commit} fails, if it is too large or too
- *       late, or if this node's {@code validate} rejects it or fails on it. The leader then calls
- *       {@code build} again with fewer transactions, in the same view while there is time, and
- *       otherwise proposes an empty block.
+ *   <li><b>A draft (a block being built) fails</b> if {@code build} or {@code commit} fails, if it
+ *       is too large or too late, or if this node's {@code validate} rejects it or fails on it. The
+ *       leader then calls {@code build} again with fewer transactions, in the same view while there
+ *       is time, and otherwise proposes an empty block.
  *   <li><b>A transaction whose draft fails alone</b> is skipped and named in the log. It stays in
  *       the pool, and is tried again at growing intervals, in drafts that are not proposed.
  *   <li><b>If a draft without transactions fails too</b>, no transaction is skipped. The node is
@@ -75,9 +75,10 @@ public interface Application {
 
   /**
    * Returns the committee that should run the network after a block, or empty, the default, for no
-   * change (A7). While the result differs from the current committee in keys, stakes or order, a
-   * change is due. The engine ends the epoch once the old and new members are ready, with a block
-   * whose header has an {@linkplain io.hotshot4j.api.types.BlockHeader#end end}.
+   * change. It must be a deterministic function of the state (application rule A7). While the
+   * result differs from the current committee in keys, stakes or order, a change is due. The engine
+   * ends the epoch once the old and new members are ready, with a block whose header has an
+   * {@linkplain io.hotshot4j.api.types.BlockHeader#end end}.
    *
    * <p>Called on the application thread: after each applied block and at startup, with a state
    * whose reference is null, and with the parent state of blocks that are built or validated. If it
@@ -91,9 +92,9 @@ public interface Application {
 
   /**
    * Returns the height at which the application resumes; all higher blocks are then passed to
-   * {@link #onDecide} (A4). It precedes every call about a block, except that a snapshot may be
-   * restored first. It is repeated if the stored snapshot turns out to be damaged and another one
-   * is restored.
+   * {@link #onDecide}, so that each takes effect exactly once (application rule A4). This call
+   * precedes every call about a block, except that a snapshot may be restored first. It is repeated
+   * if the stored snapshot turns out to be damaged and another one is restored.
    *
    * @param lastDecided the highest decided height in the node's storage
    * @return the highest height whose effects the application has kept, at most {@code lastDecided}
@@ -109,8 +110,9 @@ public interface Application {
    * the value in a block header would hide damage.
    *
    * <p>The node refuses to start with a {@link io.hotshot4j.api.DivergenceException} unless it
-   * equals the state commitment of the block at which the application resumes, or of the next block
-   * (A4). At height 0 that is the genesis's initial state, if the genesis declares one.
+   * equals the state commitment of the block at which the application resumes, or of the next
+   * block, which a crash may have left applied already (application rule A4). At height 0 that is
+   * the genesis's initial state, if the genesis declares one.
    */
   default Optional<Hash> stateCommitmentAtStart() {
     return Optional.empty();
@@ -179,9 +181,10 @@ public interface Application {
    * submitter receives the reason in a {@link io.hotshot4j.api.TransactionRefusedException}. The
    * default admits every transaction.
    *
-   * <p>Reject only transactions that stay invalid whatever is decided next (A6), such as those with
-   * a malformed encoding, a bad signature or a used nonce. Admit a transaction with insufficient
-   * funds or a future nonce: it may become valid, and waits in the pool until then.
+   * <p>Reject only transactions that stay invalid whatever is decided next (application rule A6:
+   * rejections are permanent), such as those with a malformed encoding, a bad signature or a used
+   * nonce. Admit a transaction with insufficient funds or a future nonce: it may become valid, and
+   * waits in the pool until then.
    *
    * <p>Called after {@link #onStart}, by several threads and concurrently with {@link #onDecide},
    * so access to the state must be thread-safe. It must be fast, since it delays submissions and
@@ -192,11 +195,11 @@ public interface Application {
   }
 
   /**
-   * Returns the reason why a pending transaction that a leader skipped can never be valid, or empty
-   * to keep it. A rejected transaction is removed from the pool permanently, and clients waiting
-   * for a receipt get the reason. Otherwise it is checked again after each decided block. The
-   * default calls {@link #objectionTo}; override it to skip checks that cannot change, such as
-   * signatures.
+   * Returns the reason why a pending transaction that a leader left out of its block can never be
+   * valid, or empty to keep it. A rejected transaction is removed from the pool permanently, and
+   * clients waiting for a receipt get the reason. Otherwise it is checked again after each decided
+   * block. The default calls {@link #objectionTo}; override it to skip checks that cannot change,
+   * such as signatures.
    *
    * <p>Called on the application thread. Use the state after the last decided block, never that of
    * an undecided block.
@@ -226,24 +229,27 @@ public interface Application {
   }
 
   /**
-   * Builds a block; called only on the leader, and several times in a view after a <a
-   * href="#failures">failure</a>. The default takes all pending transactions and leaves the state
-   * commitment to {@link #validate}, as {@link BlockDraft#of} describes. An empty block that
+   * Builds a block; called only on the leader, and several times in a view after a
+   * <a href="#failures">failure</a>. The default takes all pending transactions and leaves the
+   * state commitment to {@link #validate}, as {@link BlockDraft#of} describes. An empty block that
    * replaces a draft gets its commitment in the same way. If the application rejects it, the view
    * is skipped.
    *
-   * <p>The node measures this method and {@code validate}, and offers as many transactions as take
-   * about 400 ms. The draft must stay within {@link BuildContext#maxTransactions} and {@link
+   * <p>The node measures this method and {@code validate}, and passes in as many transactions as
+   * take about 400 ms. The draft must stay within {@link BuildContext#maxTransactions} and {@link
    * BuildContext#maxPayloadBytes}, which the pending transactions alone may reach. Leave out
-   * pending transactions that {@link #objectionTo} or {@link #objectionToPending} rejects (A3, A6).
+   * pending transactions that {@link #objectionTo} or {@link #objectionToPending} rejects, because
+   * they are invalid in every later block, and a built block must pass validation (application
+   * rules A6 and A3).
    *
    * <p>Transactions that it leaves out move to the back of the queue and are offered again until
    * they are {@linkplain #objectionToPending rejected}. If they resulted in an empty block, they do
    * not trigger another block until other transactions have been decided.
    *
-   * <p>The empty block is validated only once it is needed. A build that blocks the application
-   * thread past its deadline therefore delays the view, and can make it fail. For its next 64
-   * builds, and for its first, the leader validates the empty block beforehand.
+   * <p>The empty block that replaces a failed or late draft is validated only once it is needed. A
+   * build that blocks the application thread past its deadline therefore delays the view, and can
+   * make it fail. For the 64 builds after such a delay, and for its very first build, the leader
+   * validates the empty block beforehand.
    */
   default CompletionStage<BlockDraft> build(BuildContext context) {
     return CompletableFuture.completedStage(
@@ -251,9 +257,9 @@ public interface Application {
   }
 
   /**
-   * Validates a proposed block (A1). If this <a href="#failures">fails</a> and the block is
-   * certified all the same, the node retries after 1, 2, 4 ... 32 s, unless the block is decided in
-   * the meantime.
+   * Validates a proposed block, as a deterministic function of the block and its parent's state
+   * (application rule A1). If this <a href="#failures">fails</a> and the block is certified all the
+   * same, the node retries after 1, 2, 4 ... 32 s, unless the block is decided in the meantime.
    *
    * <p>Also called, on members and observers, right before {@link #onDecide} for a decided block
    * that this node has not accepted; if that call fails or its stage takes over 10 s, the block is
@@ -276,8 +282,9 @@ public interface Application {
    * stage. That only withholds this member's vote: if the block is certified all the same, it is
    * passed to {@link #validate}, which must run to the end. Allow more time after {@linkplain
    * VoteContext#failedViews failed views}, so that slow honest blocks are decided. A verdict must
-   * be the one that {@link #validate} gives (A1). If payloads are dispersed, it is called only for
-   * those that the application {@linkplain DispersedApplication#needsPayload asks for}.
+   * be the one that {@link #validate} gives (application rule A1: validation is deterministic). If
+   * payloads are dispersed, it is called only for those that the application {@linkplain
+   * DispersedApplication#needsPayload asks for}.
    */
   default CompletionStage<Verdict> validateForVote(ProposedBlock block, VoteContext vote) {
     return validate(block);
@@ -297,11 +304,12 @@ public interface Application {
   }
 
   /**
-   * Applies a decided block (A4). Blocks arrive in height order without gaps, each after the
-   * previous stage has completed. The resulting state must be the one that {@link #validate}
-   * computes, even if this node has not validated the block. A member delays its vote while more
-   * than 4 blocks wait for this method, so that a slow application gets fewer, larger blocks. It
-   * does not wait for a call that has taken a quarter of the view timeout.
+   * Applies a decided block, which must take effect exactly once, even across restarts (application
+   * rule A4). Blocks arrive in height order without gaps, each after the previous stage has
+   * completed. The resulting state must be the one that {@link #validate} computes, even if this
+   * node has not validated the block. A member delays its vote while more than 4 blocks wait for
+   * this method, so that a slow application gets fewer, larger blocks. It does not wait for a call
+   * that has taken a quarter of the view timeout.
    */
   @NullUnmarked
   CompletionStage<Void> onDecide(DecidedBlock block);

@@ -21,7 +21,8 @@ public record BlockDraft(Payload payload, Hash stateCommitment, Bytes header) {
    * the state so far. Computing the commitment in {@code build} avoids the call.
    *
    * <p>The call is skipped while the commitment is zero, or while that kind of block, with or
-   * without transactions, has never changed the state. The first change can then cost one view.
+   * without transactions, has never changed the state. The first block that does change it can then
+   * have a wrong commitment, which costs one view.
    */
   public static BlockDraft of(Payload payload, StateRef parentState) {
     return new BlockDraft(payload, parentState.commitment(), Bytes.EMPTY);

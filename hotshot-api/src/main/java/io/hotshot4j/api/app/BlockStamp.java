@@ -13,7 +13,8 @@ import java.util.Set;
 
 /**
  * What the node knows about a block that is being built. {@code validate} and {@code onDecide} see
- * the same timestamp, proposer, end and missed leaders on every node.
+ * the same timestamp, proposer, end of the epoch (if any) and leaders that missed their views on
+ * every node.
  */
 public interface BlockStamp {
   /**
@@ -67,10 +68,11 @@ public interface BlockStamp {
    * order, or none if that is unknown. An application with its own pool must propose only those.
    * {@link BuildContext#pending} is filtered already.
    *
-   * <p>A node's stamp applies the limits of the engine's pool too, so pass the candidates in order
-   * of preference. It leaves out those that are <a href="Application.html#failures">skipped</a>,
-   * and returns only as many as the network's links and the application can handle in a view. That
-   * is at least one, unless the node wants a draft without transactions, and more if recent drafts
+   * <p>The node's implementation applies the limits of the engine's pool too, so pass the
+   * candidates in order of preference. It leaves out those that are
+   * <a href="Application.html#failures">skipped</a> because the application fails on them, and
+   * returns only as many as the network's links and the application can handle in a view. That is
+   * at least one, unless the node wants a draft without transactions, and more if recent drafts
    * have left some out. If it cuts the list, the node keeps blocks coming until it leads again.
    */
   default List<Transaction> withoutUndecided(Collection<Transaction> candidates) {

@@ -24,10 +24,11 @@ import org.jspecify.annotations.NullUnmarked;
  * every member stores every payload, {@link #onPayload} runs on the thread that completes the stage
  * of {@link #onDecideHeader}.
  *
- * <p>Receipts need retrieval. A node without it still fetches and delivers the payloads that are
- * decided while its transactions are pending. If leaders keep ignoring a transaction, the node
- * searches older payloads, as far back as a running node remembers, and drops the transaction if it
- * finds it. It cannot search pruned or skipped blocks.
+ * <p>{@code submitForReceipt} needs the option that retrieves missing payloads from peers. A node
+ * without that option still fetches and delivers the payloads that are decided while its
+ * transactions are pending. If leaders keep ignoring a transaction, the node searches older
+ * payloads, as far back as a running node remembers, and drops the transaction if it finds it. It
+ * cannot search pruned or skipped blocks.
  *
  * <p>A pool remembers only the transactions in payloads that its node has received. An honest
  * leader that lacks a payload may repeat a transaction of it if a client has submitted that to this
@@ -35,7 +36,8 @@ import org.jspecify.annotations.NullUnmarked;
  * it.
  *
  * <p>Before protocol version 3, no snapshot is taken and no block is pruned. After a restore,
- * {@link #onPayload} may deliver the payload of that block, and of earlier ones that were applied.
+ * {@link #onPayload} may deliver the payload of the snapshot's block, and of earlier ones that were
+ * applied.
  *
  * <p>A change of members also replaces a DA committee that has lost its quorum, if the members
  * still have theirs. Only headers and blocks with {@link #needsPayload} are decided then, which may
@@ -45,8 +47,8 @@ import org.jspecify.annotations.NullUnmarked;
  */
 public interface DispersedApplication extends Application {
   /**
-   * Validates a block from its header (A1). Failures are handled as in {@link
-   * Application#validate}.
+   * Validates a block from its header, as a deterministic function of the block and its parent's
+   * state (application rule A1). Failures are handled as in {@link Application#validate}.
    *
    * @param block the leaf and header; the payload length and transaction count are within the
    *     genesis limits, but nothing else is known about the payload
@@ -69,8 +71,9 @@ public interface DispersedApplication extends Application {
   }
 
   /**
-   * Applies a decided block whose payload may be missing (A4). Ordering and failures are as in
-   * {@link Application#onDecide}: if this method throws or the stage fails, the node stops.
+   * Applies a decided block whose payload may be missing. The block must take effect exactly once,
+   * even across restarts (application rule A4). Ordering and failures are as in {@link
+   * Application#onDecide}: if this method throws or the stage fails, the node stops.
    *
    * @param block the leaf and header
    * @param proof a proof of finality, as in {@link DecidedBlock#proof}

@@ -11,17 +11,17 @@ import java.util.Optional;
  *
  * <ol>
  *   <li>It gets the block at the database's height from the members, and verifies its proof, the
- *       ends of epochs and its checkpoint.
+ *       last block of each earlier epoch, and the node's trusted checkpoint.
  *   <li>It compares the block's state commitment with the database's.
- *   <li>It discards its safety record, and begins its log at that block. It signs nothing until a
- *       quorum has reported its views, so the network halts if members with a third of the stake
- *       start in this way at once.
+ *   <li>It discards its record of what it has signed, and begins its log at that block. It signs
+ *       nothing until a quorum has reported its views, so the network halts if members with a third
+ *       of the stake start in this way at once.
  * </ol>
  *
  * <p>The start fails, and changes neither the database nor the log, if the commitments differ or no
  * member supplies the block within a minute. It also fails in a network with a DA committee, and
- * behind a wrapper that does not implement this interface, such as that of {@code Members}. Those
- * keep state of their own.
+ * behind a wrapper that does not implement this interface, such as that of {@code Members}. Both
+ * keep state of their own, which the database does not hold.
  */
 public interface DurableApplication extends Application {
   /**

@@ -16,16 +16,17 @@ public interface Screening {
    * need not be permanent, because the sender keeps the transaction and forwards it again. If this
    * throws, it is called with each transaction alone, and an exception then counts as a refusal.
    *
-   * <p>An admitted copy is dropped once this node has skipped it in 8 of its own blocks.
+   * <p>An admitted transaction is dropped from this node's pool once this node has left it out of 8
+   * of its own blocks.
    */
   List<Transaction> admitted(List<Transaction> forwarded);
 
   /**
    * Returns how urgent a pending transaction is. If not all fit in the next block, {@link
-   * Application#build} is offered higher priorities first. One that it skips comes last for a
-   * while, and {@link Long#MAX_VALUE} counts as 0 beyond 256 transactions of one sending node.
-   * Called on the application thread for the whole pool, so it must be fast. If it throws, the
-   * transaction has the lowest priority.
+   * Application#build} is offered higher priorities first. A transaction that {@code build} leaves
+   * out comes last for a while. At most 256 transactions of one sending node get priority {@link
+   * Long#MAX_VALUE}; further ones get 0. Called on the application thread for the whole pool, so it
+   * must be fast. If it throws, the transaction has the lowest priority.
    */
   default long priority(Transaction pending) {
     return 0;

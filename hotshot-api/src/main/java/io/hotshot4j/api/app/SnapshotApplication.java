@@ -47,8 +47,9 @@ public interface SnapshotApplication extends Application {
   }
 
   /**
-   * Replaces the state with a snapshot (A5). May be called before {@link #onStart}, which must then
-   * return the height of this block.
+   * Replaces the state with a snapshot, but only if its commitment equals the one in the block's
+   * header (application rule A5). May be called before {@link #onStart}, which must then return the
+   * height of this block.
    *
    * <p>Also called on a running node, between calls to {@link #onDecide}, if all peers have pruned
    * the blocks that it needs next. Delivery then continues with the block after this one. Until the

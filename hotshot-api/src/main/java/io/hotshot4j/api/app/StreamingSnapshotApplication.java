@@ -53,9 +53,10 @@ public interface StreamingSnapshotApplication extends Application {
 
   /**
    * Replaces the state with a snapshot, atomically: after a failure or a crash, the state is the
-   * old one or the new one (A5). Called on the application thread, which it may block, at the same
-   * points as {@link SnapshotApplication#restore}. If a chunk cannot be read, the call fails and
-   * the state is the old one. After a restore, {@link #onStart} returns the height of this block.
+   * old one or the new one (application rule A5). Called on the application thread, which it may
+   * block, at the same points as {@link SnapshotApplication#restore}. If a chunk cannot be read,
+   * the call fails and the state is the old one. After a restore, {@link #onStart} returns the
+   * height of this block.
    *
    * @param at the final block after which the snapshot was taken
    * @param chunks the verified chunks, which the node closes once the stage has completed

@@ -27,16 +27,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Follows a network's committees from its genesis. Each {@linkplain #add added} end is verified
- * against the committee that the previous end declared. Thread-safe; reads do not lock.
+ * Follows a network's committees from its genesis. Each {@linkplain #add added} epoch end (an
+ * epoch's last block with its finality proof) is verified against the committee that the previous
+ * end declared. Thread-safe; reads do not lock.
  */
 public final class Epochs implements EpochHistory {
   private final QuorumScheme quorums;
   private final int highestVersion;
   private final Function<Leaf, Optional<Leaf>> parents;
 
-  // Written while holding this object's lock. An epoch end is added before the membership that it
-  // declares.
+  // The last block of each finished epoch, with its proof. Written while holding this object's
+  // lock, and before the next epoch's membership, which that block declares, is added.
   private final List<EpochEnd> ends;
   private final List<Membership> memberships;
 
@@ -63,15 +64,16 @@ public final class Epochs implements EpochHistory {
   }
 
   /**
-   * Returns a view of this history that finds the parent of a leaf with the given function, as a
-   * node's does. It stays current.
+   * Returns a view of this history that finds the parent of a leaf with the given function, for the
+   * queries that need a block's parent. The view also shows epochs that are added later.
    */
   public EpochHistory withParents(Function<Leaf, Optional<Leaf>> finder) {
     return new Epochs(this, finder);
   }
 
   /**
-   * Adds the end of the latest epoch. An end that is already known is accepted and changes nothing.
+   * Adds the end of the latest epoch: its last block and finality proof, which is verified. An end
+   * that is already known is accepted and changes nothing.
    *
    * @return why the end was not added, or empty if it is part of the history now
    */
@@ -87,7 +89,8 @@ public final class Epochs implements EpochHistory {
   }
 
   /**
-   * Adds the end of the latest epoch without verifying its proof, for example from trusted storage.
+   * Adds the last block of the latest epoch without verifying its finality proof, for example from
+   * trusted storage.
    *
    * @throws IllegalArgumentException if it is the end of another epoch
    */
@@ -97,14 +100,18 @@ public final class Epochs implements EpochHistory {
     memberships.add(next);
   }
 
-  /** Returns why this is not a valid end of the latest epoch, or empty if it is. */
+  /**
+   * Returns why the given block and finality proof do not validly end the latest epoch, or empty if
+   * they do.
+   */
   public Optional<String> objectionTo(EpochEnd end) {
     return objectionTo(latest(), end);
   }
 
   /**
-   * Returns why this is not a valid end of the given epoch, or empty if it is. For verifiers that
-   * keep only their latest epoch instead of adding the ends to this history.
+   * Returns why the given block and finality proof do not validly end the given epoch, or empty if
+   * they do. For verifiers that keep only their latest epoch instead of adding the ends to this
+   * history.
    */
   public Optional<String> objectionTo(Membership latest, EpochEnd end) {
     if (!end.epoch().equals(latest.epoch())) {
@@ -205,8 +212,8 @@ public final class Epochs implements EpochHistory {
 
   /**
    * Returns whether a quorum of a known, supported epoch has signed the proof's certificate: its
-   * commit certificate if it has one, or else the child's quorum certificate. The leaves are not
-   * checked.
+   * commit certificate if it has one, or else the quorum certificate of the decided leaf's child.
+   * The leaves are not checked.
    */
   public boolean isCertified(CommitProof proof) {
     return proof
@@ -238,7 +245,10 @@ public final class Epochs implements EpochHistory {
         && quorums.isProven(committee, statement, signers, proof);
   }
 
-  /** Returns whether this release implements the protocol version and scheme of an epoch. */
+  /**
+   * Returns whether this release implements the protocol version and certificate scheme of an
+   * epoch.
+   */
   public boolean supports(Membership membership) {
     return membership.protocolVersion() <= highestVersion
         && membership.root().header().end().map(NextEpoch::hasKnownScheme).orElse(true);

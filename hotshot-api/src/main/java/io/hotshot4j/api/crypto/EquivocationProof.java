@@ -87,7 +87,7 @@ public final class EquivocationProof {
     return first.statement().view();
   }
 
-  /** Returns the two signed statements, in the order of their bodies. */
+  /** Returns the two signed statements, sorted by the bytes of their bodies. */
   public List<Claim> statements() {
     return List.of(first, second);
   }
@@ -96,8 +96,9 @@ public final class EquivocationProof {
    * Returns why this does not prove that a member of an epoch has signed both statements in that
    * epoch, or empty if it does.
    *
-   * <p>A joint recovery from backups has all members vote for the restored block, even one that had
-   * voted for another in that view. After such a recovery, ignore proofs for that block's view.
+   * <p>When operators recover a chain from backups, all members vote for the restored block, even
+   * an honest one that had voted for another block in that view. After such a recovery, ignore
+   * proofs for that block's view.
    */
   public Optional<String> objectionTo(Membership membership, Verifier verifier) {
     if (!epoch().equals(membership.epoch())

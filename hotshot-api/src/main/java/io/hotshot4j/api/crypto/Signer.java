@@ -6,9 +6,9 @@ import io.hotshot4j.api.types.Statement;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Signs with one private key. Consensus statements are signed one at a time, after they are
- * durable. Other statements may be signed concurrently, so a signer must be thread-safe. Remote and
- * hardware signers are supported and can inspect the statement.
+ * Signs with one private key. Consensus statements are signed one at a time, after the node has
+ * durably recorded that it signs them. Other statements may be signed concurrently, so a signer
+ * must be thread-safe. Remote and hardware signers are supported and can inspect the statement.
  */
 public interface Signer {
   /** Returns the public key. */

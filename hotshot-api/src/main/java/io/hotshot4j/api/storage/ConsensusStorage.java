@@ -23,16 +23,17 @@ import org.jspecify.annotations.NullUnmarked;
  */
 public interface ConsensusStorage extends AutoCloseable {
   /**
-   * Marks the safety record as obsolete; called before {@link #recover}. A storage that would
-   * refuse to open because the record is missing, damaged or older than its other data must then
-   * open anyway, with whatever record it has, if any. Other implementations may ignore this call.
-   * The record remains until the next one is appended, which the node does immediately if the
-   * storage belongs to it.
+   * Marks the safety record (the node's record of what it has signed) as obsolete; called before
+   * {@link #recover}. A storage that would refuse to open because the record is missing, damaged or
+   * older than its other data must then open anyway, with whatever record it has, if any. Other
+   * implementations may ignore this call. The record remains until the next one is appended, which
+   * the node does immediately if the storage belongs to it.
    */
   default void discardSafetyRecord() {}
 
   /**
-   * Returns the state needed to resume. Truncates a torn final write and reports it in the notes.
+   * Returns the state needed to resume. Truncates a torn final write and reports it in the result's
+   * {@code notes}.
    *
    * @throws IOException if the stored data is unusable, in which case the node does not start; the
    *     message must give the problem, its location and a remedy
@@ -45,18 +46,19 @@ public interface ConsensusStorage extends AutoCloseable {
    * a block that is not stored. An append before {@link #recover} or after {@link #close} fails its
    * stage or throws an {@link IllegalStateException}. A failure is permanent: all later appends
    * also fail, a failed sync is never retried, and the node stops. A decision at a height that is
-   * already decided is ignored, but may replace an unreadable proof if the batch supersedes its
-   * block. See also {@link #canPrepend}.
+   * already decided is ignored, but may replace an unreadable proof if the batch also replaces that
+   * block's record ({@code supersedes}). See also {@link #canPrepend}.
    */
   @NullUnmarked
   CompletionStage<Void> append(WriteBatch batch, Durability durability);
 
   /**
    * Returns whether {@link #append} also takes older decided blocks; false by default. Such a batch
-   * decides consecutive heights that end directly below the lowest one that is kept, and supersedes
-   * the block of each. These blocks are then kept like any others, whatever was pruned before. If
-   * such a batch ends further below, its decisions are ignored and the append succeeds. Without
-   * this, a member that begins at a peer's snapshot lacks the blocks below it.
+   * decides consecutive heights that end directly below the lowest one that is kept, and has a
+   * block record with {@code supersedes} set for each. These blocks are then kept like any others,
+   * whatever was pruned before. If such a batch ends further below, its decisions are ignored and
+   * the append succeeds. Without this, a member that begins at a peer's snapshot lacks the blocks
+   * below it.
    */
   default boolean canPrepend() {
     return false;
@@ -74,8 +76,9 @@ public interface ConsensusStorage extends AutoCloseable {
   /**
    * Restarts the stored chain from one block. In one atomic, synced step, appends a batch that
    * decides a block at any height above the last decided one, and deletes all lower decided blocks
-   * and all undecided blocks of lower views. Keeps the safety record. The stage fails if the height
-   * is not above the last decided one. Stages behave as in {@link #append}.
+   * and all undecided blocks of lower views. Keeps the safety record (what the node has signed).
+   * The stage fails if the height is not above the last decided one. Stages behave as in {@link
+   * #append}.
    */
   @NullUnmarked
   default CompletionStage<Void> beginAnew(WriteBatch batch) {
@@ -99,8 +102,9 @@ public interface ConsensusStorage extends AutoCloseable {
 
   /**
    * Allows the storage to delete undecided blocks below this view and decided blocks below this
-   * height. The safety record is never deleted. The view applies only to blocks that are already
-   * stored: a new epoch may reuse views, so later blocks may have lower views or share one.
+   * height. The safety record (what the node has signed) is never deleted. The view applies only to
+   * blocks that are already stored: a new epoch may reuse views, so later blocks may have lower
+   * views or share one.
    */
   void prune(View view, BlockHeight height);
 
@@ -134,20 +138,22 @@ public interface ConsensusStorage extends AutoCloseable {
   }
 
   /**
-   * Returns whether this storage keeps the epoch ends passed to {@link #keepEnd}; false by default.
-   * If not, the node reads the ends of past epochs from the decided blocks. It then prunes nothing
-   * above the first end, and uses no snapshot taken after that end.
+   * Returns whether this storage keeps the epoch ends (each epoch's last block and its proof)
+   * passed to {@link #keepEnd}; false by default. If not, the node reads the ends of past epochs
+   * from the decided blocks. It then prunes nothing above the first end, and uses no snapshot taken
+   * after that end.
    */
   default boolean keepsEnds() {
     return false;
   }
 
   /**
-   * Appends the end of the next epoch to those stored. On return it survives power loss; a crash
-   * during the call leaves the earlier ones. Neither {@link #prune} nor {@link #beginAnew} deletes
-   * ends. Called between {@link #recover} and {@link #close}, by one thread at a time, concurrently
-   * with other methods, and may block on the disk. A node that finds itself on a second chain
-   * appends the conflicting end of the first epoch, so the storage must not check the order.
+   * Appends an epoch end (an epoch's last block and its proof) to those stored. On return it
+   * survives power loss; a crash during the call leaves the earlier ones. Neither {@link #prune}
+   * nor {@link #beginAnew} deletes ends. Called between {@link #recover} and {@link #close}, by one
+   * thread at a time, concurrently with other methods, and may block on the disk. A node that
+   * discovers another chain with the same genesis appends that chain's conflicting end of the first
+   * epoch, so the storage must not check the order.
    *
    * @param end an {@linkplain io.hotshot4j.api.types.EpochEnd#encoded encoded end}
    * @throws IOException if it cannot be stored, in which case the node stops
@@ -155,8 +161,8 @@ public interface ConsensusStorage extends AutoCloseable {
   default void keepEnd(Bytes end) throws IOException {}
 
   /**
-   * Returns the stored ends in the order in which they were appended. Called after {@link
-   * #recover}.
+   * Returns the stored epoch ends (each epoch's last block and its proof) in the order in which
+   * they were appended. Called after {@link #recover}.
    *
    * @throws IOException if they are damaged or unreadable, in which case the node does not start
    */

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The contents of a storage when it is opened.
  *
- * @param safetyRecord the last durable safety record; empty in a new storage
+ * @param safetyRecord the last durable record of what the node has signed; empty in a new storage
  * @param undecided the block records that are neither decided nor pruned, in view order
  * @param lastDecided the highest decided height; empty if nothing is decided
  * @param notes messages for the operator about any repairs made during recovery

@@ -21,16 +21,20 @@ public interface StateBackend extends AutoCloseable {
   /** The maximum size of a record: 2 MiB. */
   int MAX_RECORD_BYTES = 2 << 20;
 
-  /** Returns the head of the last write, or empty if there was none. This is the first call. */
+  /**
+   * Returns the head (the opaque root record, with the state's height and commitment) of the last
+   * write, or empty if there was none. The node calls this before any other method.
+   */
   Optional<Bytes> head() throws IOException;
 
   /** Returns those of the records that exist, by id. There are 1 to 32 ids. */
   Map<Long, Bytes> read(List<Long> ids) throws IOException;
 
   /**
-   * Applies an update atomically: removes records, then adds records, and replaces the head. A
-   * crash may lose the latest updates, but only as a whole, because the node repeats their blocks.
-   * An update that expects another head changes nothing, and the backend remains usable.
+   * Applies an update atomically: removes records, then adds records, and replaces the head (the
+   * state's root record). A crash may lose the latest updates, because the node applies their
+   * blocks again, but never part of an update. An update that expects another head changes nothing,
+   * and the backend remains usable.
    *
    * @throws IOException if it fails, or if the stored head is not the expected one
    */
@@ -58,8 +62,8 @@ public interface StateBackend extends AutoCloseable {
   /**
    * One atomic change, which may cover many blocks.
    *
-   * @param expected the current head. Any other means that a second node writes to this backend, or
-   *     that it has lost updates
+   * @param expected the current head (the state's root record). Any other means that a second node
+   *     writes to this backend, or that it has lost updates
    * @param head the new head, of at most 1 KiB, which differs from all earlier ones
    * @param height the height in that head, for display to operators
    * @param commitment the commitment in that head, for display to operators

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * Records that become durable atomically.
  *
- * @param safetyRecord a safety record that replaces the previous one
+ * @param safetyRecord a record of what the node has signed, which replaces the previous one
  * @param blocks the blocks to store, decided or not
  * @param decided the blocks of this or earlier batches that became final, at consecutive heights
  */
@@ -49,7 +49,7 @@ public record WriteBatch(
     decided = List.copyOf(decided);
   }
 
-  /** Returns a batch that contains only a safety record. */
+  /** Returns a batch that contains only a safety record: the record of what the node has signed. */
   public static WriteBatch ofSafetyRecord(Bytes record) {
     return new WriteBatch(Optional.of(record), List.of(), List.of());
   }

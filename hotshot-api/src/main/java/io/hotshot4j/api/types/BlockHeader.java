@@ -39,7 +39,10 @@ public record BlockHeader(
   private static final BlockHeader ZEROS =
       new BlockHeader(Hash.ZERO, 0, 0, Hash.ZERO, 0, Hash.ZERO, Bytes.EMPTY);
 
-  /** The commitment of the {@linkplain #closing closing} header. */
+  /**
+   * The commitment of the {@linkplain #closing closing} header: the all-zero header of the blocks
+   * that only serve to make an epoch's last block final.
+   */
   static final Hash CLOSING = ZEROS.commitment();
 
   /** Throws an {@link IllegalArgumentException} if a value is out of range. */
@@ -65,7 +68,10 @@ public record BlockHeader(
     return ZEROS;
   }
 
-  /** Returns whether this is the header of a closing block. */
+  /**
+   * Returns whether this is the header of a closing block: an empty block that only serves to make
+   * an epoch's last block final.
+   */
   public boolean isClosing() {
     return timestampMillis == 0 && equals(ZEROS);
   }
@@ -84,8 +90,9 @@ public record BlockHeader(
   }
 
   /**
-   * Returns a copy that ends its epoch. A header made with the constructor never does, even from
-   * the components of one that does.
+   * Returns a copy that marks its block as the last of its epoch, and declares the next epoch. A
+   * header made with the constructor never has that mark, even if its components come from one that
+   * has.
    */
   public BlockHeader ending(NextEpoch next) {
     return with(stateCommitment, new EpochEndHeaderData(application(), next));

@@ -1,9 +1,9 @@
 package io.hotshot4j.api.types;
 
 /**
- * The commit votes of a quorum for one leaf, which decide that leaf and its ancestors. It is valid
- * only in an epoch whose protocol version {@linkplain SigningDomain#hasCommitVotes has commit
- * votes}, and never counts as a {@link QuorumCertificate}.
+ * The commit votes (second-round votes) of a quorum for one leaf, which decide that leaf and its
+ * ancestors. It is valid only in an epoch whose protocol version {@linkplain
+ * SigningDomain#hasCommitVotes has commit votes}, and never counts as a {@link QuorumCertificate}.
  *
  * @param leaf the leaf commitment
  * @param view the view of the leaf

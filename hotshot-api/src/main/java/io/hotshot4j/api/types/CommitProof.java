@@ -8,8 +8,9 @@ import java.util.Optional;
  * Proves that a leaf is final. Despite its type, {@code childQc} may hold a commit certificate, so
  * use {@link #quorumCertificate} and {@link #commitCertificate} instead.
  *
- * <p>A proof consists of the path from that leaf to a directly decided leaf, and one certificate.
- * There are two forms with the same encoding:
+ * <p>A proof consists of the path from that leaf to a directly decided leaf (one that meets the
+ * commit rule itself, not through a descendant), and one certificate. There are two forms with the
+ * same encoding:
  *
  * <ul>
  *   <li>The directly decided leaf has a child in the very next view, and the child has a {@link
@@ -56,16 +57,16 @@ public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc
   }
 
   /**
-   * Returns the quorum certificate of the directly decided leaf's child, or empty if this proof has
-   * a commit certificate instead.
+   * Returns the quorum certificate of the child of the last leaf in this proof's path, or empty if
+   * this proof has a commit certificate instead.
    */
   public Optional<QuorumCertificate> quorumCertificate() {
     return hasChild() ? Optional.of(childQc) : Optional.empty();
   }
 
   /**
-   * Returns the directly decided leaf's commit certificate, or empty if this proof has a child's
-   * quorum certificate instead.
+   * Returns the commit certificate of the last leaf in this proof's path, or empty if this proof
+   * has a child's quorum certificate instead.
    */
   public Optional<CommitCertificate> commitCertificate() {
     return hasChild()
@@ -83,7 +84,10 @@ public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc
     return !child.equals(directlyDecided());
   }
 
-  /** Returns the last leaf of the path. */
+  /**
+   * Returns the last leaf of the path: the one that meets the commit rule itself, and so makes its
+   * ancestors final.
+   */
   public Leaf directlyDecided() {
     return path.get(path.size() - 1);
   }
@@ -102,8 +106,9 @@ public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc
   }
 
   /**
-   * Returns whether a block is this proof's {@link #subject} and the proof has a form that can
-   * decide it. A commit certificate never decides a block that ends an epoch.
+   * Returns whether a block is this proof's {@link #subject} (the leaf to be proven final) and the
+   * proof has a form that can decide it. A commit certificate never decides a block that ends an
+   * epoch.
    */
   public boolean fits(Block block) {
     return isAbout(block.commitment()) && (hasChild() || block.header().end().isEmpty());
@@ -111,8 +116,9 @@ public record CommitProof(List<Leaf> path, Leaf child, QuorumCertificate childQc
 
   /**
    * Returns whether the leaves form a chain in the certificate's epoch, the certificate is for
-   * {@code child}, and the subject is not a closing block. If the certificate is also valid, the
-   * subject is final.
+   * {@code child}, and the subject (the leaf to be proven final) is not one of the empty closing
+   * blocks that follow an epoch's last block. If the certificate is also valid, the subject is
+   * final.
    */
   public boolean isLinked() {
     for (int i = 1; i < path.size(); i++) {

@@ -78,7 +78,10 @@ public final class Committee {
     return totalStake;
   }
 
-  /** Returns the minimum stake of a certificate: {@code floor(2W/3) + 1}. */
+  /**
+   * Returns the minimum stake of a certificate: {@code floor(2W/3) + 1}, where W is the total
+   * stake.
+   */
   public long quorum() {
     return 2 * totalStake / 3 + 1;
   }
@@ -91,7 +94,10 @@ public final class Committee {
     return totalStake - member(index).stake() < quorum();
   }
 
-  /** Returns the minimum stake that must include an honest member: {@code floor(W/3) + 1}. */
+  /**
+   * Returns the minimum stake that must include an honest member: {@code floor(W/3) + 1}, where W
+   * is the total stake.
+   */
   public long oneHonest() {
     return totalStake / 3 + 1;
   }

@@ -60,7 +60,10 @@ public final class DaCommittee {
     return stake;
   }
 
-  /** Returns the minimum stake of a DA certificate: {@code floor(2K/3) + 1}. */
+  /**
+   * Returns the minimum stake of a DA certificate: {@code floor(2K/3) + 1}, where K is the DA
+   * committee's total stake.
+   */
   public long quorum() {
     return 2 * stake / 3 + 1;
   }

@@ -8,8 +8,9 @@ import java.util.Optional;
  * The last block of an epoch and the proof that it is final. The genesis and the ends of all
  * earlier epochs determine an epoch's committee.
  *
- * <p>The proof is a commit proof without the length limit: the closing leaves above the block, of
- * which the last is in the view directly after its parent's, and the certificate of that last one.
+ * <p>The proof is a commit proof without the length limit: the closing leaves (empty descendants
+ * that only serve to make the block final), of which the last is in the view directly after its
+ * parent's, and the certificate of that last one.
  *
  * @param block the block whose header {@linkplain BlockHeader#end ends the epoch}
  * @param closing the closing leaves in ascending order; usually one
@@ -72,8 +73,9 @@ public record EpochEnd(Block block, List<Leaf> closing, QuorumCertificate certif
   }
 
   /**
-   * Returns whether the closing leaves form a chain on the block, in the certificate's epoch, that
-   * satisfies the commit rule. If the certificate is also valid, the block is final.
+   * Returns whether the closing leaves (the empty descendants of the epoch's last block) form a
+   * chain on that block, in the certificate's epoch, that satisfies the commit rule. If the
+   * certificate is also valid, the block is final.
    */
   public boolean isLinked() {
     Leaf parent = block.leaf();
@@ -102,8 +104,8 @@ public record EpochEnd(Block block, List<Leaf> closing, QuorumCertificate certif
 
   /** Decodes the result of {@link #encoded}, without verifying it. */
   public static EpochEnd decode(Bytes encoded) throws DecodeException {
-    // Copies the input, because an end is kept forever and must not keep a larger frame or file in
-    // memory.
+    // Copies the input, because the decoded value is kept forever and must not keep a larger frame
+    // or file in memory.
     CanonicalReader reader = new CanonicalReader(Bytes.wrap(encoded.toByteArray()));
     Block block = Block.read(reader);
     int count = reader.count(reader.remaining() / Leaf.ENCODED_LENGTH, "number of closing leaves");

@@ -17,21 +17,28 @@ public interface EpochHistory extends ProposerSchedule {
   Optional<Membership> membership(Epoch epoch);
 
   /**
-   * Returns the epoch of the block at a height. For a height above the root of the latest known
-   * epoch, that is the latest one.
+   * Returns the epoch of the block at a height. For a height at or above the first block of the
+   * latest known epoch, the result is that epoch.
    */
   Membership at(BlockHeight height);
 
-  /** Returns the end of an epoch, or empty if the epoch is not known to have ended. */
+  /**
+   * Returns the last block of an epoch with its finality proof, or empty if the epoch is not known
+   * to have ended.
+   */
   Optional<EpochEnd> end(Epoch epoch);
 
-  /** Returns up to {@code most} consecutive ends, starting with that of epoch {@code from}. */
+  /**
+   * Returns up to {@code most} consecutive epoch ends (each an epoch's last block and its proof),
+   * starting with that of epoch {@code from}.
+   */
   List<EpochEnd> ends(Epoch from, int most);
 
   /**
-   * Returns why a proof does not show that its subject is final, or empty if it does. The
-   * certificate must be from the committee of the subject's epoch. If that epoch has ended, the
-   * subject must not be above its end, so a former committee cannot extend its chain.
+   * Returns why a proof does not show that its subject (the first leaf of its path) is final, or
+   * empty if it does. The certificate must be from the committee of the subject's epoch. If that
+   * epoch has ended, the subject must not be above the epoch's last block, so a former committee
+   * cannot extend its chain.
    */
   Optional<String> objectionTo(CommitProof proof);
 
@@ -51,8 +58,9 @@ public interface EpochHistory extends ProposerSchedule {
    * block and its parent. The result is the same on every node, also after a restart or a snapshot.
    *
    * @param block the leaf of a block that the application is validating or applying
-   * @throws IllegalStateException if the parent is not known. Let the call that asked fail, because
-   *     other nodes do have an answer
+   * @throws IllegalStateException if the parent is not known. Let it propagate out of the
+   *     application's callback: other nodes do have an answer, so a fallback value would diverge
+   *     from theirs
    */
   default List<Proposer> missedLeaders(Leaf block) {
     throw new IllegalStateException(getClass().getName() + " does not know blocks");

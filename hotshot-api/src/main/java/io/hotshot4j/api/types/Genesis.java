@@ -31,7 +31,7 @@ public record Genesis(
    * it. All constants choose the leader of a view in the same way.
    */
   public enum Leaders {
-    /** Members take turns, each in proportion to its stake. */
+    /** Members take turns as leader, each in proportion to its stake. */
     ROUND_ROBIN,
     /**
      * The schedule of {@link #ROUND_ROBIN}, in a network that starts with protocol version 2. Use
@@ -255,7 +255,10 @@ public record Genesis(
         header);
   }
 
-  /** Returns the genesis leaf's certificate. It has no signers and is verified by equality. */
+  /**
+   * Returns the genesis leaf's certificate. It has no signers and is verified by comparing it with
+   * this value.
+   */
   public QuorumCertificate quorumCertificate() {
     return new QuorumCertificate(
         block().commitment(), View.GENESIS, Epoch.FIRST, SignerSet.NONE, Bytes.EMPTY);

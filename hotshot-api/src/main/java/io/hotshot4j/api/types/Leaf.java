@@ -18,7 +18,10 @@ public final class Leaf {
   private final Hash parent;
   private final Hash header;
 
-  /** Computed on first use, because most leaves of a stored proof are only passed on. */
+  /**
+   * This leaf's hash. It is computed on first use, because most leaves of a stored proof are only
+   * passed on, and never need it.
+   */
   private @Nullable Hash commitment;
 
   /** Creates a leaf from the commitments of its parent leaf and its header. */

@@ -62,14 +62,17 @@ public final class Membership {
         ending);
   }
 
-  /** Returns whether a block belongs to this epoch and has an ending header. */
+  /**
+   * Returns whether a block belongs to this epoch and its header marks it as the epoch's last
+   * block.
+   */
   public boolean isEndedBy(Block block) {
     return block.header().end().isPresent() && block.leaf().epoch().equals(epoch);
   }
 
   /**
-   * Returns why no block may end this epoch with this declaration, or empty if one may. Does not
-   * check that the keys are valid, which depends on the crypto suite.
+   * Returns why no block may end this epoch by declaring this next committee and protocol version,
+   * or empty if one may. Does not check that the keys are valid, which depends on the crypto suite.
    */
   public Optional<String> objectionTo(NextEpoch next) {
     if (next.protocolVersion() < protocolVersion()) {
@@ -125,8 +128,9 @@ public final class Membership {
   }
 
   /**
-   * Returns whether the epoch has a DA committee and protocol version 3 or later. Its members then
-   * sign, for settlement, their verdicts on whether each dispersed payload is valid.
+   * Returns whether the epoch has a DA committee and protocol version 3 or later. The state that
+   * its members sign for the L1 contract then has a settlement tree: a Merkle tree over the blocks,
+   * in which those with an invalid dispersed payload count as empty.
    */
   public boolean hasSettlementTree() {
     return genesis.availability().isDispersed()
@@ -134,8 +138,9 @@ public final class Membership {
   }
 
   /**
-   * Returns whether the epoch's protocol version allows settling on L1, following L1 and taking
-   * snapshots. That is always so without a DA committee, and from version 3 on with one.
+   * Returns whether the epoch's protocol version allows posting decided states to L1, reading
+   * messages from L1 and taking snapshots. That is always so without a DA committee, and from
+   * version 3 on with one.
    */
   public boolean supportsSettlement() {
     return !genesis.availability().isDispersed() || hasSettlementTree();
@@ -152,7 +157,8 @@ public final class Membership {
   }
 
   /**
-   * Returns the root's certificate in this epoch. It has no signers and is verified by equality.
+   * Returns the certificate that this epoch starts from, for the parent of its first block. It has
+   * no signers and is verified by comparing it with this value.
    */
   public QuorumCertificate rootCertificate() {
     return rootCertificate;
@@ -166,7 +172,8 @@ public final class Membership {
   /**
    * Returns the leader of each view between a block of this epoch and its parent, in order. Those
    * leaders have no block in the chain, whether or not that is their fault. The result is empty for
-   * the network's first block, and for a gap of more than 256 views, as after a forced rejoin.
+   * the network's first block, and for a gap of more than 256 views, as after an operator has
+   * forced a member that lost its voting record to rejoin.
    */
   public List<Proposer> missedLeaders(View parent, View block) {
     if (parent.equals(View.GENESIS) || block.value() - parent.value() - 1 > MAX_MISSED_VIEWS) {

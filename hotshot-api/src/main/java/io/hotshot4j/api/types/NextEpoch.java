@@ -8,9 +8,10 @@ import java.util.List;
 /**
  * What the last block of an epoch declares about the next one: its committee and protocol version.
  *
- * <p>The encoding also names a certificate scheme, and has room for each member's registration in
- * it. This release uses scheme 0, which has no registrations. It reads and preserves other schemes,
- * so that it can decide the block and report that it needs an upgrade.
+ * <p>The encoding also names a certificate scheme, and has room for a registration per member:
+ * extra data that the scheme may need. This release uses scheme 0, which has no registrations. It
+ * reads and preserves other schemes, so that it can decide the block and report that it needs an
+ * upgrade.
  */
 public final class NextEpoch {
   private static final String TAG = "hotshot4j/committee";
@@ -20,7 +21,7 @@ public final class NextEpoch {
   private final int protocolVersion;
   private final Committee committee;
 
-  /** The encoding of the scheme and the members. */
+  /** The encoding of the certificate scheme's number and the members. */
   private final Bytes members;
 
   private NextEpoch(int protocolVersion, Committee committee, Bytes members) {
@@ -68,7 +69,10 @@ public final class NextEpoch {
     return members.get(0) == SIGNATURE_LISTS;
   }
 
-  /** Returns the hash of the scheme and the members, which a member signs when it is ready. */
+  /**
+   * Returns the hash of the next epoch's certificate scheme and members, which a member signs to
+   * announce that it is ready for that epoch.
+   */
   public Hash committeeHash() {
     return CanonicalWriter.tagged(TAG, members.length()).raw(members).sha256();
   }

@@ -8,31 +8,36 @@ import java.util.Arrays;
 import java.util.function.LongSupplier;
 
 /**
- * Hashes many messages, in {@link Sha256Lanes} or one by one with the JDK's digest. Thread-safe.
+ * Hashes many messages, either side by side with the vector instructions of {@link Sha256Lanes} or
+ * one by one with the JDK's digest. Thread-safe.
  *
  * <p>Which is faster depends on the processor and on the JIT compiler, so both are timed as they
- * work. The one with the best recent time is used, except in {@linkplain #isTrial trials}. The
- * result is the same either way. See {@code doc/design/consensus.md#hashing-in-lanes}.
+ * work. The one with the best recent time is used, except in {@linkplain #isTrial trials}, which
+ * time the slower one again. The result is the same either way. See {@code
+ * doc/design/consensus.md#hashing-in-lanes}.
  */
 final class Sha256Batch {
   /**
-   * The minimum number of messages to hash in parallel lanes. Loops over fewer lanes spend most of
-   * their time outside of vector instructions.
+   * The minimum number of messages to hash in parallel SIMD lanes, one per message. Loops over
+   * fewer lanes spend most of their time outside of vector instructions.
    */
   static final int FEWEST_LANES = 80;
 
-  /** The maximum number of message groups between two trials of the slower hashing method. */
+  /**
+   * The maximum number of message groups between two trials, in which the slower hashing method
+   * (SIMD or one by one) is timed again.
+   */
   private static final int TRIAL_PERIOD = 64;
 
   /**
-   * The factor by which a recorded best time grows with each new measurement. Old times must fade,
-   * because the JIT compiler may replace code with slower code.
+   * The factor by which a hashing method's best recorded time grows with each new measurement. Old
+   * times must fade, because the JIT compiler may replace code with slower code.
    */
   private static final float AGEING = 1.02f;
 
   /**
-   * Each thread's reusable lane buffers. The reference is weak, because a host's thread would
-   * otherwise keep the library's classes loaded.
+   * Each thread's reusable buffers for SIMD hashing. The reference is weak, because a host's thread
+   * would otherwise keep the library's classes loaded.
    */
   private static final ThreadLocal<WeakReference<Sha256Lanes>> SCRATCH =
       ThreadLocal.withInitial(() -> new WeakReference<>(new Sha256Lanes()));
@@ -40,8 +45,9 @@ final class Sha256Batch {
   private final byte prefix;
   private final LongSupplier nanoTime;
 
-  // The number of message groups hashed so far, and each method's best recent time per block.
-  // Updates may race, but a lost one only affects which method is chosen.
+  // The number of message groups hashed so far, and the best recent time per SHA-256 block of each
+  // hashing method (SIMD and one by one). Updates may race, but a lost one only affects which
+  // method is chosen.
   private volatile long groups;
   private volatile float bestInLanes;
   private volatile float bestOneByOne;
@@ -67,7 +73,8 @@ final class Sha256Batch {
     long[] order = longestFirst(messages);
     for (int next = 0; next < order.length; ) {
       int left = order.length - next;
-      // Lanes are used only if enough of them are busy until the longest message ends.
+      // Hashes side by side, in SIMD lanes, only if enough messages have as many SHA-256 blocks as
+      // the longest remaining one, so that enough lanes stay busy to the end.
       if (left >= FEWEST_LANES && blocks(order[next]) == blocks(order[next + FEWEST_LANES - 1])) {
         int count = left / ((left + LANES - 1) / LANES);
         hashGroup(digest, messages, order, next, count, hashes);
@@ -81,8 +88,8 @@ final class Sha256Batch {
   }
 
   /**
-   * Returns whether hashing in parallel lanes has recently been at least as fast as hashing one by
-   * one.
+   * Returns whether hashing in parallel SIMD lanes has recently been at least as fast as hashing
+   * one by one.
    */
   boolean prefersLanes() {
     return bestInLanes <= bestOneByOne;
@@ -90,8 +97,8 @@ final class Sha256Batch {
 
   /**
    * Returns whether a group of messages, counted from 1, is a trial: one that is hashed with the
-   * slower method to time it again. The first trials are close together, because lanes are slower
-   * until they have run often enough to be JIT-compiled.
+   * slower method to time it again. The first trials are close together, because SIMD hashing is
+   * slower than hashing one by one until it has run often enough to be JIT-compiled.
    */
   static boolean isTrial(long group) {
     return group % Math.max(4, Math.min(Long.highestOneBit(group) / 4, TRIAL_PERIOD)) == 0;
@@ -139,8 +146,9 @@ final class Sha256Batch {
   }
 
   /**
-   * Returns the new best time: the lower of the aged best time and the latest measurement. A best
-   * time of 0 means that the method has not been measured, and makes it the next to be tried.
+   * Returns a hashing method's new best time: the lower of its previous best, raised slightly so
+   * that old results fade, and the latest measurement. A best time of 0 means that the method has
+   * not been measured, and makes it the next to be tried.
    */
   private static float better(float best, float time) {
     return best > 0 ? Math.min(best * AGEING, time) : time;

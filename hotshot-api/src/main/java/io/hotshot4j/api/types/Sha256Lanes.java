@@ -33,8 +33,8 @@ final class Sha256Lanes {
   private static final byte[] ZEROS = new byte[BLOCK];
 
   /**
-   * The length of each per-lane array. The padding makes an array, with its header, a multiple of a
-   * cache line, so that all are aligned alike.
+   * The length of each array that has one element per message (lane). The padding makes an array,
+   * with its header, a multiple of a cache line, so that all are aligned alike.
    */
   private static final int ROW = LANES + 12;
 
@@ -64,7 +64,7 @@ final class Sha256Lanes {
    */
   int prefetched;
 
-  /** Returns the number of blocks of a message with its prefix and padding. */
+  /** Returns the number of 64-byte SHA-256 blocks of a message with its prefix byte and padding. */
   static int blocks(Bytes message) {
     return (int) ((1L + message.length() + Long.BYTES) / BLOCK + 1);
   }
@@ -91,7 +91,7 @@ final class Sha256Lanes {
     }
   }
 
-  /** Writes the hash of the message in a lane. */
+  /** Writes the hash of the message with index {@code lane} into the target array. */
   void write(int lane, byte[] target, int offset) {
     for (int word = 0; word < state.length; word++) {
       INTS.set(target, offset + 4 * word, state[word][lane]);
@@ -137,7 +137,10 @@ final class Sha256Lanes {
     }
   }
 
-  /** Returns a block that has the prefix or padding in it. */
+  /**
+   * Assembles and returns, in a reused buffer, a 64-byte block that cannot be read straight from
+   * the message because it includes the prefix byte or SHA-256 padding.
+   */
   private byte[] edge(byte prefix, Bytes message, int block) {
     System.arraycopy(ZEROS, 0, edge, 0, BLOCK);
     int at = 0;
@@ -160,7 +163,10 @@ final class Sha256Lanes {
     return edge;
   }
 
-  /** Lists the loops of the 64 rounds. The variables stay in place, and their roles rotate. */
+  /**
+   * Returns the steps of SHA-256's 64 rounds, each a loop over all messages. The working variables
+   * a to h are not shifted between rounds; instead, the arrays that hold them rotate their roles.
+   */
   private IntConsumer[] rounds() {
     List<IntConsumer> loops = new ArrayList<>();
     for (int t = 0; t < CONSTANTS.length; t++) {

@@ -9,14 +9,18 @@ package io.hotshot4j.api.types;
  *     which are answered before the genesis is known
  */
 public record SigningDomain(int protocolVersion, long chainId, Hash genesis) {
-  /** The default protocol version of a new network, and that of transport challenges. */
+  /**
+   * The default protocol version of a new network, and the one used to sign a transport's
+   * authentication challenges.
+   */
   public static final int PROTOCOL_VERSION = 1;
 
   /** The protocol version that adds commit votes. */
   public static final int COMMIT_VOTES_VERSION = 2;
 
   /**
-   * The protocol version in which a network with a DA committee can settle, follow L1 and prune.
+   * The protocol version in which a network with a DA committee can post decided states to L1, read
+   * messages from L1 and prune blocks.
    */
   public static final int DA_SETTLEMENT_VERSION = 3;
 

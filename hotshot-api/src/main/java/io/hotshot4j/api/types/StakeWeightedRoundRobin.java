@@ -3,8 +3,8 @@ package io.hotshot4j.api.types;
 import java.util.Arrays;
 
 /**
- * Members take turns in proportion to their stake. A decision needs two consecutive views with
- * honest leaders, so faulty members with little stake must not get every other turn.
+ * Members take turns as leader in proportion to their stake. A decision needs two consecutive views
+ * with honest leaders, so faulty members with little stake must not lead every other view.
  */
 final class StakeWeightedRoundRobin implements ProposerSchedule {
   private final Epoch epoch;
@@ -38,8 +38,9 @@ final class StakeWeightedRoundRobin implements ProposerSchedule {
   }
 
   /**
-   * Maps a view to a point within the total stake. Multiples of the golden ratio spread so evenly
-   * that every interval gets its share of views, and of pairs of views.
+   * Maps a view to a number below the total stake; the member whose stake interval contains it is
+   * the leader. Uses multiples of the golden ratio, which spread so evenly that every interval gets
+   * its share of views, and of pairs of views.
    */
   private long point(View view) {
     long fraction = view.value() * 0x9E3779B97F4A7C15L;

@@ -61,7 +61,8 @@ public record Statement(
   }
 
   /**
-   * Returns a member's progress report for a member that has no safety record.
+   * Returns a member's progress report for a member that lacks the record of what it has signed,
+   * and must learn from which view it may sign.
    *
    * @param nonce the requester's nonce
    * @param requester the requester's member index, or -1 if it is named as a future member
@@ -105,7 +106,8 @@ public record Statement(
   }
 
   /**
-   * Returns the announcement that a current or named member is ready for the next epoch.
+   * Returns the announcement that a member of the current or next committee is ready for the next
+   * epoch.
    *
    * @param domain the signing domain of the current epoch
    * @param next the next epoch
@@ -162,8 +164,9 @@ public record Statement(
 
   /**
    * Returns a node's statement on data of its application, as {@link
-   * io.hotshot4j.api.HotShotNode#sign} signs it. It is an approval of a tagged hash in view 1.
-   * Every other approval has view 0, so the signature counts for nothing else.
+   * io.hotshot4j.api.HotShotNode#sign} signs it. It has the type {@code APPROVAL}, a tagged hash as
+   * its body, and view 1. Every other statement of that type has view 0, so the signature cannot be
+   * reused as one of them.
    *
    * @param domain the signing domain of the genesis, in every epoch
    * @param purpose separates the application's kinds of data, such as {@code "price"}

@@ -9,8 +9,9 @@ public enum StatementType {
   /** A member times out in a view; body: the view of its highest quorum certificate. */
   TIMEOUT(3),
   /**
-   * A member reports what it has signed to a member without a safety record; body: the requester's
-   * nonce and index, and the views of the last vote, the last timeout and the highest certificates.
+   * A member reports what it has signed to a member that lacks the record of its own votes; body:
+   * the requester's nonce and index, and the views of the last vote, the last timeout and the
+   * highest certificates.
    */
   REPORT(4),
   /**
@@ -19,16 +20,16 @@ public enum StatementType {
    */
   DA_VOTE(5),
   /**
-   * A member reports that it has no evidence that the network has started: it has no safety record,
-   * or one with at most a timeout for view 1; body: the requester's nonce and index, and the view
-   * of the last timeout.
+   * A member reports that it has no evidence that the network has started: it has no record of what
+   * it has signed, or one with at most a timeout for view 1; body: the requester's nonce and index,
+   * and the view of the last timeout.
    */
   BLANK_REPORT(7),
   /** A peer proves to a CDN server that it holds its key; body: the hash of the challenge. */
   TRANSPORT_CHALLENGE(16),
   /**
-   * A current or named member is ready for the next epoch; body: the hash of that epoch's
-   * committee, and the highest protocol version that the member allows.
+   * A member of the current or next committee is ready for the next epoch; body: the hash of that
+   * epoch's committee, and the highest protocol version that the member allows.
    */
   READY(6),
   /**

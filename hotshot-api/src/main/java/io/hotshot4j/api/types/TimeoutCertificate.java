@@ -29,7 +29,10 @@ public record TimeoutCertificate(
     groups = List.copyOf(groups);
   }
 
-  /** Returns the highest signed view. The next leader may not extend a lower certificate. */
+  /**
+   * Returns the highest quorum certificate view that any signer reported in its timeout. The next
+   * leader may not extend a lower certificate.
+   */
   public View highestSignedView() {
     return groups.isEmpty() ? View.GENESIS : groups.get(groups.size() - 1).highQcView();
   }

@@ -74,7 +74,10 @@ public final class Transaction {
     return known;
   }
 
-  /** Returns a copy with its own array, which does not retain the frame. The hash is reused. */
+  /**
+   * Returns a copy with its own array, which does not keep the network message that it arrived in
+   * from being garbage collected. The hash is reused.
+   */
   public Transaction detached() {
     Transaction copy = new Transaction(Bytes.wrap(bytes.toByteArray()));
     copy.hash = hash;

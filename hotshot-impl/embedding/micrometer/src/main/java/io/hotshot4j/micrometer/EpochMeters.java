@@ -29,8 +29,8 @@ import java.util.function.ToDoubleFunction;
  */
 final class EpochMeters {
   /**
-   * The most members that get a {@code change.unready} gauge. The full count of unready members is
-   * a separate metric.
+   * The most members that get a {@code change.unready} gauge, which shows that a member is not
+   * ready for a pending epoch change. The full count of unready members is a separate metric.
    */
   private static final int MAX_UNREADY = 100;
 
@@ -167,9 +167,9 @@ final class EpochMeters {
   }
 
   /**
-   * Refreshes the per-member metrics when an epoch begins or a change is due, and on any other
-   * event at most once a second. The latter is needed because events may be lost, and none reports
-   * that a member has become ready.
+   * Refreshes the per-member metrics when an epoch begins or an epoch change becomes pending, and
+   * on any other event at most once a second. The latter is needed because events may be lost, and
+   * none reports that a member has become ready for that change.
    */
   synchronized void onEvent(NodeEvent event) {
     if (event instanceof NodeEvent.EpochBegun begun) {

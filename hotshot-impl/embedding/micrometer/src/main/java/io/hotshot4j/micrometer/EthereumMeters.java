@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Registers the metrics of the Ethereum connection or of the state rules. The values come as a map
- * by name, so that this module does not depend on the modules that produce them.
+ * Registers the metrics of the Ethereum connection or of the state rules, the library's versioned
+ * rules for executing a state machine. The values come as a map by name, so that this module does
+ * not depend on the modules that produce them.
  */
 record EthereumMeters(Supplier<Map<String, Double>> metrics) implements MeterBinder {
   private static final String PROBLEM = "hotshot.l1.problem";

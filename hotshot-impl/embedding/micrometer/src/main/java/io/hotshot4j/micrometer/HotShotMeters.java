@@ -125,7 +125,8 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   }
 
   /**
-   * Returns the metrics of a node's connection to Ethereum: deposits, settlement, stakes and payer.
+   * Returns the metrics of a node's connection to Ethereum: deposits, states posted to L1, stakes,
+   * and the account that pays for gas.
    *
    * @param metrics such as {@code () -> ethereum.status().metrics(Instant.now())}
    */
@@ -134,7 +135,8 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   }
 
   /**
-   * Returns the metrics of a state machine's rules.
+   * Returns the metrics of the library's versioned rules for executing a state machine: the version
+   * in force, and the number of applied operations that later versions would refuse.
    *
    * @param metrics {@code node::metrics} of a {@code ReplicatedState}
    */
@@ -143,8 +145,9 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
   }
 
   /**
-   * Records a node's steps, votes and skipped transactions. Call it for each new node if you have
-   * used a constructor.
+   * Records the durations of a node's steps (such as building and validating), the members' votes,
+   * and the transactions that it skips because the application fails on them. Call it for each new
+   * node if you have used a constructor.
    */
   public void measure(HotShotNode node) {
     node.addStepListener(

@@ -16,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * The histograms of a node's steps, the votes of each member, and the skipped transactions.
+ * The histograms of the durations of a node's steps (such as building and validating), and the
+ * counts of each member's votes and of transactions skipped because the application fails on them.
  * Thread-safe.
  */
 final class StepMeters implements StepListener {

@@ -18,14 +18,18 @@ public interface Disk {
   /** Returns the size of the disk. */
   long totalBytes() throws IOException;
 
-  /** Returns the reserve: by default 5 % of the disk, but from 16 MiB to 1 GiB. */
+  /**
+   * Returns the reserve, the free space below which the node leaves the network: by default 5 % of
+   * the disk, but from 16 MiB to 1 GiB.
+   */
   default long reserveBytes() throws IOException {
     return Math.max(16L << 20, Math.min(1L << 30, totalBytes() / 20));
   }
 
   /**
-   * Returns whether less than 3 times the reserve is free. The node warns this early because
-   * members with equal disks fill them at the same time.
+   * Returns whether less than 3 times the reserve is free; the reserve is the free space below
+   * which the node leaves the network. The node warns this early because members with equal disks
+   * fill them at the same time.
    */
   default boolean isLow() throws IOException {
     return usableBytes() < 3 * reserveBytes();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks free disk space every second on its own thread. Warns when space is low, suspends the node
- * at the reserve, and resumes it at 1.5 times the reserve.
+ * below a minimum of free space (the reserve), and resumes it at 1.5 times the reserve.
  */
 final class DiskSpaceMonitor implements Runnable, AutoCloseable {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(DiskSpaceMonitor.class);
@@ -25,7 +25,7 @@ final class DiskSpaceMonitor implements Runnable, AutoCloseable {
    */
   private static final int RETRY_CHECKS = 10;
 
-  /** The node that is suspended and resumed. Called on the thread of the watch. */
+  /** The node that is suspended and resumed. Called on the disk monitor's thread. */
   interface Watched {
     void leave(String why);
 
@@ -81,9 +81,10 @@ final class DiskSpaceMonitor implements Runnable, AutoCloseable {
   }
 
   /**
-   * Returns whether a full disk caused the failure, and if so suspends the node. If there is enough
-   * space to resume, the failing node may have released it, so the disk is still blamed; but not
-   * twice in a row, because damaged files would fail again.
+   * Returns whether a full disk caused the failure, and if so suspends the node. A disk that is low
+   * but has enough space to resume is still blamed, because the node may have freed that space as
+   * it failed. That is not done twice in a row, because a node with damaged files would restart
+   * forever.
    */
   boolean isToBlameFor(Throwable failure) {
     try {
@@ -192,7 +193,8 @@ final class DiskSpaceMonitor implements Runnable, AutoCloseable {
   public void close() {
     thread.shutdownNow();
     try {
-      // Wait for the watcher thread, which may be pruning with the storage open.
+      // Wait for the watcher thread, which may be deleting old blocks and so still has the storage
+      // open.
       if (watcher != null) {
         watcher.join(10_000);
       }

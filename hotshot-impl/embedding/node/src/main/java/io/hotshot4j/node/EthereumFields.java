@@ -19,20 +19,24 @@ import java.util.Set;
 
 /**
  * Adds the field {@code ethereum} to the members in a genesis file. It holds the address with which
- * a member signs for contracts, and its proof. These fields are an alternative to listing all
- * addresses in {@code application}. A node reads every genesis file with this extension.
+ * a member signs for L1 contracts, and the proof that it owns that address. These fields are an
+ * alternative to listing all addresses in {@code application}. A node reads every genesis file with
+ * this extension.
  */
 public class EthereumFields implements Extension {
   private final Optional<Verifier> scheme;
 
-  /** Creates the extension, which parses members' keys without converting them. */
+  /**
+   * Creates the extension, which parses members' keys as written, without converting uncompressed
+   * secp256k1 keys.
+   */
   public EthereumFields() {
     scheme = Optional.empty();
   }
 
   /**
-   * Creates the extension for a network with this verifier. If that is for secp256k1, keys of 64
-   * and 65 bytes are converted, as a node with that suite converts them.
+   * Creates the extension for a network with this verifier. If that is for secp256k1, uncompressed
+   * keys (64 or 65 bytes) are converted to the form that a node with that scheme uses.
    */
   public EthereumFields(Verifier verifier) {
     scheme = Optional.of(verifier);

@@ -33,8 +33,8 @@ final class HomeConsensusStorage extends ForwardingStorage {
   }
 
   /**
-   * Recovers the state, and checks its safety record against this node's genesis and key. The
-   * engine makes the same checks, but cannot name the files in its messages.
+   * Recovers the state, and checks its record of what the node has signed against this node's
+   * genesis and key. The engine makes the same checks, but cannot name the files in its messages.
    */
   @Override
   public RecoveredState recover() throws IOException {
@@ -44,14 +44,16 @@ final class HomeConsensusStorage extends ForwardingStorage {
         check(StoredRecords.signed(state.safetyRecord().get()));
       }
     } catch (DecodeException e) {
-      // Left to the engine, which refuses an undecodable record, or discards it to rejoin.
+      // Ignores an undecodable record of what the node has signed. The engine then refuses to
+      // start, or discards the record if it was told to rejoin.
     }
     return state;
   }
 
   /**
-   * Throws if the record belongs to another genesis, or has votes of another key. Only warns about
-   * another key that has signed nothing, because such a node may get a new key.
+   * Throws if the stored record of what the node has signed belongs to another genesis, or has
+   * votes of another key. Only warns about another key that has signed nothing, because such a node
+   * may get a new key.
    */
   private void check(StoredRecords.Signed signed) throws IOException {
     ownership.requireGenesis(signed, genesis);

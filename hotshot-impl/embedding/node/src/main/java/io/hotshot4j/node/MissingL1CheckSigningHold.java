@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stops a member from signing after a forced rejoin or a recovery from backups if it has settled on
- * L1 before, but now runs without the extension that could check its chain against L1. That
- * extension replaces this hold with its own.
+ * Stops a member from signing if its chain may have lost blocks (after a forced rejoin or a
+ * recovery from backups) and has been posted to L1 before, but the node now lacks the extension
+ * that could check the chain against L1. If present, that extension replaces this {@code
+ * SigningHold} with its own.
  */
 record MissingL1CheckSigningHold(NodeRun run) implements SigningHold {
   @Override

@@ -39,9 +39,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs an application's engine in a {@linkplain NodeHome home}. The node leaves the network while
- * its {@linkplain Disk disk} is full or another process has its key, and then returns with a new
- * transport, application and engine. Thread-safe.
+ * Runs an application's engine in a {@linkplain NodeHome data directory}. The node leaves the
+ * network while its {@linkplain Disk disk} is full or another process has its key, and then returns
+ * with a new transport, application and engine. Thread-safe.
  */
 public final class Node implements AutoCloseable {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(Node.class);
@@ -56,8 +56,8 @@ public final class Node implements AutoCloseable {
   private final Mutex transition;
 
   /**
-   * Held while a run starts or an extension uses the storage. A run that is closed while its engine
-   * starts keeps the storage open until that start is over.
+   * Held while an engine starts or an extension uses the storage. It is needed because an engine
+   * that is shut down while it starts keeps the storage open until that start is over.
    */
   private final Mutex storageUse;
 
@@ -67,7 +67,7 @@ public final class Node implements AutoCloseable {
   /** Why no engine runs; empty if one does. */
   private volatile Optional<String> absence = Optional.of("the node is starting");
 
-  // Guarded by this.
+  // The latest engine with its transport, storage and application. Guarded by this.
   private @Nullable NodeRunLifecycle run;
   private boolean isAway;
   private boolean closed;
@@ -89,12 +89,18 @@ public final class Node implements AutoCloseable {
                 home -> space.map(it -> open.add(new DiskSpaceMonitor(home.path(), it, events))));
   }
 
-  /** Returns a builder for a node that locks this home, unless the caller has locked it already. */
+  /**
+   * Returns a builder for a node that locks this data directory, unless the caller has locked it
+   * already.
+   */
   public static Builder builder(NodeHome home) {
     return builder().home(home);
   }
 
-  /** Returns a builder for a node without a home, which needs a key and a storage. */
+  /**
+   * Returns a builder for a node without a data directory. The caller must supply a key and a
+   * storage.
+   */
   public static Builder builder() {
     return new Builder();
   }
@@ -123,7 +129,7 @@ public final class Node implements AutoCloseable {
     return ended.minimalCompletionStage();
   }
 
-  /** Stops the node, and releases the home if the node has locked it. Idempotent. */
+  /** Stops the node, and releases its data directory if the node has locked it. Idempotent. */
   @Override
   public void close() {
     synchronized (this) {
@@ -170,11 +176,14 @@ public final class Node implements AutoCloseable {
         .whenComplete((nothing, failure) -> next.fail(failure));
   }
 
-  /** Reacts to the runs and to the disk watch. */
+  /**
+   * Reacts when an engine starts, stops or fails, and when the disk monitor suspends or resumes the
+   * node.
+   */
   private final class Events implements NodeRunLifecycle.Outcome, DiskSpaceMonitor.Watched {
     /**
-     * Reports the start step as the reason why no engine runs. Only during the first start: later,
-     * the reason for leaving the network is more informative.
+     * Reports the current startup step in the node's readiness, as the reason why no engine runs.
+     * Only during the first start: later, the reason for leaving the network is more informative.
      */
     @Override
     public void starting(String step) {
@@ -214,8 +223,9 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Leaves the network because another process has this key, and begins a run that waits until
-     * the CDN server admits it. Two processes with one key would sign conflicting votes.
+     * Leaves the network because another process has this key, and starts over with a new
+     * transport, which waits until the CDN server (the relay) admits this process. Two processes
+     * with one key would sign conflicting votes.
      */
     @Override
     public void displaced(NodeRunLifecycle displaced, String reason) {
@@ -256,7 +266,8 @@ public final class Node implements AutoCloseable {
               comeBack(wasDisplaced);
             }
           };
-      // Use a new thread, because closing the run waits for the caller's thread.
+      // Use a new thread, because closing the current engine and transport waits for the caller's
+      // thread.
       plan.time().start("hotshot-leave", () -> transition.run(change));
     }
 
@@ -313,7 +324,7 @@ public final class Node implements AutoCloseable {
 
     private Builder() {}
 
-    /** Sets the home, as {@link Node#builder(NodeHome)} does. */
+    /** Sets the node's data directory, as {@link Node#builder(NodeHome)} does. */
     public Builder home(NodeHome own) {
       home = Optional.of(own);
       return this;
@@ -324,8 +335,8 @@ public final class Node implements AutoCloseable {
      * {@linkplain #crypto suite}, its keys may also have 64 or 65 bytes.
      */
     public Builder genesis(Path file) {
-      // The suite may be set later, so accept secp256k1 keys too. The start reads the file again if
-      // the final suite refuses the keys as parsed here.
+      // The crypto suite may be set later, so accept secp256k1 keys too. The start reads the file
+      // again if the final suite refuses the keys as parsed here.
       try {
         genesis(NodeHome.readGenesis(file));
       } catch (NodeException e) {
@@ -335,43 +346,51 @@ public final class Node implements AutoCloseable {
       return this;
     }
 
-    /** Sets the network. If the home has stored a genesis, this is optional and must be equal. */
+    /**
+     * Sets the network. If the data directory holds a genesis, this call is optional, and the two
+     * must be equal.
+     */
     public Builder genesis(Genesis network) {
       genesis = Optional.of(network);
       genesisFile = Optional.empty();
       return this;
     }
 
-    /** Sets the node's Ed25519 key, in place of the home's. */
+    /** Sets the node's Ed25519 key, in place of the one in its data directory. */
     public Builder key(KeyPair own) {
       key = Optional.of(own);
       return this;
     }
 
-    /** Sets the suite with this node's key, for example one in an HSM, in place of the home's. */
+    /**
+     * Sets the crypto suite with this node's key, for example one in an HSM, in place of the key in
+     * the data directory.
+     */
     public Builder crypto(CryptoSuite suite) {
       crypto = Optional.of(suite);
       return this;
     }
 
     /**
-     * Sets how each run opens its storage, in place of the home's. The home's free disk space is
-     * then no longer monitored by default.
+     * Sets the factory that opens the storage at each start of the engine, in place of the storage
+     * in the data directory. That directory's free disk space is then no longer monitored by
+     * default.
      */
     public Builder storage(Supplier<? extends ConsensusStorage> factory) {
       storage = Optional.of(factory);
       return this;
     }
 
-    /** Sets how free space is measured, in place of the home's file system. */
+    /** Sets how free space is measured, in place of asking the data directory's file system. */
     public Builder disk(Disk space) {
       disk = Optional.of(space);
       return this;
     }
 
     /**
-     * Sets how each run creates its transport, which the node starts and closes. The factory may
-     * wait for the network; it is interrupted if the run ends meanwhile.
+     * Sets the factory that creates a transport for each start of the engine. The node starts and
+     * closes the transport. The factory may wait for the network; it is interrupted if that start
+     * is aborted meanwhile.
      */
     public Builder transport(Function<? super NodeRun, ? extends Transport> factory) {
       transport = factory;
@@ -379,8 +398,9 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Sets how each run creates its application. The node closes it if it is a {@link
-     * io.hotshot4j.api.ManagedApplication}, or was passed to {@link NodeRun#own}.
+     * Sets the factory that creates an application for each start of the engine. The node closes
+     * the application if it is a {@link io.hotshot4j.api.ManagedApplication}, or was passed to
+     * {@link NodeRun#own}.
      */
     public Builder application(Function<? super NodeRun, ? extends Application> factory) {
       application = factory;
@@ -389,29 +409,35 @@ public final class Node implements AutoCloseable {
 
     /**
      * Changes the engine's options. A {@link StartMode} that declares a first start or a rejoin
-     * applies only to the first run.
+     * applies only to the first engine that this node starts, not to those that replace it.
      */
     public Builder options(UnaryOperator<NodeOptions> change) {
       options = Objects.requireNonNull(change.apply(options), "options");
       return this;
     }
 
-    /** Applies the engine's other settings, such as {@link NodeBuilder#checkpoint}, in each run. */
+    /**
+     * Applies the engine's other settings, such as {@link NodeBuilder#checkpoint}, each time that
+     * the node starts an engine.
+     */
     public Builder engine(Consumer<NodeBuilder> settings) {
       engine = engine.andThen(settings);
       return this;
     }
 
     /**
-     * Registers a resource that all runs share. It is closed once the node is closed or has failed
-     * to start.
+     * Registers a resource that outlives restarts of the engine. It is closed once the node is
+     * closed or has failed to start.
      */
     public Builder own(AutoCloseable resource) {
       open.add(resource);
       return this;
     }
 
-    /** Runs a {@link WarmUp} after the start, for a low latency at light loads. It needs a home. */
+    /**
+     * Runs a {@link WarmUp} after the start, so that the JIT compiler optimizes the node's code
+     * early and latency is low at light loads. It needs a data directory.
+     */
     public Builder warmUp() {
       warmsUp = true;
       return this;
@@ -423,7 +449,10 @@ public final class Node implements AutoCloseable {
       return this;
     }
 
-    /** Returns the distinct results of {@link NodeExtension#find} among the extensions so far. */
+    /**
+     * Returns the extensions added so far, or components that they share, that have the given type,
+     * without duplicates; see {@link NodeExtension#find}.
+     */
     public <T> List<T> findAll(Class<T> type) {
       return extensions.stream().flatMap(it -> it.find(type).stream()).distinct().toList();
     }

@@ -2,7 +2,9 @@ package io.hotshot4j.node;
 
 import io.hotshot4j.api.HotShotException;
 
-/** A node or its home cannot be used. The message tells the operator why, and what to do. */
+/**
+ * A node or its data directory cannot be used. The message tells the operator why, and what to do.
+ */
 public final class NodeException extends HotShotException {
   private static final long serialVersionUID = 1L;
 

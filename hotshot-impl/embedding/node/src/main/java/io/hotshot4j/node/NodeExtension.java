@@ -14,18 +14,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Adds a service to one node, such as changes of members or settlement.
+ * Adds a service to one node, such as changes of members or posting states to L1.
  *
- * <p>For each {@linkplain NodeRun run}, the node calls the methods from {@link #wrapStorage} to
- * {@link #attach} in the order in which they are declared. The calls for two runs never overlap.
- * The extension that was added first wraps first. An exception stops the node.
+ * <p>For each {@linkplain NodeRun run} (the lifetime of one engine, which the node may replace),
+ * the node calls the methods from {@link #wrapStorage} to {@link #attach} in the order in which
+ * they are declared. The calls for two runs never overlap. The extension that was added first wraps
+ * first. An exception stops the node.
  */
 public interface NodeExtension {
   /**
-   * Returns an extension that runs a follower of L1 in each run. The application gets it from
-   * {@link NodeRun#l1Source}. It must report its position in {@code onStart}, or in {@code attach}
-   * if it is managed. Both precede the follower's check of the inbox, whatever the order of the
-   * extensions.
+   * Returns an extension that starts the follower, which reads messages from an inbox contract on
+   * L1, with each engine. The application gets the follower from {@link NodeRun#l1Source}, and must
+   * tell it how far the chain has read the inbox: in {@code onStart}, or in {@code attach} of a
+   * {@code ManagedApplication}. Both precede the follower's check of the inbox, whatever the order
+   * of the extensions.
    */
   static NodeExtension following(L1Follower follower) {
     return new NodeExtension() {
@@ -54,8 +56,8 @@ public interface NodeExtension {
   }
 
   /**
-   * Called once when the node starts, before its first run. The extension may add further
-   * extensions, which come after all others, and resources to close.
+   * Called once when the node starts, before it creates its first transport and engine. The
+   * extension may add further extensions, which come after all others, and resources to close.
    */
   default void prepare(Node.Builder node) {}
 
@@ -68,8 +70,9 @@ public interface NodeExtension {
   }
 
   /**
-   * Returns the data that this node announces to a CDN server that assembles a genesis, or empty
-   * bytes. It may be called before the genesis is known. The first extension with data counts.
+   * Returns the data that this node announces to a CDN server (relay) that builds a new network's
+   * genesis from the nodes that connect, or empty bytes. It may be called before the genesis is
+   * known. The node uses the first extension's result that is not empty.
    */
   default Bytes memberData(NodeRun run) {
     return Bytes.EMPTY;
@@ -109,17 +112,20 @@ public interface NodeExtension {
   default void attach(NodeRun run, HotShotNode engine) {}
 
   /**
-   * Called before a run is closed because the disk is full, another process has the key, or it
-   * {@linkplain NodeRun#restart restarts}.
+   * Called before the node closes its engine and transport because the disk is full, another
+   * process has the key, or the engine {@linkplain NodeRun#restart restarts}.
    */
   default void onLeave(String reason) {}
 
   /**
-   * Frees disk space, after the node has left because its disk is full. The consensus storage is
-   * closed meanwhile. After a failure, the node calls this again about every 10 seconds.
+   * Frees disk space, after the node has left the network because its disk is full. The consensus
+   * storage is closed meanwhile. After a failure, the node calls this again about every 10 seconds.
    */
   default void reclaim() throws IOException {}
 
-  /** Called after {@link #onLeave}, before the next run begins. */
+  /**
+   * Called when the node returns to the network after {@link #onLeave}, before it creates its new
+   * transport and engine.
+   */
   default void onReturn() {}
 }

@@ -39,12 +39,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeHome implements AutoCloseable {
   /**
-   * The number of attempts to lock the home, spread over about a second. Retries are needed because
-   * {@link #isInUse} briefly holds the lock.
+   * The number of attempts to lock the data directory, spread over about a second. Retries are
+   * needed because {@link #isInUse} briefly holds the lock.
    */
   private static final int ATTEMPTS = 20;
 
-  /** The names of a home's files and directories. Only a sequencer has the last two. */
+  /**
+   * The names of the files and subdirectories in a node's data directory. Only the sequencer
+   * program has the last two.
+   */
   private static final List<String> PARTS =
       List.of("key.pem", "genesis.json", "consensus", "query", "accepted.log");
 
@@ -62,7 +65,7 @@ public final class NodeHome implements AutoCloseable {
     this.isLocked = lock != null;
   }
 
-  /** Returns the home in a directory, without accessing it. */
+  /** Returns a handle for the node's data directory at this path, without accessing it. */
   public static NodeHome of(Path directory) {
     return new NodeHome(Objects.requireNonNull(directory, "directory"), Optional.empty(), null);
   }
@@ -89,7 +92,9 @@ public final class NodeHome implements AutoCloseable {
     return locked;
   }
 
-  /** Like {@link #lock()}, but accepts an unfinished import. */
+  /**
+   * Like {@link #lock()}, but accepts a directory in which an import of blocks has not finished.
+   */
   public NodeHome lockForImport() {
     return lock(() -> LockSupport.parkNanos(50_000_000));
   }
@@ -140,14 +145,17 @@ public final class NodeHome implements AutoCloseable {
     return this;
   }
 
-  /** Returns whether the home is locked, in this process or another. Needs no right to write. */
+  /**
+   * Returns whether this data directory is locked, in this process or another. Needs no right to
+   * write.
+   */
   public boolean isInUse() {
     return isHeld(directory, "lock") || isStorageInUse();
   }
 
   /**
-   * Returns whether the consensus storage is locked. A state machine node of an earlier release
-   * locks only its storage, not the home.
+   * Returns whether the consensus storage is locked. A running node may hold only that lock, and
+   * not the one on the whole data directory.
    */
   private boolean isStorageInUse() {
     return isHeld(consensus(), "LOCK");
@@ -182,8 +190,9 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Throws if the path to one of the home's parts is unusable, for example through a dangling link.
-   * Such a part is on a disk that is not mounted, and must not be treated as missing.
+   * Throws if the path to one of the data directory's standard files or subdirectories is unusable,
+   * for example through a dangling link. Such a file is on a disk that is not mounted, and must not
+   * be treated as missing.
    */
   private void requireNoObstacle() {
     for (String part : PARTS) {
@@ -216,7 +225,10 @@ public final class NodeHome implements AutoCloseable {
     return directory.resolve("consensus");
   }
 
-  /** Returns the file that holds the checkpoint of an import until that import has succeeded. */
+  /**
+   * Returns the path of the marker file that exists until a restore, or an import of blocks with a
+   * trusted checkpoint, has succeeded. For an import, it holds that checkpoint.
+   */
   public Path importMark() {
     return directory.resolve("unfinished-import");
   }
@@ -258,7 +270,8 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Returns the node's Ed25519 key, and generates it if the home is new or holds only an import.
+   * Returns the node's Ed25519 key, and generates it if the data directory is new or holds only
+   * imported blocks.
    */
   public KeyPair key() {
     try {
@@ -285,8 +298,8 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Returns whether the storage holds only an imported chain. Its safety record then names no key,
-   * unlike that of a restored backup or of a member.
+   * Returns whether the storage holds only an imported chain. Its safety record (the record of what
+   * the node has signed) then names no key, unlike that of a restored backup or of a member.
    */
   private boolean isImport() throws IOException {
     if (of(consensus()).isUnused()) {
@@ -350,7 +363,8 @@ public final class NodeHome implements AutoCloseable {
       }
       Files.deleteIfExists(genesisFile());
     } catch (IOException | NodeException e) {
-      // The genesis stays, and the caller reports why the start has failed.
+      // Ignores the error and leaves the genesis file in place. This is only cleanup after a failed
+      // start, whose cause the caller reports.
     }
   }
 

@@ -21,20 +21,29 @@ public interface NodeRun extends LocalNode {
    */
   Optional<KeyPair> key();
 
-  /** Returns the extensions' data for a CDN server that assembles a genesis, or empty bytes. */
+  /**
+   * Returns the data that the node's extensions announce to a CDN server (relay) that builds a new
+   * network's genesis from the nodes that connect, or empty bytes.
+   */
   Bytes memberData();
 
-  /** Returns the first result of {@link NodeExtension#find} among the node's extensions. */
+  /**
+   * Returns the first of the node's extensions, or of the components that they share, that has the
+   * given type; see {@link NodeExtension#find}.
+   */
   default <T> Optional<T> find(Class<T> type) {
     return Optional.empty();
   }
 
-  /** Returns the application's source of entries from L1, or {@link L1Source#NONE}. */
+  /**
+   * Returns the application's source of quorum-signed batches of L1 messages to put into blocks, or
+   * {@link L1Source#NONE}.
+   */
   default L1Source l1Source() {
     return find(L1Source.class).orElse(L1Source.NONE);
   }
 
-  /** Returns the path for a file in the node's locked home; empty if it has no home. */
+  /** Returns the path for a file in the node's locked data directory; empty if it has none. */
   default Optional<Path> file(String name) {
     return home().map(directory -> Path.of(directory, name));
   }
@@ -42,7 +51,7 @@ public interface NodeRun extends LocalNode {
   /**
    * Returns the engine's storage, for reading.
    *
-   * @throws IllegalStateException if the run is still opening its transport or storage
+   * @throws IllegalStateException if the node is still opening its transport or storage
    */
   ConsensusStorage storage();
 
@@ -54,9 +63,9 @@ public interface NodeRun extends LocalNode {
   NodeOptions options();
 
   /**
-   * Registers a resource to be closed at the end of this run, and returns it. Resources are closed
-   * in reverse order: those added after the engine's start are closed before the engine, and the
-   * others after it.
+   * Registers a resource to be closed at the end of this run (the lifetime of the current transport
+   * and engine), and returns it. Resources are closed in reverse order: those added after the
+   * engine's start are closed before the engine, and the others after it.
    *
    * @throws IllegalStateException if the run has ended; the resource is then closed immediately
    */

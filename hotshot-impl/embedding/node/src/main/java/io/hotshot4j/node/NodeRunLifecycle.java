@@ -44,14 +44,17 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the transport, storage, application and engine of one run, and closes them. */
+/**
+ * Opens the transport, storage, application and engine of one run, and closes them. A run lasts
+ * until the node stops, leaves the network or restarts its engine.
+ */
 final class NodeRunLifecycle implements NodeRun, AutoCloseable {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(NodeRunLifecycle.class);
   private static final long FACTORY_MILLIS = 5_000;
 
   /**
-   * The settings that all runs of a node share. If {@code storage} is empty, the home's storage is
-   * used.
+   * The settings that stay the same when a node restarts its engine. If {@code storage} is empty,
+   * the storage in the data directory is used.
    */
   record Plan(
       Optional<NodeHome> home,
@@ -66,7 +69,10 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
       PlatformServices platform,
       Scheduler time) {}
 
-  /** Receives the progress and the end of a run. May be called on any thread. */
+  /**
+   * Receives reports on the startup of one engine, and on its stop or failure. May be called on any
+   * thread.
+   */
   interface Outcome {
     void starting(String step);
 
@@ -76,7 +82,10 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
 
     void restart(NodeRunLifecycle run, String reason);
 
-    /** The engine has stopped, although the run is not closed. */
+    /**
+     * Reports that the engine has stopped, with or without a failure, although the node has not
+     * closed it.
+     */
     void stopped(Optional<Throwable> failure);
 
     /**
@@ -102,8 +111,8 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
   private volatile @Nullable NodeOptions engineOptions;
 
   /**
-   * Whether the home must keep its genesis: the engine has started, or has written to a storage
-   * outside the home.
+   * Whether the genesis file must stay in the data directory even if the start fails: the engine
+   * has started, or has written to a storage outside that directory.
    */
   private volatile boolean isBound;
 
@@ -148,7 +157,7 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
 
   /**
    * Interrupts a running transport factory and waits up to 5 s for it to return, so that the next
-   * run finds its ports free.
+   * transport finds its ports free.
    */
   private synchronized void interruptFactory() throws InterruptedException {
     if (connecting != null && !connecting.equals(Thread.currentThread())) {
@@ -165,15 +174,16 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
   void start(Transport connected, boolean isRestart) {
     outcome.starting("opening the storage and the application");
     Genesis network = genesis();
-    // A new home stores the genesis before any consensus state. If there is such state already,
-    // only the engine's start shows that it belongs to this genesis.
+    // Stores the genesis in a new data directory before any consensus state. If there is such state
+    // already, the genesis is stored only after the engine's start has shown that the state belongs
+    // to it.
     Optional<NodeHome> unbound = plan.home().filter(home -> !home.hasGenesis());
     unbound.filter(home -> !home.hasRun()).ifPresent(home -> home.store(network));
     try {
       startEngine(network, connected, isRestart, unbound.isPresent());
     } catch (RuntimeException | Error e) {
-      // Failure policy: remove a newly stored genesis that is still unused. It may be the cause,
-      // and the next start can then use another.
+      // Failure policy: remove a newly stored genesis that is still unused. It may have caused the
+      // failed start, and the next start can then use another.
       unbound.filter(home -> !isBound && !isClosed()).ifPresent(NodeHome::removeUnusedGenesis);
       throw e;
     }
@@ -214,12 +224,14 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
                 new NoSkipAheadStorage(stored, durable, extension.getClass().getSimpleName()));
       }
     }
-    // First, because an extension may use the options to configure the engine.
+    // Computes the options before the engine's builder is set up, because an extension may use them
+    // to configure the engine.
     NodeOptions options = options(managed);
     NodeBuilder builder = HotShot.node(network).hold(new MissingL1CheckSigningHold(this));
     plan.engine().accept(builder.onStartStep(outcome::starting));
     if (isRestart) {
-      // A declared first start and a rejoin apply to one start only.
+      // Turns off the settings for a key's first start and for a rejoin after lost storage: they
+      // apply to one start only, and this is a restart of the engine.
       builder.forceRejoin(false);
       boolean isDefault = options.startMode() == StartMode.JOINING;
       options = isDefault ? options : options.withStartMode(StartMode.EXISTING);
@@ -246,8 +258,8 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
   }
 
   /**
-   * Starts the engine so that closing the run aborts the start. The engine may be waiting for a
-   * server; closing the run closes the transport, which ends that wait.
+   * Starts the engine so that closing this object aborts the start. The engine may be waiting for a
+   * server; {@code close} closes the transport, which ends that wait.
    */
   private HotShotNode startClosably(
       NodeBuilder builder, ConsensusStorage stored, Transport frames) {
@@ -265,8 +277,8 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
   }
 
   /**
-   * Opens the configured storage, or else the home's. The home's storage is opened in both cases,
-   * to hold its lock: earlier releases check no other lock.
+   * Opens the configured storage, or else the one in the data directory. The latter is opened in
+   * both cases, to hold its lock: another node's process may check no other lock.
    */
   private ConsensusStorage openStorage(UnaryOperator<ConsensusStorage> watch) {
     try {
@@ -399,8 +411,9 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
   }
 
   /**
-   * Records the suggested timing, and stores it in the home unless the run is closed. Synchronized
-   * with closing, so that nothing is written to the home afterwards.
+   * Records the network's timing settings, as suggested by the transport, and stores them in the
+   * data directory unless this object is closed. Synchronized with closing, so that nothing is
+   * written to the directory afterwards.
    */
   @Override
   public synchronized void suggestTiming(Timing timing) {

@@ -34,10 +34,7 @@ import java.util.concurrent.CancellationException;
  * @see Node.Builder#warmUp
  */
 public final class WarmUp implements AutoCloseable {
-  /**
-   * The warm-up's directory. Backups omit it, also in earlier releases, because its name starts
-   * with a dot.
-   */
+  /** The warm-up's directory. Backups omit it, because its name starts with a dot. */
   static final String DIRECTORY = ".warm-up";
 
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(WarmUp.class);
@@ -54,7 +51,10 @@ public final class WarmUp implements AutoCloseable {
   private final Thread thread = DaemonThreads.named("hotshot-warm-up").newThread(this::run);
   private volatile boolean isClosed;
 
-  /** False while members start or close, which must not be left half done. Guarded by this. */
+  /**
+   * Whether the warm-up thread may be interrupted. False while it starts or closes its throwaway
+   * members, which must not be left half done. Guarded by this.
+   */
   private boolean isInterruptible = true;
 
   private WarmUp(HotShotNode node, Class<?> transport, Path home, WarmUpWorkload workload) {
@@ -69,7 +69,7 @@ public final class WarmUp implements AutoCloseable {
    * Starts the warm-up for an engine that runs without {@link Node}. It also ends with the engine.
    *
    * @param transport the engine's transport, without any wrapper of yours. Only its class is used,
-   *     to choose between the CDN, the mesh and memory
+   *     to choose the warm-up's own transport: through a relay (CDN), direct (mesh) or in memory
    * @param directory an existing directory that no other node uses. The warm-up writes only to
    *     {@code .warm-up} in it, and deletes that before and afterwards
    */
@@ -99,7 +99,8 @@ public final class WarmUp implements AutoCloseable {
         LOG.get().info("the warm-up has ended after {} transactions", count);
       }
     } catch (Exception | LinkageError e) {
-      // Failure policy: the node works without its warm-up.
+      // Failure policy: a failed warm-up is at most logged, because the node works without its
+      // warm-up.
       if (!isClosed) {
         LOG.get()
             .info(

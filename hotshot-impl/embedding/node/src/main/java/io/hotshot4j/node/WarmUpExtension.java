@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs a warm-up in a node's first run. This extension comes first, so it sees the unwrapped
- * transport.
+ * Runs a JIT warm-up when a node first starts its engine. This extension comes first, so it sees
+ * the unwrapped transport.
  */
 final class WarmUpExtension implements NodeExtension {
   private final WarmUpWorkload workload;
@@ -17,8 +17,8 @@ final class WarmUpExtension implements NodeExtension {
   private volatile Optional<WarmUp> started = Optional.empty();
 
   /**
-   * Uses the last of the extensions' workloads, which belongs to the highest layer, or the engine's
-   * workload if there is none.
+   * Creates the extension with the last of the warm-up workloads that other extensions supply,
+   * which is that of the highest-level API in use. If there is none, it warms up only the engine.
    */
   WarmUpExtension(List<WarmUpWorkload> offered) {
     workload = offered.isEmpty() ? new EngineWarmUpWorkload() : offered.get(offered.size() - 1);
@@ -27,8 +27,8 @@ final class WarmUpExtension implements NodeExtension {
   @Override
   public Transport wrapTransport(NodeRun run, Transport bare) {
     transport = bare.getClass();
-    // Registered this early so that it is closed after the engine, whose shutdown then does not
-    // wait for the warm-up.
+    // Registers the warm-up for closing before the engine exists. Resources close in reverse order,
+    // so it is closed after the engine, whose shutdown then does not wait for the warm-up.
     run.own(() -> started.ifPresent(WarmUp::close));
     return bare;
   }

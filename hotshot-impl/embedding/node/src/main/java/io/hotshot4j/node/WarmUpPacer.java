@@ -56,7 +56,10 @@ final class WarmUpPacer {
     return false;
   }
 
-  /** Submits transactions for at most half of the time, and returns their number. */
+  /**
+   * Submits warm-up transactions, resting after each for as long as it took, until the limit on
+   * their number or time is reached. Returns their number.
+   */
   int run(WarmUpWorkload.Client client) throws Exception {
     long work = 0;
     int count = 0;

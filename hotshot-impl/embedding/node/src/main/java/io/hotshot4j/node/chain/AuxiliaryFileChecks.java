@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Reads and checks the files of a home other than its chain: the key, the timing and the block
- * tree.
+ * Reads and checks the files of a node's data directory other than its chain: the key, the cached
+ * timing settings and the Merkle tree over the block hashes.
  */
 final class AuxiliaryFileChecks {
   private AuxiliaryFileChecks() {}
@@ -54,7 +54,10 @@ final class AuxiliaryFileChecks {
     }
   }
 
-  /** Returns the block tree at the start of a pruned chain, if the home has one. */
+  /**
+   * Returns the stored Merkle tree over the block hashes up to the start of a pruned chain, if the
+   * data directory has one.
+   */
   static Optional<BlockTree> blockTree(NodeHome home) throws IOException, DecodeException {
     try (InputStream in =
         Files.newInputStream(home.path().resolve(ChainFileFormat.BLOCK_TREE_FILE))) {
@@ -65,14 +68,15 @@ final class AuxiliaryFileChecks {
   }
 
   /**
-   * Checks the key, timing and block tree files, and throws at the first damaged one. The blocks
-   * must have been verified.
+   * Checks the files with the key, the cached timing settings and the Merkle tree over the block
+   * hashes, and throws at the first damaged one. The blocks must have been verified.
    */
   static void check(
       Optional<StoredRecords.Signed> signed, NodeHome home, LongFunction<Optional<Block>> blocks)
       throws IOException {
     Optional<PublicKey> key = Files.exists(home.keyFile()) ? key(home) : Optional.empty();
-    // Ignore a safety record that is marked as lost: another node may take over a restored backup.
+    // Compares the key file with the key in the stored voting record, unless a restore has marked
+    // that record as lost: a node with another key may take over a restored backup.
     Optional<String> other =
         signed
             .filter(it -> !it.lost())
@@ -99,9 +103,10 @@ final class AuxiliaryFileChecks {
   }
 
   /**
-   * Checks the stored tree's root against the state commitment of the following block. An empty
-   * block may repeat its parent's root, so the tree is extended block by block until a header
-   * matches. Throws if a non-empty block does not match.
+   * Checks the root of the stored Merkle tree over the block hashes against the state commitment of
+   * the first block that is not in the tree. An empty block may repeat its parent's root, so the
+   * tree is extended block by block until a header matches. Throws if a non-empty block does not
+   * match.
    */
   private static void verify(BlockTree stored, LongFunction<Optional<Block>> blocks)
       throws DecodeException {

@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Restores a backup, and holds the result. A backup has no safety record, because the node may have
- * signed more afterwards. The restored storage marks the record as lost, so a member rejoins before
- * it signs.
+ * Restores a backup, and holds the result. A backup has no safety record (the record of what the
+ * node has signed), because the node may have signed more afterwards. The restored storage marks
+ * the record as lost, so a member first learns from the others in which views it may sign.
  */
 record BackupRestore(
     ChainReport chain, Membership present, Optional<PublicKey> member, boolean hasKey)
@@ -29,7 +29,10 @@ record BackupRestore(
   private static final Set<String> HARMLESS =
       Set.of("key.pem", "genesis.json", "lost+found", "lock", "lock.jvm");
 
-  /** Verifies all checksums of a backup, then restores it into a home in which no node has run. */
+  /**
+   * Verifies all checksums of a backup, then restores it into a data directory in which no node has
+   * run.
+   */
   static Restored run(NodeHome home, ChainToolSettings settings, Path file) throws IOException {
     requireNoState(home);
     boolean hadKey = Files.exists(home.keyFile());
@@ -61,7 +64,8 @@ record BackupRestore(
                         .extra(ChainFileFormat.SNAPSHOT)
                         .filter(any -> reader.first > 1)
                         .flatMap(it -> StoredSnapshot.of(it).certifiedTree(reader.epochs)));
-                // Write the key last, because a node that finds only its key behaves as a new one.
+                // Write the key last, so that an interrupted restore never leaves only the key: a
+                // node that finds nothing else behaves as a new one.
                 if (key.isPresent() && !hadKey) {
                   UserFileCreator.write(home.keyFile(), out -> out.write(key.get().toByteArray()));
                 }
@@ -72,8 +76,8 @@ record BackupRestore(
   }
 
   /**
-   * Throws if the home contains node state. The key and the genesis are allowed, because an
-   * operator keeps them separately from the backups.
+   * Throws if the data directory contains node state. The key and the genesis are allowed, because
+   * an operator keeps them separately from the backups.
    */
   private static void requireNoState(NodeHome home) throws IOException {
     if (home.isUnused()) {
@@ -96,8 +100,8 @@ record BackupRestore(
   }
 
   /**
-   * Throws if the home's key is not that of the node that was backed up. An encrypted key can be
-   * compared only if its password is known, or with a copy in the backup.
+   * Throws if the key in the data directory is not that of the node that was backed up. An
+   * encrypted key can be compared only if its password is known, or with a copy in the backup.
    */
   private static void requireSameKey(NodeHome home, ChainFileReader backup) throws IOException {
     Optional<Bytes> copy = backup.extra(ChainFileFormat.KEY);

@@ -1,6 +1,9 @@
 package io.hotshot4j.node.chain;
 
-/** Thrown when the running node has pruned a block that existed when a job began. */
+/**
+ * Thrown when the running node has pruned a block that existed when a backup, check or export
+ * began.
+ */
 final class BlockPrunedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

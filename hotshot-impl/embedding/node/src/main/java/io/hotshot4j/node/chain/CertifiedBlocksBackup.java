@@ -16,17 +16,18 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Backs up and restores the blocks that the proof of the last decided block certifies. The chain
- * continues on top of them. A member that rejoins gets them from a quorum of the others, but after
- * a forced rejoin the backup may be the only copy.
+ * Backs up and restores the undecided blocks that the proof of the last decided block certifies.
+ * The chain continues on top of them. A member that rejoins gets them from a quorum of the others,
+ * but if it is forced to rejoin without them, the backup may be the only copy.
  */
 final class CertifiedBlocksBackup {
   private CertifiedBlocksBackup() {}
 
   /**
    * Returns the records of the undecided blocks that the last commit proof certifies. Returns none
-   * unless some member of the current epoch is in every quorum, and so could need a forced rejoin.
-   * An epoch that begins right after the last block builds on that block and needs none either.
+   * unless some member of the current epoch is in every quorum, and so could be forced to rejoin
+   * from its backup alone, as the others are no quorum. An epoch that begins right after the last
+   * block builds on that block and needs none either.
    */
   static List<Bytes> toBackUp(StoredChainView state) {
     List<Bytes> records = new ArrayList<>();
@@ -77,8 +78,9 @@ final class CertifiedBlocksBackup {
   }
 
   /**
-   * Returns why a block's payload is invalid, if it is. A closing block without a payload is
-   * accepted unchecked, because it commits to no payload, not even to the empty one.
+   * Returns why a block's payload is invalid, if it is. A closing block (one that only serves to
+   * make an epoch's last block final) without a payload is accepted unchecked, because it commits
+   * to no payload, not even to the empty one.
    */
   private static Optional<String> objectionToPayload(ChainVerifier check, StoredRecords.Kept kept) {
     return kept.block().header().isClosing() && kept.payload().orElse(Bytes.EMPTY).isEmpty()

@@ -20,8 +20,8 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * Writes the chain in a home to a stream. It checks the headers and one payload as an import would,
- * so that wrong settings are detected now and not when the file is needed.
+ * Writes the chain in a node's data directory to a stream. It checks the headers and one payload as
+ * an import would, so that wrong settings are detected now and not when the file is needed.
  */
 final class ChainExport {
   private final StoredChainView state;
@@ -52,9 +52,9 @@ final class ChainExport {
   }
 
   /**
-   * Writes a backup, which adds the node's public key, its payload shares, the {@link
-   * HomeFileBackupPolicy files that it cannot rebuild} and optionally its private key. The safety
-   * record is omitted, because a copy is stale as soon as it is written.
+   * Writes a backup, which has the chain plus the node's public key, its payload shares, the {@link
+   * HomeFileBackupPolicy files that it cannot rebuild} and optionally its private key. The record
+   * of what the node has signed is omitted, because a copy is stale as soon as it is written.
    */
   ChainReport backup(boolean withKey) throws IOException {
     if (settings.needsSnapshot && state.first() > 1 && state.snapshot.isEmpty()) {
@@ -87,8 +87,8 @@ final class ChainExport {
    * node's key.
    */
   private void requireOwnKey() throws IOException {
-    // Ignore the key in a safety record that is marked as lost: another node may take over a
-    // restored backup.
+    // Takes the node's key from the stored voting record, unless a restore has marked that record
+    // as lost: a node with another key may take over a restored backup.
     Optional<PublicKey> owner =
         StoredChainView.signed(state.storage).filter(it -> !it.lost()).flatMap(it -> it.key());
     Optional<PublicKey> stray =
@@ -102,7 +102,10 @@ final class ChainExport {
     }
   }
 
-  /** Writes a file of the home as a record, and returns whether the file exists. */
+  /**
+   * Writes a file of the data directory to the output as one record, and returns whether the file
+   * exists.
+   */
   private boolean copy(byte type, Path source) throws IOException {
     try {
       file.record(type, Bytes.wrap(Files.readAllBytes(source)));
@@ -113,8 +116,8 @@ final class ChainExport {
   }
 
   /**
-   * Returns the home's block tree, or empty if it is missing or unreadable. Without it, only the
-   * proofs of the blocks below the snapshot are lost.
+   * Returns the stored Merkle tree over the block hashes, or empty if it is missing or unreadable.
+   * Without it, only the Merkle proofs of the blocks below the snapshot are lost.
    */
   private Optional<BlockTree> blockTree() {
     try {
@@ -131,12 +134,14 @@ final class ChainExport {
         file.record(ChainFileFormat.END, end.encoded());
       }
     }
-    // A node can begin with the snapshot only if it gets all later blocks too.
+    // Includes the snapshot only if the whole stored chain is written: a node can begin with it
+    // only if it gets all later blocks too.
     Optional<StoredSnapshot> snapshot =
         state.snapshot.filter(any -> first == state.first() && last == state.last());
     if (snapshot.isPresent()) {
-      // Write the tree as an additional SNAPSHOT record, before the real one. Earlier releases use
-      // only the last record of this type, so they skip the tree.
+      // Writes the Merkle tree over the block hashes as an additional SNAPSHOT record, before the
+      // real one. A reader that does not know the tree uses only the last record of this type, and
+      // so skips it.
       Optional<BlockTree> tree = blockTree();
       if (tree.isPresent()) {
         file.record(ChainFileFormat.SNAPSHOT, tree.get().encoded());

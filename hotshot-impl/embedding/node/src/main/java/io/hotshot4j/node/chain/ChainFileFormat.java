@@ -34,8 +34,8 @@ final class ChainFileFormat {
   private static final int MAX_BESIDE_PAYLOAD = 2 << 20;
 
   /**
-   * The bytes allowed for the closing leaves of one epoch end, or for the signatures on all epoch
-   * ends.
+   * The extra bytes allowed in a record for the leaves that prove an epoch's last block final, or
+   * for the signatures on the last blocks of all epochs.
    */
   private static final int MAX_ABOUT_ENDS = 64 << 20;
 
@@ -62,7 +62,8 @@ final class ChainFileFormat {
 
   /** Returns the maximum size of a record's data, or 0 for an unknown type. */
   static long limit(byte type, Genesis genesis, ChainToolSettings settings) {
-    // A share and its proof are together shorter than twice the payload.
+    // Allows twice the payload limit, because a block record may hold an erasure-coded share and
+    // its proof, which are together shorter than twice the payload.
     long block = 2L * genesis.maxBlockBytes() + MAX_BESIDE_PAYLOAD;
     return switch (type) {
       case MEMBER, FILE -> 1 << 10;

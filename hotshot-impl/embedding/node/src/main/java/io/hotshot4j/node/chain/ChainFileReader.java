@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a chain file sequentially, one record at a time. Memory use depends on the actual data, not
- * on declared lengths. Verifies the ends of epochs, but not the blocks.
+ * on declared lengths. Verifies the records that prove each epoch's last block, but not the block
+ * records.
  */
 final class ChainFileReader {
   private static final int MAX_GENESIS_BYTES = 4 << 20;
@@ -39,13 +40,15 @@ final class ChainFileReader {
   final ChainFileFormat.Kind kind;
   final Genesis genesis;
 
-  /** The epochs that the file's ends declare. */
+  /**
+   * The epochs and their committees, as declared by the file's records of each epoch's last block.
+   */
   final Epochs epochs;
 
   final long first;
   final long last;
 
-  /** The records of the certified blocks above the last one. */
+  /** The records of the certified but undecided blocks above the file's last decided block. */
   final List<Bytes> certified = new ArrayList<>();
 
   private final DataInputStream in;
@@ -62,14 +65,14 @@ final class ChainFileReader {
   private Bytes data = Bytes.EMPTY;
 
   /**
-   * Receives the home files that a backup contains. An implementation must call each content's
-   * {@code writeTo} exactly once.
+   * Receives the files of the node's data directory that a backup contains. An implementation must
+   * call each content's {@code writeTo} exactly once.
    */
   interface FileSink {
     void accept(String name, DurableFiles.Content content) throws IOException;
   }
 
-  /** Creates a reader that verifies the home files in a backup and discards them. */
+  /** Creates a reader that verifies the data directory's files in a backup and discards them. */
   ChainFileReader(
       String name, InputStream in, ChainFileFormat.Kind kind, ChainToolSettings settings) {
     this(
@@ -221,7 +224,10 @@ final class ChainFileReader {
     return Optional.ofNullable(extras.get(wanted));
   }
 
-  /** Returns the unverified block tree near the first block. */
+  /**
+   * Returns the file's Merkle tree over the block hashes up to about its first block, if it has
+   * one. The tree is not verified.
+   */
   Optional<BlockTree> tree() {
     try {
       return tree == null ? Optional.empty() : Optional.of(BlockTree.decode(tree));

@@ -48,8 +48,8 @@ final class ChainFileWriter {
   }
 
   /**
-   * Copies a file of the home into the backup, up to its current length. Does nothing if the file
-   * has just been deleted.
+   * Copies a file of the node's data directory into the backup, up to its current length. Does
+   * nothing if the file has just been deleted.
    */
   void file(String name, Path source) throws IOException {
     if (!HomeFileBackupPolicy.mayCopy(name)) {

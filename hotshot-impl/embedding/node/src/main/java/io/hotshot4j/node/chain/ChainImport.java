@@ -67,7 +67,7 @@ final class ChainImport {
   /** The height of the highest block that was stored before this import, or 0. */
   private final long present;
 
-  /** The first epoch whose end is not in the storage. */
+  /** The first epoch whose end record (its last block and finality proof) is not in the storage. */
   private Epoch unended;
 
   private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
@@ -83,8 +83,8 @@ final class ChainImport {
   private @Nullable NodeException early;
 
   /**
-   * A final step that writes the home's other files. It runs once the chain is durable, and before
-   * any node may start on the home.
+   * A final step that writes the data directory's files other than the chain. It runs once the
+   * chain is durable, and before any node may start on that directory.
    */
   interface Completion {
     void run() throws IOException;
@@ -112,7 +112,7 @@ final class ChainImport {
   }
 
   /**
-   * Imports a file into a new home, or into one that holds an earlier import.
+   * Imports a file into a new data directory, or into one that holds an earlier import.
    *
    * @throws NodeException with the height of the first error
    */
@@ -170,7 +170,7 @@ final class ChainImport {
 
   /**
    * Throws unless the storage is empty or holds only earlier imports. An import must never replace
-   * the safety record of a node that may have signed.
+   * the voting record of a node that may have signed.
    */
   private static void requireImported(NodeHome home, StorageView view) {
     boolean isImported =
@@ -208,8 +208,8 @@ final class ChainImport {
       CommitProof proof = stored(last).orElseThrow(() -> fault(last, "it is missing")).proof();
       append(CertifiedBlocksBackup.toRestore(file.certified, proof, check), Durability.BUFFERED);
     }
-    // Write the safety record again: it also records how much of the log is durable, so that later
-    // damage is detected.
+    // Write the voting record, marked as lost, again: that write also records how much of the log
+    // is durable, so that later damage is detected.
     append(recordLost, Durability.SYNCED);
     written.join();
     keepChunks();
@@ -221,8 +221,9 @@ final class ChainImport {
   }
 
   /**
-   * Adds the file's epoch ends to the known epochs, and throws if one conflicts with the stored
-   * blocks or ends. A former committee could sign a second, different end of its epoch.
+   * Adds the file's epoch ends (each epoch's last block and its proof) to the known epochs, and
+   * throws if one conflicts with the stored blocks or ends. A former committee could sign a second,
+   * different end of its epoch.
    */
   private void addEnds() {
     for (EpochEnd end : file.epochs.ends(Epoch.FIRST, Integer.MAX_VALUE)) {
@@ -238,8 +239,9 @@ final class ChainImport {
   }
 
   /**
-   * Stores the ends of the epochs that end at or below this height. Each end is thus stored just
-   * before its block, and only once the import has reached that block.
+   * Stores the end records (last block and finality proof) of the epochs that end at or below this
+   * height. Each record is thus stored just before its block, and only once the import has reached
+   * that block.
    */
   private void keepEnds(BlockHeight reached) throws IOException {
     while (epochs.at(reached.next()).epoch().compareTo(unended) > 0) {
@@ -254,10 +256,12 @@ final class ChainImport {
             ? Optional.of(file.genesis.block())
             : stored(file.first - 1).map(ChainBlock::block);
     if (parent.isEmpty()) {
-      // The stored blocks may be the beginning of the same file.
+      // The file's snapshot is usable if the storage is empty, or already has the file's first
+      // block, as after an interrupted import of the same file.
       boolean begins = present == 0 || stored(file.first).isPresent();
       snapshot = file.extra(ChainFileFormat.SNAPSHOT).filter(any -> begins).map(StoredSnapshot::of);
-      // A backup has no snapshot if the application keeps its own state.
+      // Rejects a file that has neither a stored parent block nor a snapshot to start from. A
+      // backup may be exempt, because it has no snapshot if the application keeps its own state.
       if (snapshot.isEmpty()
           && (file.kind != ChainFileFormat.Kind.BACKUP || settings.needsSnapshot)) {
         throw new NodeException(
@@ -376,8 +380,8 @@ final class ChainImport {
   }
 
   /**
-   * Stores the snapshot record and the block tree, if the snapshot's block is among the file's
-   * blocks below this height.
+   * Stores the snapshot record and the Merkle tree over the block hashes, if the snapshot's block
+   * is among the file's blocks below this height.
    */
   private void keepSnapshot(long reached) throws IOException {
     long height = snapshot.map(it -> it.block().height().value()).orElse(0L);

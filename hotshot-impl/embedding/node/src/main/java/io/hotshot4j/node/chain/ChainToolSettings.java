@@ -15,7 +15,10 @@ import io.hotshot4j.node.NodeException;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The parameters of a job, which {@code ChainTools} sets and documents. */
+/**
+ * The parameters of a backup, restore, check, export or import, which {@code ChainTools} sets and
+ * documents.
+ */
 final class ChainToolSettings {
   Function<Payload, Hash> commitment = Payload::merkleRoot;
   Optional<Function<Hash, SnapshotVerifier>> verifiers = Optional.empty();

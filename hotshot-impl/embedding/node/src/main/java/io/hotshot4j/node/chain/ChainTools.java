@@ -28,17 +28,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Backs up, restores, checks, exports and imports the chain in a home. Backups, checks and exports
- * also work while the node runs, in this process or another. A job that fails throws a {@link
- * NodeException}. Not thread-safe.
+ * Backs up, restores, checks, exports and imports the chain in a node's data directory. Backups,
+ * checks and exports also work while the node runs, in this process or another. An operation that
+ * fails throws a {@link NodeException}. Not thread-safe.
  *
  * <p>With {@link #snapshotVerifier} or {@link #maxSnapshotBytes}, the tools refuse a pruned chain
  * without a snapshot. Before an import, set {@link #genesis} and {@link #checkpoint}.
  */
 public final class ChainTools {
   /**
-   * The maximum number of attempts of a job. A job starts over if the running node prunes one of
-   * its blocks; a few attempts suffice, because reading is faster than pruning.
+   * The maximum number of attempts of a backup, check or export. Each starts over if the running
+   * node prunes one of its blocks; a few attempts suffice, because reading is faster than pruning.
    */
   private static final int ATTEMPTS = 10;
 
@@ -57,7 +57,7 @@ public final class ChainTools {
     this.home = Objects.requireNonNull(home, "home");
   }
 
-  /** Returns the tools for a home, without accessing it. */
+  /** Returns the tools for a node's data directory, without accessing it. */
   public static ChainTools of(NodeHome home) {
     return new ChainTools(home);
   }
@@ -95,7 +95,10 @@ public final class ChainTools {
     return this;
   }
 
-  /** Sets the genesis that a file must have. By default it is the home's, if the home has one. */
+  /**
+   * Sets the genesis that an imported or restored file must have. By default it is the one in the
+   * data directory, if any.
+   */
   public ChainTools genesis(Genesis expected) {
     settings.genesis = Optional.of(expected);
     return this;
@@ -103,8 +106,8 @@ public final class ChainTools {
 
   /**
    * Sets a trusted checkpoint: the last block of an epoch, which the file must contain. This
-   * protects against a chain that former members have forged. No node starts from the blocks of
-   * such a job until the job succeeds.
+   * protects against a chain that former members have forged. No node starts from the blocks of an
+   * import or restore with a checkpoint until it has succeeded.
    */
   public ChainTools checkpoint(BlockHeight height, Hash leaf) {
     settings.checkpoint = Optional.of(new Checkpoint(height, leaf));
@@ -129,8 +132,8 @@ public final class ChainTools {
   /**
    * Durably writes a new file with the genesis, the blocks, the snapshot of a pruned chain, the
    * other files that a node cannot rebuild, and the directory {@code extensions/}. It omits the
-   * private key, the safety record, pending transactions and {@linkplain #unknownFiles unknown
-   * files}.
+   * private key, the record of what the node has signed, pending transactions and {@linkplain
+   * #unknownFiles unknown files}.
    */
   public ChainReport backup(Path file) {
     return write(file, export -> export.backup(false));
@@ -138,32 +141,33 @@ public final class ChainTools {
 
   /**
    * Like {@link #backup}, but includes {@code key.pem} exactly as it is stored. Fails if that file
-   * is damaged or holds another key than the node's. An encrypted one is checked only if the home
-   * has its password.
+   * is damaged or holds another key than the node's. An encrypted one is checked only if the {@code
+   * NodeHome} was given its password.
    */
   public ChainReport backupWithKey(Path file) {
     return write(file, export -> export.backup(true));
   }
 
   /**
-   * Returns the names of the files and directories in the home that no node writes. Backups omit
-   * them, because they may be secrets or open databases.
+   * Returns the names of the files and directories in the data directory that no node writes.
+   * Backups omit them, because they may be secrets or open databases.
    */
   public List<String> unknownFiles() {
     return run(1, () -> HomeFileBackupPolicy.unknown(home.requireReadable()));
   }
 
   /**
-   * Verifies a backup and durably fills the home, which may hold only the same node's {@code
-   * key.pem} and {@code genesis.json}. A member that starts on it signs nothing until a quorum of
-   * the other members has reported its progress. No node starts on an interrupted restore.
+   * Verifies a backup and durably fills the data directory, which may hold only the same node's
+   * {@code key.pem} and {@code genesis.json}. A member that starts on it signs nothing until a
+   * quorum of the other members has reported its progress. No node starts on an interrupted
+   * restore.
    */
   public Restored restore(Path file) {
     return run(1, () -> BackupRestore.run(home, settings, file));
   }
 
   /**
-   * Verifies every checksum, end of an epoch, certificate and payload in the home.
+   * Verifies every checksum, epoch change, certificate and payload in the data directory.
    *
    * @param repairs receives what the next start would repair, such as a truncated write
    */
@@ -197,8 +201,8 @@ public final class ChainTools {
   }
 
   /**
-   * Verifies an untrusted export and stores it in a new home, or in one that holds only earlier
-   * imports. An interrupted import can be repeated. The stream stays open.
+   * Verifies an untrusted export and stores it in a new data directory, or in one that holds only
+   * earlier imports. An interrupted import can be repeated. The stream stays open.
    *
    * @param name the name of the stream, for messages
    */

@@ -45,8 +45,8 @@ final class ChainVerifier {
   private @Nullable Leaf proven;
 
   /**
-   * Begins a check. {@code epochs} must already contain every epoch end that occurs among the
-   * blocks to check.
+   * Begins a check. {@code epochs} must already contain every epoch's last block that occurs among
+   * the blocks to check.
    *
    * @param parent the block before the first one, if it is known to be in the chain
    */
@@ -121,8 +121,9 @@ final class ChainVerifier {
   }
 
   /**
-   * Returns whether a proof holds only the highest closing leaves of an epoch end. The last blocks
-   * of an epoch have such a proof if the end has more closing leaves than a proof can hold.
+   * Returns whether a commit proof is truncated to the highest closing leaves: the empty
+   * descendants that make an epoch's last block final. The last blocks of an epoch have such a
+   * proof if there are more closing leaves than a proof can hold.
    */
   private static boolean isTopOfAnEnd(CommitProof proof) {
     return proof.quorumCertificate().isPresent()
@@ -130,7 +131,11 @@ final class ChainVerifier {
         && proof.subject().header().equals(CLOSING);
   }
 
-  /** Returns the block that a proof makes final. A closing leaf is never in the chain. */
+  /**
+   * Returns the leaf that a proof makes final. If the proof is truncated to the empty closing
+   * leaves that follow an epoch's last block, returns that block's leaf, because closing leaves are
+   * never in the decided chain.
+   */
   private Leaf subjectOf(CommitProof proof) {
     return epochs
         .end(proof.childQc().epoch())
