@@ -49,8 +49,9 @@ import org.jspecify.annotations.Nullable;
  * Only the members' keys are required. The default stake is 1, and the other defaults are those of
  * {@link Genesis#of}. If {@code hash} is present, it must be the hash of the genesis. Unknown and
  * duplicate fields are errors. {@code stateRules} and {@code machineVersion} are for state
- * machines, and are 1 by default; from rules 3 on, an absent version is not named. An EVM chain
- * with {@code stateRules} 2 allows fee addresses.
+ * machines, and are 1 by default; with {@code stateRules} 3 or higher, an absent {@code
+ * machineVersion} is recorded as unspecified. An EVM chain with {@code stateRules} 2 allows fee
+ * addresses.
  *
  * <p>To read a file whose members have {@code ethereum} fields, call {@code read(path, new
  * EthereumFields())}, as the builder of a node does.
@@ -214,8 +215,8 @@ public final class GenesisFile {
     Set<String> known = new HashSet<>(extension.memberFields());
     known.addAll(List.of("key", "stake"));
     if (member.has("ethereum") && !known.contains("ethereum")) {
-      // Use a specific message: the usual advice for an unknown field would lead the user to a
-      // different genesis.
+      // Rejects the 'ethereum' field with its own message. The usual one for an unknown field would
+      // lead the user to remove it, which changes the genesis.
       throw new IllegalArgumentException(
           name
               + " has an 'ethereum' field, which is part of the genesis but only a node can read;"

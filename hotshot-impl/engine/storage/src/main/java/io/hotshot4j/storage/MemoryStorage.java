@@ -61,8 +61,9 @@ public final class MemoryStorage implements ConsensusStorage {
     }
 
     /**
-     * Returns this block as a decided block below the lowest retained height. Its bytes stay in
-     * {@code parts}, because the history queue is ordered by height.
+     * Returns a copy marked as decided, for a block that is added below the lowest retained height.
+     * Its bytes stay in {@code parts}, because the queue that holds the other decided blocks' bytes
+     * is ordered by height and grows only at the top.
      */
     Held prepended() {
       return new Held(leaf, view, List.of(join(parts)), 0, 0, 0, length);
@@ -76,7 +77,10 @@ public final class MemoryStorage implements ConsensusStorage {
       return position + length;
     }
 
-    /** Applies a later record of the block. A decided block also keeps its place in the history. */
+    /**
+     * Returns a copy with the content of a newer record of the same block. A decided block keeps
+     * its position in the queue of decided bytes, where its proof is.
+     */
     Held superseded(WriteBatch.BlockRecord block) {
       Held later = undecided(block);
       return isDecided()

@@ -8,8 +8,9 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 
 /**
- * The erasure code of {@link VidScheme} at any rate, without commitments. The caller must verify
- * the shares that it decodes. An instance builds tables, so reuse it.
+ * The erasure code of {@link VidScheme} with any ratio of needed to total shares, without
+ * commitments. The caller must verify the shares that it decodes. An instance builds tables, so
+ * reuse it.
  */
 public final class ReedSolomon {
   private final ErasureCode code;
@@ -34,7 +35,7 @@ public final class ReedSolomon {
     return ErasureCode.shareLength(length, needed, shares);
   }
 
-  /** Returns the shares of at least one byte of data. */
+  /** Encodes data, which must not be empty, into shares. */
   public List<Bytes> encode(Bytes data) {
     Codeword codeword = code.encode(data);
     return IntStream.range(0, shares).mapToObj(i -> codeword.shares(i, 1)).toList();

@@ -17,7 +17,8 @@ final class ShareTree {
 
   ShareTree(List<Hash> leaves) {
     levels.add(leaves);
-    // Carrying an odd last node up unchanged gives the tree of the recursive definition.
+    // Carrying an odd last node up unchanged gives the same tree as the recursive definition in RFC
+    // 6962.
     for (List<Hash> level = leaves; level.size() > 1; ) {
       List<Hash> above = new ArrayList<>((level.size() + 1) / 2);
       for (int i = 0; i + 1 < level.size(); i += 2) {

@@ -33,7 +33,10 @@ public record VidCommon(int payloadLength, NamespaceRanges namespaces, Hash shar
     }
   }
 
-  /** Returns the commitment of a dispersal to a committee of this shape. */
+  /**
+   * Returns the commitment to the erasure-coded payload, given how its shares are allocated to the
+   * members ({@code shape}).
+   */
   public Hash commitment(VidShape shape) {
     CanonicalWriter writer =
         CanonicalWriter.tagged("hotshot/vid", Hash.LENGTH + encodedLength()).hash(shape.hash());

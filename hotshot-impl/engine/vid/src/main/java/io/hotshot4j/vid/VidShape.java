@@ -30,7 +30,7 @@ public final class VidShape {
     this.hash = hash(counts, dataShares);
   }
 
-  /** Returns the shape for a committee. */
+  /** Returns the allocation of shares to a committee's members. */
   public static VidShape of(Committee committee) {
     BigInteger divisor = BigInteger.ZERO;
     for (Member member : committee.members()) {

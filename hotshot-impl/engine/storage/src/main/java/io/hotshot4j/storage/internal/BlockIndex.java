@@ -102,9 +102,9 @@ final class BlockIndex {
   }
 
   /**
-   * Returns a prune mark for undecided blocks below {@code view} and segments below {@code
-   * keepFrom}. It repeats the current pruned and last decided heights, so that they survive the
-   * deletion of segments.
+   * Returns a log record that declares as pruned the undecided blocks below {@code view} and
+   * segments below {@code keepFrom}. It repeats the current pruned and last decided heights, so
+   * that they survive the deletion of segments.
    */
   PruneMark mark(long view, long keepFrom) {
     return new PruneMark(view, prunedHeight, lastDecided, keepFrom);
@@ -112,7 +112,7 @@ final class BlockIndex {
 
   /**
    * Returns the segment number below which segments may have been deleted: the highest that any
-   * prune mark has recorded.
+   * pruning record in the log has named.
    */
   long keptFrom() {
     return keptFrom;
@@ -195,14 +195,15 @@ final class BlockIndex {
       use(entry.block()).addDecided(height);
       use(proof).addDecided(height);
       keepDecided(entry.decided(height, proof));
-      // Lower this bound only after adding the entry, because an index file may still list a pruned
-      // record of a prepended block.
+      // Lower this bound only after adding the entry. If a pruned block is being stored again, a
+      // concurrent reader could otherwise find its old, pruned record in an index file.
       lowestDecided = Math.min(lowestDecided, height);
       if (height < lastDecided) {
         prunedHeight = Math.min(prunedHeight, height);
       }
     } else if (entry.height() == height) {
-      // A repaired proof. The first record stays needed, because recovery takes the height from it.
+      // The block is already decided, so this record replaces a damaged proof. The original
+      // decision record still counts as needed, because recovery takes the height from it.
       use(proof).addDecided(height);
       keepDecided(entry.decided(height, proof));
     }
@@ -231,7 +232,8 @@ final class BlockIndex {
     if (lowestDecided < lowest) {
       long first = Math.max(lowestDecided, lowestInHeap);
       lowestDecided = lowest;
-      // Stop at the highest known height, because beginAnew may restart the chain far above it.
+      // Stop at the previous last decided height: after a skip to a snapshot (beginAnew), the
+      // pruned height may be far above it, with no entries in between.
       for (long height = first; height < lowest && height <= highest; height++) {
         BlockIndexEntry entry = byHeight.remove(height);
         if (entry != null) {
@@ -278,8 +280,8 @@ final class BlockIndex {
         entries.toArray(BlockIndexEntry[]::new),
         end.segment(),
         size,
-        // Omit the checkpoint while decided blocks are missing, so that recovery reads the log and
-        // checks that they follow later.
+        // Omit the checkpoint, which lets recovery skip this segment, while any decision lacks its
+        // block record. Recovery then reads the log and checks that those records follow later.
         lacksBlocks() ? null : checkpoint);
     byHeight.clear();
     byLeaf.keySet().retainAll(undecided.keySet());

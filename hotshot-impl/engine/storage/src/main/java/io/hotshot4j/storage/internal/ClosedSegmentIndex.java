@@ -69,7 +69,7 @@ final class ClosedSegmentIndex {
   /**
    * Opens the index file of the segment after which recovery would resume reading the log.
    *
-   * @throws IOException also if the segment has grown since it was indexed. A release without
+   * @throws IOException also if the segment has grown since it was indexed. A writer that keeps no
    *     indexes can cause that, but only in the last indexed segment
    */
   IndexFile openLast(long segment) throws IOException {

@@ -53,7 +53,7 @@ public final class ClosedSegmentVerifier {
 
   /**
    * Verifies every page of the closed segments' index files. A missing index is not an error,
-   * because earlier releases wrote none.
+   * because it can be rebuilt from its segment.
    */
   public void checkIndexes() throws IOException {
     for (String name : names) {

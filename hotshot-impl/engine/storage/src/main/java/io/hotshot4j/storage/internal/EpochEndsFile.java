@@ -40,7 +40,10 @@ final class EpochEndsFile {
     this.disk = disk;
   }
 
-  /** Appends an end, durably. A failure is permanent. */
+  /**
+   * Durably appends an encoded epoch end (an epoch's last block with its proof). After a failure,
+   * all further appends fail.
+   */
   synchronized void append(Bytes end) throws IOException {
     requireNoFailure();
     if (length == UNKNOWN) {
@@ -63,7 +66,10 @@ final class EpochEndsFile {
     }
   }
 
-  /** Returns all ends. The first call drops an unfinished append and makes the rest durable. */
+  /**
+   * Returns all stored epoch ends (each epoch's last block with its proof). The first call drops an
+   * unfinished append and makes the rest durable.
+   */
   synchronized List<Bytes> read() throws IOException {
     requireNoFailure();
     if (length == 0 || length == UNKNOWN && !disk.list().contains(NAME)) {
@@ -79,8 +85,8 @@ final class EpochEndsFile {
         position += HEAD_BYTES + end.length();
       }
       if (length == UNKNOWN) {
-        // Sync now: a killed process may have left the directory entry or the length mark in the
-        // page cache only.
+        // Sync now: a killed process may have left the directory entry or the header's length field
+        // in the page cache only.
         disk.syncDirectory();
         file.truncate(marked);
         mark(file, marked);
@@ -98,8 +104,8 @@ final class EpochEndsFile {
     long marked = header.getLong(MARK_AT);
     long size = file.size();
     if (!header.position(MARK_AT).equals(markOf(marked))) {
-      // The length mark is torn. It is written only after everything else is synced, so the whole
-      // file is valid.
+      // The header's length field is torn. It is written only after everything else is synced, so
+      // the whole file is valid.
       return size;
     }
     if (marked < HEADER_BYTES || marked > size) {

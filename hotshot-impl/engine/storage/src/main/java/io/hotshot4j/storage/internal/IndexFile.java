@@ -24,8 +24,8 @@ final class IndexFile {
   static final int SEGMENT_BYTES = 5 * 8 + 2 * 4;
 
   /**
-   * The shift of the hash part of a leaf key. The bits below it hold an entry number or a segment
-   * distance.
+   * The shift of the hash part of a leaf key. The bits below it hold an entry number, or how many
+   * segments before this one the leaf's record is.
    */
   private static final int KEY_SHIFT = 32;
 
@@ -96,7 +96,10 @@ final class IndexFile {
     return name.substring(0, name.length() - SUFFIX.length());
   }
 
-  /** Returns a leaf's search key, with a number that distinguishes colliding leaves. */
+  /**
+   * Returns a leaf's search key: a short hash of the leaf in the high bits, and {@code number},
+   * which locates its entry, in the low bits.
+   */
   static long leafKey(Hash leaf, int number) {
     long mixed = leaf.prefix() * 0x9E3779B97F4A7C15L ^ leaf.secondPrefix() ^ leaf.hashCode();
     return mixed * 0x9E3779B97F4A7C15L >>> KEY_SHIFT + 1 << KEY_SHIFT | number;
@@ -176,7 +179,7 @@ final class IndexFile {
 
   /**
    * Returns the keys of the leaves in all segments that this file covers. The low bits of each key
-   * hold the distance to its segment.
+   * hold how many segments before this one the leaf's record is.
    */
   long[] allLeaves() throws IOException {
     if (head.covers() > 1) {
@@ -195,7 +198,8 @@ final class IndexFile {
   }
 
   /**
-   * Returns a leaf key with its low bits cleared, which denotes a leaf in the index's own segment.
+   * Returns a leaf's search key with its low bits cleared. Those bits count how many segments back
+   * the leaf's record is, so the result denotes the index's own segment.
    */
   static long atDistanceZero(long key) {
     return key >>> KEY_SHIFT << KEY_SHIFT;
@@ -224,7 +228,10 @@ final class IndexFile {
     return undecided;
   }
 
-  /** Returns the log's state when the segment was closed, or null if the file was built later. */
+  /**
+   * Returns the log's state when the segment was closed, or null if this index file lacks it, as a
+   * rebuilt one does.
+   */
   @Nullable LogCheckpoint checkpoint() throws IOException {
     if (head.segments() == 0) {
       return null;

@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
 /**
  * Reads the pages of index files and caches the most recently used ones, because neighbouring
  * entries are often read in succession. Each page ends with a checksum that also covers the file's
- * stamp and the page number.
+ * stamp (the checksum of its first page) and the page number.
  */
 final class IndexPages {
   static final int BYTES = 4096;

@@ -60,7 +60,8 @@ final class IndexWriter {
     this.older = older;
     this.covers = covers;
     this.checkpoint = checkpoint;
-    // A small index gets a small buffer: the head, four partial pages and the full ones.
+    // Sizes the buffer to the index, so that a small index gets a small one: the header page, a
+    // partly filled page for each of the four tables, and the full pages.
     int rows = checkpoint == null ? 0 : checkpoint.segments().size();
     int records = entries.length + leaves.length + older.length + rows;
     int estimate = 5 + records / (IndexPages.ROOM / IndexFile.ENTRY_BYTES);

@@ -25,10 +25,11 @@ record LogCheckpoint(
   /**
    * The summary and usage counts of one closed segment.
    *
-   * @param summary what its index knows
-   * @param undecided as in {@link SegmentLiveRecords}
-   * @param decided as in {@link SegmentLiveRecords}
-   * @param neededTo as in {@link SegmentLiveRecords}
+   * @param summary the heights and views that its index covers
+   * @param undecided the number of its records of undecided blocks
+   * @param decided the number of its commit proofs and of its decided blocks' records that are not
+   *     superseded
+   * @param neededTo the highest height of the records counted in {@code decided}
    */
   record Row(SegmentSummary summary, int undecided, int decided, long neededTo) {}
 }

@@ -113,8 +113,8 @@ final class LogRecovery {
       repair.run();
       removeOldIndexes(Set.copyOf(names.subList(0, Math.max(0, active))));
       if (files.contains(Segment.SPARE)) {
-        // Do not reuse the spare file: after a crash, it may also have a segment's name on the
-        // disk.
+        // Delete the pruned segment's file that was kept for reuse. After a crash during its
+        // rename, it may also have a segment's name on the disk, so overwriting it is unsafe.
         disk.delete(Segment.SPARE);
         disk.syncDirectory();
       }
@@ -394,7 +394,8 @@ final class LogRecovery {
 
   /**
    * Returns whether a frame at or after offset {@code from} shows that the frame following the last
-   * applied one had been durable.
+   * applied one had been durable. If so, a defect in that following frame is damage and not a torn
+   * write.
    */
   private boolean holdsFrameAfterDurable(SegmentReader reader, long from) throws IOException {
     int magic = LogFrameHeader.magic(segment.salt());

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * A record that is about to be appended to the log: a block, a decision or a prune mark.
+ * A record that is about to be appended to the log: a block, a decision or a mark of how far the
+ * log is pruned.
  *
  * @param type one of the constants
  * @param leaf the leaf it is about, or zero
@@ -50,9 +51,9 @@ record PendingLogRecord(byte type, Hash leaf, long number, List<Bytes> parts) {
   /**
    * The part of a frame's head that describes one record.
    *
-   * @param type as the item's
-   * @param leaf as the item's
-   * @param number as the item's
+   * @param type whether the record is a block, a decision or a mark of how far the log is pruned
+   * @param leaf the leaf it is about, or zero
+   * @param number the view of a block, the height of a decision, the pruned view of a mark
    * @param length bytes of data
    * @param crc CRC-32C of the data
    */

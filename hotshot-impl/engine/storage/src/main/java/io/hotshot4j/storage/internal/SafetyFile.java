@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * only the slot being written and never the previous record. The file is fully allocated when it is
  * created, so that a sync has no metadata to write.
  *
- * <p>Once a record is durable, a seal behind the previous one says so. A sealed record is never
- * used, so damage to the newest record is not mistaken for a torn write. The seal is synced with
- * the next record, which goes to the same slot, or on closing.
+ * <p>Once a record is durable, a marker (the seal) is written after the previous record to show
+ * that it is superseded. A sealed record is never used, so damage to the newest record is not
+ * mistaken for a torn write. The seal is synced with the next record, which goes to the same slot,
+ * or on closing.
  */
 final class SafetyFile implements Closeable {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(SafetyFile.class);
@@ -47,7 +48,8 @@ final class SafetyFile implements Closeable {
     static final Slot EMPTY = new Slot(0, 0, Optional.empty());
 
     /**
-     * Returns a copy with the previous sequence number, which fills the other slot of a new file.
+     * Returns a copy with the previous sequence number. The file has two slots for consecutive
+     * records, and a new file gets this copy in the older slot.
      */
     Slot before() {
       return new Slot(sequence - 1, logSequence, record);
@@ -57,7 +59,10 @@ final class SafetyFile implements Closeable {
       return SLOT_HEAD_BYTES + record.map(Bytes::length).orElse(0);
     }
 
-    /** Returns the bytes that follow this record once the next one is durable. */
+    /**
+     * Returns the marker that is written after this record to show that it is superseded, once the
+     * next record is durable.
+     */
     private ByteBuffer seal() {
       ByteBuffer seal = ByteBuffer.allocate(SEAL_BYTES).putLong(4, sequence + 1);
       return seal.putInt(0, checksum(seal.array(), 4, Long.BYTES));
@@ -109,8 +114,9 @@ final class SafetyFile implements Closeable {
   }
 
   /**
-   * Opens the file of a discarded record. The file stays, even if damaged, until the next record
-   * replaces it as a whole. Until then, an intact record can still be read.
+   * Opens the file for a node that discards its safety record in order to rejoin. The file stays,
+   * even if damaged, until the next record replaces it as a whole. Until then, an intact record can
+   * still be read.
    *
    * @param sequence number of the last record that the log knows of
    */
@@ -143,7 +149,7 @@ final class SafetyFile implements Closeable {
     return current;
   }
 
-  /** Fails unless the record of this number, or a later one, is there. */
+  /** Throws unless the stored safety record has at least this sequence number. */
   void requireAtLeast(long sequence) throws IOException {
     if (current.sequence() < sequence) {
       throw new IOException(
@@ -176,7 +182,10 @@ final class SafetyFile implements Closeable {
     current = next;
   }
 
-  /** Makes the last seal durable. */
+  /**
+   * Syncs the seal, the marker that shows the previous safety record to be superseded, unless it is
+   * already durable.
+   */
   void syncSeal() throws IOException {
     if (file != null && !isSealDurable) {
       file.force();
@@ -224,9 +233,9 @@ final class SafetyFile implements Closeable {
   }
 
   /**
-   * Reads the newest intact record from the existing file. With {@code isDiscarded}, a seal on it
-   * is tolerated if both slots are intact, because the file may belong to a running node that seals
-   * it meanwhile.
+   * Reads the newest intact record from the existing file, and throws if it is marked as
+   * superseded. With {@code isDiscarded}, that mark is tolerated if both slots are intact, because
+   * the file may belong to a running node that writes a newer record meanwhile.
    */
   private static SafetyFile readExisting(Disk disk, List<String> notes, boolean isDiscarded)
       throws IOException {
@@ -250,7 +259,8 @@ final class SafetyFile implements Closeable {
                 + newest.sequence()
                 + " is intact and current");
       } else if (!isDiscarded) {
-        // Detect a lost write: it leaves two intact records, of which the newer is sealed.
+        // Detect a lost write. A record is sealed (marked as superseded) only once its successor is
+        // durable, so a seal on the newest record means that the disk has lost that successor.
         requireUnsealed(disk, file, newest, slotBytes);
       }
       return new SafetyFile(disk, null, slotBytes, newest);

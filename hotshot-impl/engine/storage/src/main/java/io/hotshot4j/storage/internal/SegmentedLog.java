@@ -18,10 +18,16 @@ import org.jspecify.annotations.Nullable;
  * of the size of a payload is ever cached per thread.
  */
 final class SegmentedLog implements Closeable {
-  /** Small enough to be still in the processor's cache when the kernel copies it. */
+  /**
+   * The size of the write buffer. It is small enough to be still in the processor's cache when the
+   * kernel copies it.
+   */
   private static final int STAGING_BYTES = 1 << 18;
 
-  /** Used until a frame needs more, since zeroing the full buffer dominates a short run. */
+  /**
+   * The initial size of the write buffer, used until a frame needs more. Zeroing a full-size buffer
+   * would dominate the cost of a short-lived storage.
+   */
   private static final int FIRST_STAGING_BYTES = 1 << 14;
 
   /**
@@ -62,7 +68,7 @@ final class SegmentedLog implements Closeable {
 
   private long lastSequence;
 
-  /** The safety record that was durable when the last frame was written. */
+  /** The sequence number of the safety record that was durable when the last frame was written. */
   private long safetySequence;
 
   private long durableSequence;

@@ -25,7 +25,7 @@ final class StorageWriter {
 
   /**
    * A queued operation: either a batch, which is appended or with {@code beginsAnew} restarts the
-   * chain at a higher height, or a prune mark.
+   * chain at a higher height, or a request to prune.
    */
   private record Operation(
       @Nullable WriteBatch batch,
@@ -227,9 +227,9 @@ final class StorageWriter {
   }
 
   /**
-   * Prunes all blocks below the batch's decided block, and returns the prune mark that lets the
-   * chain restart at its height. The mark declares the previous height as the last decided one, and
-   * is written in the same frame as the block.
+   * Prunes all blocks below the batch's decided block, and returns the mark (a log record of the
+   * pruning) that lets the chain restart at its height. The mark declares the previous height as
+   * the last decided one, and is written in the same frame as the block.
    */
   private PendingLogRecord forgetBelow(WriteBatch batch) throws IOException {
     WriteBatch.DecidedRecord first = batch.decided().get(0);
@@ -286,8 +286,9 @@ final class StorageWriter {
   }
 
   /**
-   * Returns whether a repeated decision repairs its proof: the batch also supersedes the block's
-   * record, and the stored proof is unreadable.
+   * Returns whether a decision for an already decided block must be written to replace its stored
+   * commit proof. That is so if the batch also replaces the block's record, and the stored proof is
+   * unreadable.
    */
   private boolean repairsProof(WriteBatch batch, WriteBatch.DecidedRecord decided)
       throws IOException {

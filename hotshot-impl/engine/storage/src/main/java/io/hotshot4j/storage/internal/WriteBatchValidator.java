@@ -33,8 +33,9 @@ public final class WriteBatchValidator {
   }
 
   /**
-   * Validates a batch for {@code beginAnew}, which must decide exactly one block, above {@code
-   * lastDecided}. Returns the error, or null if the batch is valid.
+   * Validates a batch for {@code beginAnew}, which restarts the stored chain at a higher block. The
+   * batch must decide exactly one block, above {@code lastDecided}. Returns the error, or null if
+   * the batch is valid.
    */
   public static @Nullable IllegalArgumentException problemWithBeginning(
       WriteBatch batch, long lastDecided, Predicate<Hash> isStored) {

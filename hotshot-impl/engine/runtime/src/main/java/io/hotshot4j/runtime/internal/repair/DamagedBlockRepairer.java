@@ -24,7 +24,7 @@ public final class DamagedBlockRepairer {
    */
   static final int MAX_KNOWN = 256;
 
-  /** How long reports of a height are ignored after an attempt. */
+  /** How long further reports that a block is damaged are ignored after an attempt to repair it. */
   static final long REST_NANOS = 30_000_000_000L;
 
   private final BiFunction<BlockHeight, Throwable, CompletionStage<?>> repair;

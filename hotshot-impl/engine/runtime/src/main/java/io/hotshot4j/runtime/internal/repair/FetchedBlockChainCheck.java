@@ -50,8 +50,8 @@ public final class FetchedBlockChainCheck {
   }
 
   /**
-   * Returns how many blocks at the start of a verified, non-empty range are confirmed. Without a
-   * proof, these are only the blocks that lead to a stored one.
+   * Returns how many blocks at the start of a verified, non-empty range are confirmed to be on this
+   * node's chain. If the range has no commit proof, only ancestors of a stored block count.
    */
   public int count(PeerId from, RangeResponse range) {
     List<Leaf> leaves = range.blocks().stream().map(entry -> entry.block().leaf()).toList();

@@ -10,22 +10,23 @@ import io.hotshot4j.transport.PeerId;
  */
 final class CandidatePeer {
   /**
-   * Limits a member's changes of offer. It may make no more once they have wasted this many times
-   * the snapshot's length, or restarted the download this many times.
+   * Limits how often a member may switch the snapshot that it offers. It may not switch again once
+   * its switches have wasted this many times the snapshot's length in downloaded bytes, or
+   * restarted the download this many times.
    */
   private static final int MAX_WASTED = 2;
 
   private final PeerId peer;
 
-  /** How long the offer took to arrive. */
+  /** How long the member's offer of a snapshot took to arrive. */
   private final long roundTripNanos;
 
   private SnapshotResponse.Offer offer;
 
-  /** Bytes that were discarded because the member changed its offer. */
+  /** The downloaded bytes that were discarded because the member switched to another snapshot. */
   private long wastedBytes;
 
-  /** How many downloads have ended because the member changed its offer. */
+  /** How many downloads have ended because the member switched to another snapshot. */
   private int restarts;
 
   CandidatePeer(PeerId peer, SnapshotResponse.Offer offer, long roundTripNanos) {

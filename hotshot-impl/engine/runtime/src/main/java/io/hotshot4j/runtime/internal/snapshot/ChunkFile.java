@@ -66,7 +66,10 @@ final class ChunkFile {
     return length;
   }
 
-  /** Reads the next chunk. After a failure, that chunk can be appended instead. */
+  /**
+   * Reads and verifies the next chunk. A failure leaves the position unchanged, so the caller can
+   * {@code append} a good copy of the chunk in its place.
+   */
   Bytes read() throws IOException {
     try {
       int length = chunkLength(store.read(name.toString(), position, PREFIX_BYTES));

@@ -19,39 +19,57 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the members to download from. No time limit can tell a slow link from a faulty member, so
  * members are compared with each other: while the main download runs, one other member at a time
- * gets a trial, and takes over if it would finish in less than half the time. At most two downloads
- * run. On the loop of {@link SnapshotPeerSearch}.
+ * gets a trial (a parallel download that measures its speed), and takes over if it would finish in
+ * less than half the time. At most two downloads run. On the loop of {@link SnapshotPeerSearch}.
  */
 final class DownloadSourceSelector {
   /**
-   * How long the main download runs before the first trial of another member. Most snapshots arrive
-   * within this time.
+   * How long the main download runs before another member is first tried in parallel to compare
+   * speeds. Most snapshots arrive within this time.
    */
   private static final long HEAD_START_NANOS = 3_000_000_000L;
 
   private static final long TRIAL_NANOS = 3_000_000_000L;
 
-  /** The number of round trips added to a trial's duration, so that its request window can grow. */
+  /**
+   * The number of round trips added to the duration of a trial (a parallel download that tests
+   * another member's speed), so that its request window can grow.
+   */
   private static final int TRIAL_ROUND_TRIPS = 4;
 
-  /** The cap on the round-trip time that extends a trial, because the member controls that time. */
+  /**
+   * The cap on the round-trip time that extends a trial (a parallel download that tests another
+   * member's speed), because that member controls that time.
+   */
   private static final long MAX_ROUND_TRIP_NANOS = 2_000_000_000L;
 
-  /** A trial continues until both members together have sent this many chunks. */
+  /**
+   * A speed comparison of two members' downloads continues until both members together have sent
+   * this many chunks.
+   */
   private static final int TRIAL_CHUNKS = 4;
 
-  /** A trial ends after this time at the latest, because both members may be faulty. */
+  /**
+   * A speed comparison of two members' downloads ends after this time at the latest, because both
+   * members may be faulty.
+   */
   private static final long MAX_TRIAL_NANOS = 60_000_000_000L;
 
-  /** Trials that the challenger loses may use at most {@code 1 / TRIAL_SHARE} of the bandwidth. */
+  /**
+   * Trial downloads from members that turn out too slow to replace the current source may use at
+   * most {@code 1 / TRIAL_SHARE} of the bandwidth.
+   */
   private static final int TRIAL_SHARE = 5;
 
-  /** The link is assumed to be at least this fast, so slow members cannot delay the next trial. */
+  /**
+   * The lowest link speed assumed when computing the pause between trial downloads from other
+   * members. The pause is longer on a slower link, so slow members could otherwise prolong it.
+   */
   private static final double MIN_BYTES_PER_SECOND = 32 << 10;
 
   /**
-   * The period of silence after which a resumable download is immediately challenged by a trial of
-   * another member.
+   * The period of silence after which a resumable download counts as stalled, so that another
+   * member is tried in parallel at once.
    */
   private static final long STALL_NANOS = 2_000_000_000L;
 
@@ -67,12 +85,12 @@ final class DownloadSourceSelector {
   /** The members that have not failed, including those being downloaded from. */
   private final List<CandidatePeer> candidates = new ArrayList<>();
 
-  /** How many trials each candidate has lost against the current main download. */
+  /** How many speed comparisons each candidate has lost against the current main download. */
   private final Map<CandidatePeer, Integer> lostTrials = new HashMap<>();
 
   /**
-   * The candidates that have won a trial and so discarded another member's download. Each may do
-   * that only once.
+   * The candidates that have won a speed comparison and so discarded another member's download.
+   * Each may do that only once.
    */
   private final Set<CandidatePeer> displacers = new HashSet<>();
 
@@ -122,7 +140,7 @@ final class DownloadSourceSelector {
     return downloads().stream().filter(each -> each.candidate().peer().equals(peer)).findFirst();
   }
 
-  /** Lets a removed member make a new offer. */
+  /** Lets a member whose download has failed offer a snapshot again. */
   void readmit(PeerId peer) {
     removed.remove(peer);
   }
@@ -141,8 +159,8 @@ final class DownloadSourceSelector {
   }
 
   /**
-   * Returns the latest time at which either download began or received a chunk. They are taken
-   * together because they may share a slow link.
+   * Returns the latest time at which the main download or the parallel trial download began or
+   * received a chunk. They are taken together because they may share a slow link.
    */
   long progressNanos() {
     return downloads().stream().mapToLong(SnapshotDownload::progressNanos).max().orElse(0);
@@ -165,13 +183,16 @@ final class DownloadSourceSelector {
     endTrial(now);
   }
 
-  /** Frees the downloads, once the loop has ended. */
+  /** Frees the downloads, once the snapshot search has ended. */
   void clear() {
     main = null;
     trial = null;
   }
 
-  /** Starts and ends downloads as due. */
+  /**
+   * Starts the main download if none runs. Otherwise starts or evaluates, when due, a parallel
+   * trial download that tests whether another member is faster.
+   */
   void advance(long now) {
     candidates.sort(HIGHEST_FIRST);
     SnapshotDownload first = main;
@@ -202,11 +223,13 @@ final class DownloadSourceSelector {
   }
 
   private SnapshotDownload begin(CandidatePeer candidate, long now) {
-    // If the node's own link is what limits the main download, it delays this one as much.
+    // Allows for the main download's queueing delay in the new download's timeout: if this node's
+    // own link is the bottleneck, it delays both equally.
     SnapshotDownload first = main;
     SnapshotDownload next = kind.begin(candidate, first == null ? 0 : queueNanos(first, now), now);
     if (first != null && kind.areResumable()) {
-      // Otherwise repeated short trials would hide that all members are silent.
+      // The new download takes over the main download's time of last progress. Otherwise each short
+      // trial of another member would reset that time, and hide that all members are silent.
       next.inheritSilence(first);
     }
     info.accept(
@@ -227,11 +250,12 @@ final class DownloadSourceSelector {
   }
 
   /**
-   * Returns the next member to get a trial against the main download's member. Only the highest
-   * offers compete, down to the height at which they include an honest member; otherwise a faulty
-   * member could win with an old snapshot. The lowest of them is tried first, because faulty
-   * members attract a node by offering the highest. Members that can continue a stored download
-   * also compete, and come first.
+   * Returns the next member whose speed is compared with that of {@code leader}, the main
+   * download's source. Members qualify in descending order of their snapshots' heights, until their
+   * stake must include an honest one; otherwise a faulty member could win with an old snapshot. The
+   * lowest qualifying snapshot is tried first, because faulty members attract a node by offering
+   * the highest. Members that can continue a stored download also qualify, and come before the
+   * others.
    */
   private Optional<CandidatePeer> challenger(CandidatePeer leader) {
     List<CandidatePeer> contenders = new ArrayList<>();
@@ -293,8 +317,9 @@ final class DownloadSourceSelector {
       double costNanos = wasted * 1e9 / bytesPerSecond;
       nextTrialNanos = now + (long) ((TRIAL_SHARE - 1) * costNanos);
     } else if (displacers.contains(second.candidate()) && !sharesFile(first, second)) {
-      // Both downloads continue: a member that is fast only at first must not discard another's
-      // progress repeatedly.
+      // The second member is faster, but has displaced a download before, so both continue and are
+      // compared again. A member that is fast only at first must not discard another's progress
+      // repeatedly.
       beginTrial(first, second, now);
     } else {
       info.accept(
@@ -314,8 +339,9 @@ final class DownloadSourceSelector {
   }
 
   /**
-   * Estimates the bytes that the main download would have delivered without the trial. A trial that
-   * is just ahead in the same file delivers every chunk first, although it is no faster.
+   * Estimates the bytes that the main download would have delivered in {@code nanos} without the
+   * parallel trial download. If both fill the same file, only the first to deliver a chunk is
+   * credited, so a trial that is just ahead gets all the credit although it is no faster.
    */
   private double ifAlone(SnapshotDownload first, long nanos) {
     double atEarlierRate =
@@ -329,8 +355,9 @@ final class DownloadSourceSelector {
   }
 
   /**
-   * Returns the maximum duration of a trial. For resumable downloads it starts short, to get past
-   * silent members, and doubles with each lost trial, to allow for slow links.
+   * Returns the maximum duration of a trial, a parallel download that tests a member's speed. For
+   * resumable downloads it starts short, to get past silent members, and doubles with each lost
+   * trial, to allow for slow links.
    */
   private long maxTrialNanos(SnapshotDownload download) {
     return kind.areResumable()

@@ -16,9 +16,10 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * A download into a file, which another member's download may extend too. Each chunk is put
- * together from the pieces of one member, so a wrong one shows who sent it. Memory holds one chunk,
- * or the payload and the attachment, and one window of pieces.
+ * A snapshot download from one member into a file, which another member's download may extend too.
+ * Each verifiable chunk is assembled from the replies (pieces) of one member, so a wrong chunk
+ * shows who sent it. Memory holds one request window of pieces, and either one chunk or what
+ * follows the chunks: the block's payload and the snapshot's attachment.
  */
 final class FileDownload extends SnapshotDownload {
   private final ChunkFile file;
@@ -140,8 +141,8 @@ final class FileDownload extends SnapshotDownload {
   }
 
   /**
-   * Returns the attachment that follows the payload (no bytes if there is none), or an empty
-   * optional until it has arrived.
+   * Returns the snapshot's attachment, the unverified extra data after the block's payload (no
+   * bytes if there is none), or an empty optional until it has arrived.
    */
   private Optional<Bytes> attachment(long from) throws DecodeException {
     if (length() - from < StreamedSnapshotServer.LENGTH_UNIT) {

@@ -121,8 +121,9 @@ final class FileDownloads extends SnapshotDownloads {
   }
 
   /**
-   * Returns a request for the offer of a partly downloaded state, cycling through those states. A
-   * member with a newer snapshot may still hold one of them.
+   * Returns a request that asks whether a member has a snapshot that this node has partly
+   * downloaded, cycling through those snapshots. A member with a newer snapshot may still hold one
+   * of them.
    */
   @Override
   SnapshotRequest inquiry() {
@@ -136,7 +137,8 @@ final class FileDownloads extends SnapshotDownloads {
     if (!offer.hash().equals(StreamedSnapshotServer.id(offer.block()))) {
       return Optional.of("it is not streamed, but this application's snapshots are");
     }
-    // The stored files are either part of this snapshot, or can be deleted for it.
+    // Counts the files downloaded so far as available space: each is either part of the offered
+    // snapshot, or can be deleted to make space for it.
     long stored = byId.values().stream().mapToLong(ChunkFile::position).sum();
     long length = offer.length() * StreamedSnapshotServer.LENGTH_UNIT;
     Optional<String> shortage;

@@ -42,8 +42,8 @@ final class LogRetention {
   }
 
   /**
-   * Samples the timestamps of the blocks that were applied before the start. They count as empty,
-   * because their sizes would take a scan of the log.
+   * Samples the timestamps of the blocks that were applied before the start. Their payloads count
+   * as 0 bytes, because finding their sizes would take a scan of the log.
    */
   void resume(long applied, LongFunction<Optional<Long>> timestamps) {
     for (long back = 0; back < applied; back = 2 * back + 1) {

@@ -108,7 +108,8 @@ final class RequestWindow {
       if (lost.remove(chunk)) {
         return true;
       }
-      // A request was repeated needlessly: the link is slow, and busy with the second reply.
+      // This chunk is a duplicate, so its request was repeated needlessly. Backs off, because the
+      // link is slow rather than lossy, and has been busy with the duplicate.
       repeats = 1;
       timeoutNanos = timeout(timeoutNanos);
       quietSinceNanos = now;

@@ -67,8 +67,8 @@ public record Restorer(
   }
 
   /**
-   * Classifies a failed restore. A decoding error proves a whole snapshot invalid, but not a
-   * streamed one, which was verified before it was stored.
+   * Classifies a failed restore. A decoding error proves a snapshot that is one byte array invalid,
+   * but not a streamed one, which was verified before it was stored.
    */
   private static Outcome outcomeOf(SnapshotRecord record, @Nullable Throwable failure) {
     return failure instanceof DecodeException && record.chunks().isEmpty()

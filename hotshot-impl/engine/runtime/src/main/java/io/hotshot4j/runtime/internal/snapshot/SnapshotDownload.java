@@ -69,7 +69,7 @@ abstract class SnapshotDownload {
     window = newWindow(length, now);
   }
 
-  /** Discards the pieces below an index, and moves the window to the next missing one. */
+  /** Discards the replies below an index, and moves the request window to the next missing one. */
   final void skipTo(int index) {
     pieces.headMap(index).clear();
     int missing = index;
@@ -84,7 +84,10 @@ abstract class SnapshotDownload {
     window.request(now, piece -> send.accept(new SnapshotRequest(candidate.offer().hash(), piece)));
   }
 
-  /** Keeps a piece if it is awaited, and returns whether it was. */
+  /**
+   * Keeps the piece of the snapshot in a reply if it was requested and is new, and returns whether
+   * it was kept. {@code isAlone} means that no other download is running.
+   */
   final boolean keep(SnapshotResponse response, long now, boolean isAlone) {
     if (!window.onChunk(response.chunk(), now, isAlone)) {
       return false;
@@ -106,7 +109,7 @@ abstract class SnapshotDownload {
     return (long) window.outstanding() * pieceBytes;
   }
 
-  /** The length that the member claims. */
+  /** The snapshot's length in bytes that the member claims. */
   abstract long length();
 
   /** The bytes of the snapshot that this node has. */
@@ -118,7 +121,10 @@ abstract class SnapshotDownload {
   /** The bytes that are missing, for a comparison with another download. */
   abstract long remaining(SnapshotDownload rival);
 
-  /** Takes a reply that belongs to the candidate's offer. */
+  /**
+   * Adds a reply with a piece of the snapshot that the member has offered. {@code isAlone} means
+   * that no other download is running.
+   */
   abstract void add(SnapshotResponse response, long now, boolean isAlone);
 
   /** Returns whether all pieces have arrived, so that further replies are of no use. */
@@ -126,7 +132,10 @@ abstract class SnapshotDownload {
     return false;
   }
 
-  /** Switches to a later offer of the member, and returns whether this download can continue. */
+  /**
+   * Switches to another snapshot that the same member now offers, and returns whether this download
+   * can continue.
+   */
   abstract boolean follow(SnapshotResponse.Offer offer, long now);
 
   /**

@@ -18,7 +18,10 @@ import java.util.function.ToLongFunction;
 public abstract class SnapshotDownloads {
   SnapshotDownloads() {}
 
-  /** Returns downloads into memory, of at most this length each, which must pass a check. */
+  /**
+   * Returns a manager that downloads snapshots into memory. Each may have at most {@code maxBytes},
+   * and must pass {@code check}.
+   */
   public static SnapshotDownloads whole(
       int chunkBytes, long maxBytes, Function<SnapshotRecord, CompletableFuture<Boolean>> check) {
     return new SnapshotDownloads() {
@@ -63,12 +66,18 @@ public abstract class SnapshotDownloads {
     return false;
   }
 
-  /** Does a short step of the work that precedes the search, and returns whether more remains. */
+  /**
+   * Does a short step of the preparation for a snapshot search, such as rereading partial
+   * downloads, and returns whether more remains.
+   */
   boolean prepare() throws IOException {
     return false;
   }
 
-  /** Returns the request that asks a member for its offer while nothing is being downloaded. */
+  /**
+   * Returns the request that asks a member which snapshot it has, for use while nothing is being
+   * downloaded.
+   */
   SnapshotRequest inquiry() {
     return SnapshotRequest.OFFER;
   }

@@ -11,8 +11,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies the files on offer after a peer has asked for a snapshot. They have no checksums, so
- * they are read through the application's verifier. On the loop of {@link StreamedSnapshots}.
+ * Verifies the snapshot files that this node serves, after a peer has asked for a snapshot. They
+ * have no checksums, so they are read through the application's verifier. On the loop of {@link
+ * StreamedSnapshots}.
  */
 final class SnapshotFileVerifier {
   private static final long MIN_REST_NANOS = 10_000_000_000L;

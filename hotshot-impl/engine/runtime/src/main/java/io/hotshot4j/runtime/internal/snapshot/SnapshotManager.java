@@ -120,7 +120,10 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
   /** Starts any background work, once the application is known to be at this height. */
   public void start(BlockHeight applied) {}
 
-  /** Takes the blocks up to this height into account for retention. Before any block is applied. */
+  /**
+   * Registers the stored blocks up to this height with automatic retention, which decides when to
+   * prune them. Must be called before any block is applied.
+   */
   public final void resumeRetention(BlockHeight applied, BlockLogReader log) {
     if (retainedBlocks == NodeOptions.AUTOMATIC) {
       retention.resume(
@@ -132,8 +135,9 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
   }
 
   /**
-   * Returns whether an application without state starts from the snapshot although no block is
-   * pruned. Automatic retention keeps far more blocks than a start should replay.
+   * Returns whether an application without state should restore the stored snapshot at startup,
+   * even if it could replay all blocks from the genesis. Automatic retention keeps far more blocks
+   * than a start should replay.
    */
   public final boolean skipsReplay(BlockHeight lastDecided) {
     return retainedBlocks == NodeOptions.AUTOMATIC
@@ -200,7 +204,10 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
     return false;
   }
 
-  /** Returns the downloads of a new search for snapshots above a height. One search at a time. */
+  /**
+   * Returns the manager of the downloads for a new search for snapshots above a height. One search
+   * at a time.
+   */
   public abstract SnapshotDownloads downloads(
       BlockHeight above, PayloadCheck payloads, int maxBlockBytes);
 
@@ -210,7 +217,10 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
   /** Called with the record that the storage holds, after it has been read or written. */
   void onStored(Optional<SnapshotRecord> record) {}
 
-  /** How long a snapshot of this length is served without an extension. */
+  /**
+   * Returns how long a snapshot of this length stays available to a peer that has asked for it,
+   * unless further requests extend that time.
+   */
   static long holdNanos(long length) {
     return HOLD_NANOS + (long) (length * 1e9 / USUAL_BYTES_PER_SECOND);
   }
@@ -270,7 +280,10 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
     }
   }
 
-  /** Reports a storage that has dropped the snapshot, as the default methods silently do. */
+  /**
+   * Logs a problem if the storage has no snapshot although one was just written. The default
+   * methods of {@code ConsensusStorage} discard snapshots silently.
+   */
   private void reportIfDiscarded() {
     try {
       if (storage.snapshot().isEmpty()) {
@@ -279,7 +292,8 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
                 + " ConsensusStorage.keepSnapshot and snapshot, or set NodeOptions.withSnapshotEvery to 0");
       }
     } catch (IOException e) {
-      // The storage supports snapshots, and the next load reports the error.
+      // Ignored: a read error shows that the storage implements snapshots, which is all that is
+      // checked here. The next load reports the error.
     }
   }
 
@@ -419,7 +433,7 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
   /**
    * Returns whether to take a snapshot after this block. A snapshot is skipped if the next one is
    * due among the blocks that are already decided. It is postponed to the next block if this
-   * block's proof is about a descendant.
+   * block's commit proof proves it only indirectly, through a descendant.
    */
   final boolean isDue(DecidedBlock block, BlockHeight decided, boolean urgent) {
     long height = block.height().value();
@@ -443,8 +457,8 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
     boolean isRetry = retry != Long.MAX_VALUE;
     retry = Long.MAX_VALUE;
     retryDistance = urgent || height >= due ? 0 : retryDistance;
-    // Clears the urgency, so that if this attempt fails, the next one waits for its scheduled
-    // height.
+    // An urgent attempt replaces a lost snapshot. Clears that flag now, so that if the attempt
+    // fails, the next one waits for its scheduled height.
     lost &= !urgent;
     due = every == NodeOptions.AUTOMATIC ? Long.MAX_VALUE : (height / every + 1) * every;
     return isRetry;
@@ -452,10 +466,9 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
 
   /**
    * Reports that the application cannot take a snapshot after this block, and schedules a retry.
-   * The cause may be the block itself, which one leader chooses. After a possible fallback block
-   * (no payload and no application data), which any leader can propose, the retry comes at the next
-   * block. Otherwise the distance to the retry doubles, because the cause may persist. Runs on the
-   * application lane.
+   * The cause may be the block itself, which one leader chooses. After a block with no payload and
+   * no application data, which any leader can propose, the retry comes at the next block. Otherwise
+   * the distance to the retry doubles, because the cause may persist. Runs on the application lane.
    */
   final void onRefused(DecidedBlock block, @Nullable Throwable why) {
     BlockHeader header = block.block().header();
@@ -481,8 +494,8 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
   final synchronized boolean write(SnapshotRecord record) {
     BlockHeight height = record.block().height();
     if (height.value() < replacedBy) {
-      // A peer's later snapshot has replaced this one, and the next start could not continue from
-      // the older.
+      // Drops this snapshot: the node has since switched to a peer's later one, and could not
+      // restart from this older one.
       return false;
     }
     try {

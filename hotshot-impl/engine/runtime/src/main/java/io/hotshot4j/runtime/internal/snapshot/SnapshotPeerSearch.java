@@ -75,7 +75,7 @@ public final class SnapshotPeerSearch {
   private long askNanos;
   private long reported;
 
-  /** The members that may update their offer, because they have been asked again. */
+  /** The members that may change which snapshot they offer, because they have been asked again. */
   private final Set<PeerId> polled = new HashSet<>();
 
   private final Map<PeerId, Block> lastOffered = new HashMap<>();
@@ -247,8 +247,8 @@ public final class SnapshotPeerSearch {
   }
 
   /**
-   * Asks the members without a running download for their offer of the state that is being
-   * downloaded. The request also makes them keep that snapshot.
+   * Asks the members that are not being downloaded from whether they have the snapshot that is
+   * being downloaded. The request also makes them keep that snapshot.
    */
   private void poll() {
     Optional<CandidatePeer> leader =

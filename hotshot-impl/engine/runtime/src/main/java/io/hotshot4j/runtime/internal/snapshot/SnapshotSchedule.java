@@ -6,8 +6,9 @@ import java.util.Arrays;
  * Chooses the heights of automatic snapshots. One is due when the blocks since the last one are
  * twice its size, so snapshots take a fixed share of the work, whatever the size of the state.
  *
- * <p>A height that is divisible by 2^k counts only the last 2^k blocks. Members therefore tend to
- * choose the same heights, whenever they started. On the application lane.
+ * <p>At a height with k trailing zero bits, only the last 2^k blocks count towards that size. This
+ * favors round heights, so members tend to choose the same heights, whenever they started. On the
+ * application lane.
  */
 final class SnapshotSchedule {
   /** The minimum bytes of blocks between two snapshots. */
@@ -22,7 +23,10 @@ final class SnapshotSchedule {
    */
   private static final long HOUR_MILLIS = 3_600_000;
 
-  /** Element k is the value of {@link #payloads} at the last height divisible by 2^k. */
+  /**
+   * Element k is the running total of payload bytes, {@link #payloads}, at the last height
+   * divisible by 2^k.
+   */
   private final long[] payloadsAt = new long[Long.SIZE];
 
   private long payloads;

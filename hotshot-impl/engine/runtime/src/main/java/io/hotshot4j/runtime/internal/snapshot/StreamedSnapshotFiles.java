@@ -18,7 +18,10 @@ final class StreamedSnapshotFiles {
   private final StreamingSnapshotApplication application;
   private final StreamedSnapshotServer offers;
 
-  /** The files that the stored record may refer to; null while that is unknown. */
+  /**
+   * The files that the storage's record of the latest snapshot may refer to; null while that is
+   * unknown.
+   */
   private volatile @Nullable List<SnapshotFileName> recorded;
 
   private boolean searching;

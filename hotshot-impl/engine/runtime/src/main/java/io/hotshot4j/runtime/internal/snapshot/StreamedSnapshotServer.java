@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamedSnapshotServer {
   /**
-   * The chunk index that requests no data: it asks only for the offer of a state, and that the
-   * member keep that snapshot.
+   * The chunk index that requests no data: it asks only for the description of a snapshot (its
+   * block, proof and length), and that the member keep that snapshot.
    */
   static final int NO_PIECE = Integer.MAX_VALUE;
 
-  /** The unit of an offer's length, in bytes. */
+  /** The unit, in bytes, in which a snapshot's length is announced to peers. */
   static final long LENGTH_UNIT = 1 << 10;
 
   private static final long SECOND_NANOS = 1_000_000_000L;
@@ -89,9 +89,9 @@ final class StreamedSnapshotServer {
   }
 
   /**
-   * Returns the length of the attachment with its length prefix, or 0 if there is none. It is
-   * padded to at least one {@code LENGTH_UNIT}, so that the offered length shows that an attachment
-   * exists.
+   * Returns the length of the snapshot's attachment (extra data outside the state commitment) with
+   * its length prefix, or 0 if there is none. It is padded to at least one {@code LENGTH_UNIT}, so
+   * that the offered length shows that an attachment exists.
    */
   private static int trailerLength(SnapshotRecord record) {
     int length = record.attachment().length();
@@ -109,7 +109,7 @@ final class StreamedSnapshotServer {
     return Optional.ofNullable(withdrawn).map(record -> record.chunks().orElseThrow().name());
   }
 
-  /** Offers a withdrawn file again, because it has been verified. */
+  /** Resumes serving a snapshot file that had seemed damaged, now that it has been verified. */
   synchronized void onVerified(SnapshotFileName file) {
     if (withdrawn != null && isIn(withdrawn, file)) {
       latest = withdrawn;
@@ -179,7 +179,10 @@ final class StreamedSnapshotServer {
     return held.stream().filter(each -> id(each.record.block()).equals(id)).findFirst();
   }
 
-  /** Returns the offer of a held snapshot, with the requested piece if it belongs to it. */
+  /**
+   * Returns a response that describes this snapshot. It includes the requested piece if the request
+   * names this snapshot and the piece exists.
+   */
   SnapshotResponse answer(SnapshotRecord record, SnapshotRequest request) throws IOException {
     long length = length(record);
     int units = (int) Math.min(Integer.MAX_VALUE, (length - 1) / LENGTH_UNIT + 1);

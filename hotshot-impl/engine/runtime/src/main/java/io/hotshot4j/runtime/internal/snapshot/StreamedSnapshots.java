@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Snapshots that are a stream of chunks. A loop of its own copies the application's chunks to a
- * file, one in each turn, verifies the files on offer, and deletes unused files. Any thread unless
- * stated otherwise.
+ * file, one per iteration, verifies the files that are served to peers, and deletes unused files.
+ * Any thread unless stated otherwise.
  */
 public final class StreamedSnapshots extends SnapshotManager {
   private static final long SWEEP_NANOS = 5_000_000_000L;
@@ -104,7 +104,8 @@ public final class StreamedSnapshots extends SnapshotManager {
   public void close() {
     closed = true;
     loop.close();
-    // If a read is in progress, the loop's thread was abandoned and may still be using the chunks.
+    // Skips the cleanup if the background thread is stuck reading a chunk from the application:
+    // closing has stopped waiting for that thread, and it may still use the chunks.
     if (!reading) {
       abandon();
     }
@@ -321,7 +322,8 @@ public final class StreamedSnapshots extends SnapshotManager {
       } catch (IOException e) {
         cannotDelete(e);
       } catch (RuntimeException e) {
-        // Failure policy: the next sweep deletes the file.
+        // Failure policy: the failure is only logged. The next cleanup of unused files deletes the
+        // snapshot's file.
         reportFailure(current.at(), e);
       }
     }

@@ -61,8 +61,9 @@ public final class ApplicationStartup {
   private Optional<BlockHeight> kept = Optional.empty();
 
   /**
-   * The answer of {@code durableState}, which may hash the whole state. It stands in for the
-   * default methods that would repeat that call, until a snapshot is restored.
+   * The cached result of the application's {@code durableState}, which may hash the whole state.
+   * Until a snapshot is restored, it is used instead of the default {@code onStart} and {@code
+   * stateCommitmentAtStart}, which would repeat that call.
    */
   private Optional<DurableState> database = Optional.empty();
 
@@ -159,14 +160,18 @@ public final class ApplicationStartup {
     return database.map(DurableState::commitment);
   }
 
-  /** Returns whether the node may have stopped while it restored a snapshot that far. */
+  /**
+   * Returns whether an interrupted snapshot restore may have brought the application to this
+   * height: the stored snapshot is at or above it, or is unreadable.
+   */
   private boolean mayBeRestoredUpTo(BlockHeight height) {
     return snapshots.load().filter(own -> !height.isAfter(own.block().height())).isPresent()
         || snapshots.isUnreadable();
   }
 
   /**
-   * Verifies a database that is ahead of the chain, and begins the chain at its height.
+   * Verifies a database that is ahead of the chain, and restarts the stored chain at its height,
+   * skipping the blocks below.
    *
    * @param beforeWrite runs once the database is verified, before the chain changes
    */
@@ -186,7 +191,10 @@ public final class ApplicationStartup {
     begunAt = state.height();
   }
 
-  /** Returns whether this start has begun the chain at a snapshot, or at the database. */
+  /**
+   * Returns whether this startup has skipped blocks, by restarting the stored chain at the height
+   * of a snapshot or of the application's database.
+   */
   public boolean hasSkippedBlocks() {
     return begunAt.isAfter(BlockHeight.GENESIS);
   }
@@ -229,7 +237,8 @@ public final class ApplicationStartup {
   }
 
   /**
-   * Asks the peers whether the current epoch has ended, and stores the ends that they prove.
+   * Asks the peers whether the current epoch has ended, and stores the proofs of ended epochs that
+   * they send.
    *
    * @return whether a peer has shown a valid quorum certificate, which proves that the network is
    *     not new
@@ -265,8 +274,8 @@ public final class ApplicationStartup {
     StartupLoop.Task replies =
         (from, frame) -> {
           fetch.onFrame(from, frame);
-          // The startup loop need not wake: the search has its own loop, because a running node
-          // uses it too.
+          // Returns false so that the startup loop is not woken. The snapshot search handles the
+          // frame on its own loop, which it has because it also runs after startup.
           return false;
         };
     loop.add(replies);
@@ -432,7 +441,9 @@ public final class ApplicationStartup {
                       + " reachable. To continue from the application's database, implement"
                       + " DurableApplication"));
     }
-    // An application that was just restored may still report the height from before.
+    // Checks whether the log lacks blocks that the application needs. Also compares with the height
+    // at which this startup restarted the chain, because an application that was just restored may
+    // still report its earlier height.
     boolean isMissing =
         begunAt.isAfter(kept) || lastDecided.isAfter(kept) && !log.keeps(kept.next());
     boolean skipsReplay = kept.equals(BlockHeight.GENESIS) && snapshots.skipsReplay(lastDecided);
@@ -485,7 +496,10 @@ public final class ApplicationStartup {
         components, node.epochs().parts(epoch).membership());
   }
 
-  /** Changes the subscriptions if the replica's epoch needs others. */
+  /**
+   * Updates the transport's topic subscriptions if the replica's current epoch needs different
+   * topics.
+   */
   public void subscribe() {
     if (!topics.equals(node.topics())) {
       topics = node.topics();

@@ -11,9 +11,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Asks every peer whether the current epoch has ended, before this node starts signing without
- * reports from other members. That step needs no other member's agreement, so nothing else would
- * tell the node that the network has continued without it.
+ * Asks every peer whether the current epoch has ended, before this node starts signing on its own
+ * authority, as in a forced rejoin or when it bootstraps a network alone. That step needs no other
+ * member's agreement, so nothing else would tell the node that the network has continued without
+ * it.
  */
 final class EpochEndPoll extends StartupEpochEndExchange {
   static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -75,8 +76,8 @@ final class EpochEndPoll extends StartupEpochEndExchange {
       // Silence on a closed transport must not count as the peers' answer.
       throw new HotShotException("The transport was closed while the node was asking its peers");
     }
-    // Reads the discovery time before the present peers, so that a peer that connects in between is
-    // not missed.
+    // Reads how long the transport needs to find its peers before listing the connected ones, so
+    // that a peer that connects between the two reads is not missed.
     Duration discovery = node.components().transport().discoveryTime();
     Set<PeerId> present = node.net().peers().present();
     answered.retainAll(present);

@@ -15,7 +15,8 @@ import io.hotshot4j.runtime.internal.record.BlockLogReader;
 record EpochEndRecovery(EpochTable epochs, BlockLogReader log) {
 
   /**
-   * Adds the ends that the table lacks, up to the last decided block.
+   * Adds to the epoch table each missing epoch end (an epoch's last block with its proof) from the
+   * block log, up to the last decided block.
    *
    * @throws HotShotException if the log lacks one too
    */

@@ -20,9 +20,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes a new safety record for a member that cannot rejoin through reports, because the other
- * members are not a quorum. The record says that the member has timed out in a view far above any
- * that the network has used. The others follow it there (L7c).
+ * Makes a new safety record for a member that cannot rejoin by asking the other members for their
+ * latest views, because they are not a quorum. The record says that the member has timed out in a
+ * view far above any that the network has used. The others follow it there (rule L7c of the
+ * specification).
  */
 public record ForcedRejoin(NodeComponents components, Membership membership) {
   /**
@@ -32,7 +33,7 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
   private static final long JUMP_WITHOUT_CLOCK = 1_000_000_000L;
 
   /**
-   * Checks that this node may be forced, before its record is discarded.
+   * Checks that this node may force a rejoin, before its safety record is discarded.
    *
    * @throws HotShotException if it may not
    */
@@ -59,15 +60,15 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
   }
 
   /**
-   * Returns whether a signing floor is high enough to have been set by a forced rejoin.
-   * Bootstrapping never sets one that high.
+   * Returns whether a signing floor (the view at or below which a member never signs) is high
+   * enough to have been set by a forced rejoin. Bootstrapping never sets one that high.
    */
   public static boolean mayHaveSet(View floor) {
     return floor.value() >= JUMP_WITHOUT_CLOCK;
   }
 
   /**
-   * Returns the new record.
+   * Returns the new safety record.
    *
    * @param proof the proof of the last decided block, unless that ended the previous epoch
    * @param certificates all stored certificates of the member's epoch
@@ -95,10 +96,11 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
   }
 
   /**
-   * Returns the new signing floor: the wall clock in microseconds, or a fixed jump above the stored
-   * view if the clock is behind that. Views take longer than a microsecond, so the clock stays
-   * above the views that follow an earlier forced rejoin. A floor ahead of the clock would break
-   * that for the next forced rejoin, so it is only the fallback.
+   * Returns the new signing floor, the view at or below which this member never signs. It is the
+   * wall clock in microseconds: views take longer than a microsecond, so that exceeds all views
+   * used since any earlier forced rejoin. Only if the clock is behind the stored view is it a fixed
+   * jump above that view, because a floor ahead of the clock breaks this guarantee for the next
+   * forced rejoin.
    */
   private static View floor(View stored, long wallMillis) {
     long micros = 1000 * wallMillis;
@@ -107,8 +109,8 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
 
   /**
    * Returns whether a forced rejoin has chosen to build on the last decided block itself, and
-   * nothing has been certified since. The replica must then not learn the certificate of the
-   * proof's child block, or it would wait forever for that child.
+   * nothing has been certified since. The replica must then not learn the certificate of that
+   * block's child, which {@code proof} contains, or it would wait forever for the lost child.
    */
   static boolean abandonsChild(
       NodeComponents components, Membership membership, SafetyRecord record, CommitProof proof) {

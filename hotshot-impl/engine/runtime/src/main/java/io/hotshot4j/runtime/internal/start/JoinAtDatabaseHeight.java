@@ -146,8 +146,9 @@ final class JoinAtDatabaseHeight extends StartupEpochEndExchange {
   }
 
   /**
-   * Asks all peers for the ends of epochs, because the block may be of any epoch. A node that knows
-   * no other member can only wait for a peer that proves a later committee.
+   * Asks all peers for the proofs of ended epochs, because the block at the database's height may
+   * be of any epoch, and returns the nanoseconds until the next check. A node that knows no other
+   * member can only wait for a peer that proves a later committee.
    */
   @Override
   long awaitClaimedEnds(boolean progressed) {

@@ -33,7 +33,11 @@ public final class SafetyRollbackDetector {
     }
   }
 
-  /** Checks a commit certificate, whose signers had stored the QC of its view. */
+  /**
+   * Throws if this member has signed a commit certificate that is newer than its safety record. A
+   * member stores a view's QC before it sends a commit vote, so the record must have been rolled
+   * back.
+   */
   void check(CommitCertificate commits) {
     if (commits.signers().contains(self)
         && commits.view().isAfter(record.highQc().view())
@@ -42,7 +46,7 @@ public final class SafetyRollbackDetector {
     }
   }
 
-  /** Returns the error that stops a node whose record was rolled back. */
+  /** Returns the error that stops a node whose safety record was rolled back. */
   public static HotShotException found(String what, View view, View known) {
     return new HotShotException(
         "This member signed a %s in view %d, but its safety record ends at view %d: the storage has been rolled back, or another node signs with the same key. Stop that node if there is one, and start this one with %s: it keeps the blocks, discards the record and resumes signing once a quorum of the other members has reported their latest views. Rejoin only one member at a time"

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * Detects that a member which is a quorum of the genesis committee by itself has bootstrapped the
  * network a second time, as it can after losing its storage. Only its own key can sign an end of
  * the first epoch, so an end that is not in its chain proves a second chain. On any other node this
- * class does nothing, so the founder's key cannot stop other nodes. Runs on the replica thread.
+ * class does nothing, so that member's key cannot stop other nodes. Runs on the replica thread.
  */
 public final class SecondBootstrapDetector {
   private static final int MAX_ASKED = 64;
@@ -40,8 +40,8 @@ public final class SecondBootstrapDetector {
   private final boolean isAlone;
 
   /**
-   * The peers that have been asked for their end of the first epoch. Each can cause one
-   * verification.
+   * The peers that have been asked for the last block of their first epoch, with its proof. Only
+   * one answer from each is verified.
    */
   private final Set<PeerId> asked = new HashSet<>();
 
@@ -81,7 +81,8 @@ public final class SecondBootstrapDetector {
   }
 
   /**
-   * Checks the end of the replica's epoch before the replica learns it. A founder has stored every
+   * Checks that the block that ends the replica's epoch is in this node's chain, before the replica
+   * learns of that end. A member that is a quorum of the genesis by itself has stored every
    * certified block of the first epoch, because it has voted for it.
    *
    * @param isKnown whether the replica has the block with a commitment
@@ -94,8 +95,9 @@ public final class SecondBootstrapDetector {
   }
 
   /**
-   * Asks a newly connected peer for its end of the first epoch, or forgets a disconnected one.
-   * Every peer is asked, because two chains may have reached the same epoch.
+   * Asks a newly connected peer for the last block of its first epoch, or forgets a disconnected
+   * one. Every peer is asked, even one in this node's epoch, because two conflicting chains may
+   * have reached the same epoch.
    */
   public void onPeer(PeerId peer, boolean present) {
     if (!present) {
@@ -145,14 +147,16 @@ public final class SecondBootstrapDetector {
     }
     if (ends.latest().compareTo(node.epochs().latest()) > 0
         && !node.net().peers().isPresent(from)) {
-      // The peer is connected only to exchange epoch ends, and its later ends may not continue this
-      // node's chain.
+      // Asks for the end of the peer's first epoch. The peer claims a later epoch but is connected
+      // only to exchange epoch ends, and its later ones may belong to another chain.
       ask(from);
     }
   }
 
   /**
-   * Returns this node's end of the first epoch, unless other members have vouched for its chain.
+   * Returns the last block of this node's first epoch with its proof, for comparison with the
+   * peers'. Returns empty unless this node is a quorum of the genesis by itself and has a safety
+   * record, or if other members have confirmed its chain by helping it rejoin.
    */
   private Optional<EpochEnd> ownEnd() {
     return isAlone && guard.hasRecord() && !hasRejoinedThroughReports()
@@ -161,9 +165,10 @@ public final class SecondBootstrapDetector {
   }
 
   /**
-   * Returns whether this member has rejoined through the other members' reports. A rejoin leaves a
-   * signing floor above view 1, among the views of the epoch in which it took place. If the member
-   * is in every quorum of that epoch, it cannot have had reports, so the rejoin was forced.
+   * Returns whether this member has rejoined normally, using the other members' reports of their
+   * latest views. Any rejoin leaves a signing floor (the view up to which it never signs) above
+   * view 1, among the views of the epoch in which it took place. If the member is in every quorum
+   * of that epoch, no quorum of others can have reported, so the rejoin was forced.
    */
   private boolean hasRejoinedThroughReports() {
     View floor = guard.record().floor();
@@ -171,7 +176,9 @@ public final class SecondBootstrapDetector {
       return false;
     }
     Membership then = first;
-    // The record is carried into the next epoch with a floor of at most one above the ending block.
+    // Finds the epoch in which the signing floor was set. A safety record enters the next epoch
+    // with a floor at most one view above the old epoch's last block, so a higher floor was set
+    // later.
     while (then.epoch().compareTo(guard.record().epoch()) < 0
         && then.epoch().compareTo(node.epochs().latest()) < 0
         && floor.isAfter(node.epochs().endView(then.epoch()).next())) {

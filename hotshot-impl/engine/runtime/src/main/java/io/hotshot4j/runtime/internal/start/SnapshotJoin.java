@@ -74,7 +74,10 @@ record SnapshotJoin(
     return outcome.isRestored();
   }
 
-  /** Like {@link #beginWithStored}, but prefers the members' snapshots. Needs the transport. */
+  /**
+   * Starts the chain at a snapshot downloaded from the members, or failing that at the stored one,
+   * and returns its height. The transport must have been started.
+   */
   Optional<BlockHeight> begin(SnapshotPeerSearch fetch) {
     for (var next = next(fetch); next.isPresent(); next = next(fetch)) {
       requireNoFork(next.get().block());

@@ -26,7 +26,10 @@ import java.util.concurrent.CompletableFuture;
 final class StartupBlockSearch implements StartupLoop.Task {
   private static final String FAILED = "Cannot fetch the block to resume from";
 
-  /** The storage is tried again this often, because its error may pass. */
+  /**
+   * The interval at which the unreadable block is read from the local storage again, because the
+   * read error may be transient.
+   */
   private static final long READ_NANOS = 500_000_000L;
 
   /** Completes with the block, or empty at the time limit. */
@@ -85,7 +88,10 @@ final class StartupBlockSearch implements StartupLoop.Task {
     return search.failure(why);
   }
 
-  /** Cancels the open requests, after the last turn. */
+  /**
+   * Cancels the outstanding block requests. Called once the startup loop no longer runs this
+   * search.
+   */
   void close() {
     search.close();
   }

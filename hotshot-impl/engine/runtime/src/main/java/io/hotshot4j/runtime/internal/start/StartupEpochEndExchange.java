@@ -28,7 +28,8 @@ import java.util.concurrent.CompletableFuture;
 sealed class StartupEpochEndExchange implements StartupLoop.Task
     permits EpochEndPoll, JoinAtDatabaseHeight {
   /**
-   * How long the node waits for the end of an epoch after a peer has claimed to be in a later one.
+   * How long the node waits for the proof that an epoch has ended, after a peer has claimed to be
+   * in a later one.
    */
   private static final long TIMEOUT_NANOS = 3_000_000_000L;
 
@@ -62,7 +63,10 @@ sealed class StartupEpochEndExchange implements StartupLoop.Task
         && frames.offer(new Received(from, frame));
   }
 
-  /** Completes with the latest known epoch once no further end is expected. Any thread. */
+  /**
+   * Completes with the latest known epoch once no further proof of an ended epoch is expected from
+   * the peers. Any thread.
+   */
   CompletableFuture<Epoch> settle() {
     settled = new CompletableFuture<>();
     return settled;

@@ -24,10 +24,16 @@ import org.jspecify.annotations.Nullable;
 final class StartupLoop implements InboundHandler {
   /** A step of the start that exchanges frames with peers. */
   interface Task {
-    /** Returns whether the frame has been kept for the next turn. Any thread. */
+    /**
+     * Passes a received frame to this task, and returns whether the task has queued it, so that the
+     * loop must wake. Any thread.
+     */
     boolean offer(PeerId from, Bytes frame);
 
-    /** Does what is due, as a {@link Turn} does. On the loop. */
+    /**
+     * Does the task's due work on the startup loop, and returns the nanoseconds until it should run
+     * again, or {@link Turn#IDLE} to wait until the loop is woken.
+     */
     default long turn() {
       return Turn.IDLE;
     }
@@ -40,7 +46,7 @@ final class StartupLoop implements InboundHandler {
   private final Loop loop;
   private final List<Task> tasks = new CopyOnWriteArrayList<>();
 
-  /** Completes with the reason once no further turn will run. */
+  /** Completes with the reason once the loop has failed or been closed. */
   private final CompletableFuture<Throwable> ended = new CompletableFuture<>();
 
   private volatile CompletableFuture<Void> nextTurn = new CompletableFuture<>();
@@ -70,7 +76,7 @@ final class StartupLoop implements InboundHandler {
     loop.wake();
   }
 
-  /** Removes a task, and waits until its last turn is over. */
+  /** Removes a task, and waits until the loop is no longer running it. */
   void remove(Task task) {
     tasks.remove(task);
     CompletableFuture<Void> turned = new CompletableFuture<>();

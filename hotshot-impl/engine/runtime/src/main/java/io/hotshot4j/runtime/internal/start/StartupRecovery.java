@@ -115,8 +115,9 @@ public final class StartupRecovery {
    * record.
    *
    * <p>A storage that was empty is left as after a start from a snapshot, so that the operator of a
-   * new member can still declare a late first start. A declaration that is already there may be a
-   * forgotten setting, and counts neither now nor after a restart.
+   * new member can still declare that it has never signed, by restarting it in mode {@code
+   * FOUNDING}. If that mode is set already, it may be a forgotten setting, and counts neither now
+   * nor after a restart.
    */
   private Resume resumeAtDatabase(RecoveredState state, DurableState database)
       throws DecodeException {
@@ -311,7 +312,10 @@ public final class StartupRecovery {
     return genesis.committee().indexOf(components.self()).isPresent();
   }
 
-  /** Compares the guard's record with the stored certificates of the same epoch. */
+  /**
+   * Throws if a stored certificate of the safety record's epoch has a vote of this member that is
+   * newer than the record, which shows that the record was rolled back.
+   */
   private void checkRollback(SafetyGuard guard, List<QuorumCertificate> certificates) {
     for (QuorumCertificate qc : certificates) {
       rollback(guard, qc.epoch()).ifPresent(it -> it.check(qc));
@@ -384,8 +388,8 @@ public final class StartupRecovery {
       if (stored.record().isEmpty() && node.isMember()) {
         logRejoin("has no safety record");
       }
-      // The stored key can differ only if there is no record. It is then replaced by this node's
-      // key.
+      // Replaces the public key in the storage if it is not this node's. At this point it can
+      // differ only if the storage has no safety record.
       boolean isNewKey =
           !stored.key().equals(components.self()) && !stored.key().equals(StoredSafety.NOBODY);
       return isNewKey ? store(stored.record(), stored.lost()) : stored;
@@ -421,7 +425,10 @@ public final class StartupRecovery {
     }
   }
 
-  /** Stores the first safety state, which determines every later start. */
+  /**
+   * Stores the initial safety record, or that there is none and whether one was discarded. Later
+   * starts read this to decide whether the node may sign or must rejoin.
+   */
   private StoredSafety begin(Optional<SafetyRecord> record) {
     if (record.isEmpty() && node.isMember() && !components.forcesRejoin()) {
       logRejoin(discardsRecord() ? "is discarding its safety record" : "has empty storage");

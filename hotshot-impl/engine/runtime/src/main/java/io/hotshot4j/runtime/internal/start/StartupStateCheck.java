@@ -70,7 +70,8 @@ public record StartupStateCheck(NodeContext node, BlockLogReader log) {
    * differ.
    */
   private Optional<StartupAppliedRange> verify(BlockHeight applied, Hash reported) {
-    // A4 allows a state that includes the next block.
+    // Also accepts the state after the next block: after a crash, an application may have applied
+    // one block more than it reports (application rule A4).
     BlockHeight next = applied.next();
     Optional<Hash> after = commitment(next);
     if (after.equals(Optional.of(reported))) {
@@ -116,7 +117,8 @@ public record StartupStateCheck(NodeContext node, BlockLogReader log) {
     if (!last.height().isAfter(height)) {
       return Optional.of(last).filter(block -> block.height().equals(height));
     }
-    // If it is unreadable, the next block is checked instead.
+    // An unreadable block is not an error here: the application's state is then checked against the
+    // next block instead.
     return log.readable(height).map(stored -> stored.record().block());
   }
 }

@@ -12,8 +12,8 @@ import io.hotshot4j.transport.PeerId;
 import java.util.List;
 
 /**
- * The membership, certificate verifier and custody (the assignment of payloads and shares to
- * members) of one epoch. Thread-safe.
+ * The membership, certificate verifier and assignment of payloads and shares to members, for one
+ * epoch. Thread-safe.
  *
  * @param isSupported whether this release implements the epoch's protocol version
  */

@@ -17,8 +17,9 @@ public interface EpochMessageSink {
   default void onEpochMessage(PeerId from, EpochChangeMessage message) {}
 
   /**
-   * Called when a peer has asked for the reports it needs to rejoin. The replica also receives the
-   * request. May be called on any thread.
+   * Called when a peer has asked for the members' reports of their latest views, which it needs to
+   * rejoin after losing its safety record. The replica also receives the request. May be called on
+   * any thread.
    */
   default void onReportRequest(PeerId from) {}
 }

@@ -50,12 +50,16 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
-/** Decodes and verifies frames, and turns them into inputs for the replica. One for each lane. */
+/**
+ * Decodes and verifies frames, and turns them into inputs for the replica. Each verification thread
+ * has its own instance.
+ */
 public final class FrameVerifier {
   private final Shared shared;
   private final IntFunction<List<Bytes>> behind;
 
-  // These belong to the replica's epoch, as of the current frame.
+  // The following fields are for the replica's epoch, and are replaced at the first frame after it
+  // changes.
   private EpochContext parts;
   private PayloadAssignment assignment;
   private PayloadCommitmentCheck payloadCheck;
@@ -64,7 +68,7 @@ public final class FrameVerifier {
   private ObsoleteCertificateFilter old;
 
   /**
-   * The dependencies that the readers of all lanes share.
+   * The dependencies that the frame verifiers of all threads share.
    *
    * @param epochs the epochs of the network
    * @param codec decodes frames
@@ -92,7 +96,7 @@ public final class FrameVerifier {
       EpochMessageSink boundary) {}
 
   /**
-   * Creates a reader for one lane. {@code behind} returns up to the given number of frames that
+   * Creates a verifier for one thread. {@code behind} returns up to the given number of frames that
    * wait behind the current one.
    */
   public FrameVerifier(Shared shared, IntFunction<List<Bytes>> behind) {
@@ -137,7 +141,8 @@ public final class FrameVerifier {
       }
       Message message = shared.codec().decode(frame.bytes());
       if (message instanceof RangeResponse range && range.proof().isEmpty()) {
-        // The replica cannot use blocks without a proof.
+        // Strips the blocks from a range without a commit proof, because the replica cannot use
+        // them.
         message = new RangeResponse(range.decided(), List.of(), Optional.empty());
       }
       return read(from, message);
@@ -148,9 +153,9 @@ public final class FrameVerifier {
   }
 
   /**
-   * Throws if the end of the latest known epoch in this message has an invalid certificate. Epoch
-   * ends are fully verified on the replica thread, and this early check keeps forged ones from
-   * occupying it.
+   * Throws if this message claims that the latest known epoch has ended, but with an invalid
+   * certificate. Epoch ends are fully verified on the replica thread, and this early check keeps
+   * forged ones from occupying it.
    */
   private void requireCertified(EpochChangeMessage.Ends ends) throws DecodeException {
     EpochContext latest = shared.epochs().parts(shared.epochs().latest());
@@ -185,7 +190,7 @@ public final class FrameVerifier {
               .formatted(message.getClass().getSimpleName()));
     }
     if (message instanceof SnapshotResponse) {
-      // Dropped: a response gets here only after the search for a snapshot has ended.
+      // Drops the snapshot response: one gets here only after the search for a snapshot has ended.
       return Optional.empty();
     }
     if (message instanceof VidShare share) {
@@ -229,8 +234,8 @@ public final class FrameVerifier {
   }
 
   /**
-   * Verifies a block response from a past epoch and passes it to the payload retrieval, which may
-   * need it. The replica does not receive it.
+   * Verifies a block response from a past epoch and passes it to the component that fetches missing
+   * payloads of decided blocks, which may need it. The replica does not receive it.
    */
   private void readOld(PeerId from, Message answer, EpochContext past) {
     if (answer instanceof BlockResponse) {
@@ -255,7 +260,10 @@ public final class FrameVerifier {
     return new Input.Stale(from, View.GENESIS);
   }
 
-  /** Returns the verified message, unless it is invalid, unrequested or taken by the retrieval. */
+  /**
+   * Returns the verified message, unless it is invalid, unrequested or consumed by the component
+   * that fetches missing payloads of decided blocks.
+   */
   private Optional<Verified> verified(
       PeerId from, Message message, MessageVerifier by, PayloadCommitmentCheck check) {
     if (!shared.pendingRequests().admits(from, message)) {
@@ -296,8 +304,9 @@ public final class FrameVerifier {
   }
 
   /**
-   * Returns whether a response carries the epoch's root certificate in place of its parent's
-   * certificate. Such a response serves only to retrieve a dispersed payload.
+   * Returns whether a response carries the certificate with which the epoch starts, as a
+   * placeholder for that of the block's parent. Such a response serves only to retrieve a dispersed
+   * payload.
    */
   private boolean isForRetrievalOnly(BlockResponse response) {
     Leaf leaf = response.block().leaf();
@@ -367,7 +376,10 @@ public final class FrameVerifier {
     return peer.equals(parts.membership().leader(view).key().toPeerId());
   }
 
-  /** Reads this node's share for a vote, or any share that was requested for a retrieval. */
+  /**
+   * Verifies an erasure-coded share of a payload: either this node's own, which it needs to vote,
+   * or one that it has requested to rebuild a decided payload.
+   */
   private Optional<ReplicaWorkItem> readShare(PeerId from, VidShare share) throws DecodeException {
     boolean own =
         assignment.keepsShares()
@@ -386,7 +398,8 @@ public final class FrameVerifier {
     }
     Optional<StoredShare> held = own ? shared.memory().share(share.vid()) : Optional.empty();
     if (held.isPresent()) {
-      // Keep it for this view too, or it could be pruned with another block of the same payload.
+      // The share is already cached. Records it for this view too, or it could be pruned together
+      // with another block that has the same payload.
       return Optional.of(own(share, held.get()));
     }
     if (!asked) {

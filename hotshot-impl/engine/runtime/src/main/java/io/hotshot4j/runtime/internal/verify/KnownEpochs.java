@@ -11,9 +11,12 @@ public interface KnownEpochs {
   /** Returns the latest known epoch, which is later than the replica's while that catches up. */
   Epoch latest();
 
-  /** Returns a known epoch. */
+  /** Returns the membership, certificate verifier and payload assignment of a known epoch. */
   EpochContext parts(Epoch epoch);
 
-  /** Returns whether the replica is being replaced, so that frames should wait for the new one. */
+  /**
+   * Returns whether the replica is being replaced at an epoch change, so that frames should wait
+   * for the new one.
+   */
   boolean isSwitching();
 }

@@ -73,10 +73,10 @@ enum MessageTriage {
   }
 
   /**
-   * Returns whether a timeout for a past view must still be verified. In a large committee only a
-   * few members receive it, and each of them must answer. A timeout with a much older certificate
-   * is excluded: that certificate is not cached, so anyone could make this node verify it
-   * repeatedly.
+   * Returns whether a timeout for a past view must still be verified. In a large committee a
+   * timeout goes to only a few members, so each of them must answer to help its sender catch up. A
+   * timeout with a much older certificate is excluded: that certificate is not cached, so anyone
+   * could make this node verify it repeatedly.
    */
   private static boolean isForCollector(
       Timeout timeout, ReplicaProgress progress, Committee committee) {
@@ -86,8 +86,9 @@ enum MessageTriage {
   }
 
   /**
-   * Returns whether the signer is a member that is in every quorum, which the replica follows into
-   * any later view. The signer's index is not verified yet.
+   * Returns whether the signer is a member that is in every quorum. If such a member times out in a
+   * later view, however far ahead, the replica moves to that view. The signer's index is not
+   * verified yet.
    */
   private static boolean isFollowed(int signer, Committee committee) {
     return signer >= 0 && signer < committee.size() && committee.isInEveryQuorum(signer);

@@ -19,7 +19,10 @@ import java.util.function.Supplier;
  * so the verified messages are bounded too.
  */
 public final class ParallelVerifyingInbox implements VerifyingInbox {
-  /** The interval at which a lane checks whether the switch to the next epoch has finished. */
+  /**
+   * The interval at which a verification thread checks whether the switch to the next epoch has
+   * finished.
+   */
   private static final long SWITCH_NANOS = 1_000_000L;
 
   private record Done(VerifyLane lane, InboxFrame frame, ReplicaWorkItem arrival) {}
@@ -27,12 +30,15 @@ public final class ParallelVerifyingInbox implements VerifyingInbox {
   private final List<VerifyLane> lanes = new ArrayList<>();
   private final ConcurrentLinkedQueue<Done> done = new ConcurrentLinkedQueue<>();
 
-  /** Verified ranges that this node has requested. They go first, as they do in the inbox. */
+  /**
+   * Verified responses with block ranges that this node has requested. They reach the replica
+   * before other messages, just as they are verified before them.
+   */
   private final ConcurrentLinkedQueue<Done> ranges = new ConcurrentLinkedQueue<>();
 
   private final Runnable wake;
 
-  /** Starts a lane for each inbox. */
+  /** Starts a verification thread for each inbox. */
   public ParallelVerifyingInbox(
       Scheduling scheduling,
       int count,
@@ -112,7 +118,7 @@ public final class ParallelVerifyingInbox implements VerifyingInbox {
     return done.isEmpty() && ranges.isEmpty();
   }
 
-  /** Ends the lanes. */
+  /** Stops the verification threads. */
   public void close() {
     lanes.forEach(lane -> lane.loop.close());
   }

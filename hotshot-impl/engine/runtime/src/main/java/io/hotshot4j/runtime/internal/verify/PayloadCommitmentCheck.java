@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /**
  * Checks payloads against their headers, and caches the decoded payloads of the message being
- * verified, so that none is decoded or hashed twice. Each verification lane has its own instance.
+ * verified, so that none is decoded or hashed twice. Each verification thread has its own instance.
  */
 public final class PayloadCommitmentCheck implements PayloadCheck {
   private final Application application;

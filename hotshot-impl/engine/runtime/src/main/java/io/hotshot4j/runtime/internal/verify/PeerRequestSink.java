@@ -6,7 +6,9 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.transport.PeerId;
 
-/** Receives the peers' requests and forwards, which bypass the replica. Any thread. */
+/**
+ * Receives the peers' requests and forwarded transactions, which bypass the replica. Any thread.
+ */
 public interface PeerRequestSink {
   /** Sees every decoded message, before it is verified. */
   default void onMessage(PeerId from, Message message) {}
@@ -14,7 +16,10 @@ public interface PeerRequestSink {
   /** A peer asks for a block, a range or a snapshot. */
   void onRequest(PeerId from, Message request);
 
-  /** Returns whether the peer's rate limit covers a forward, before that is decoded. */
+  /**
+   * Returns whether the peer's rate limit allows these forwarded transactions. Called before they
+   * are decoded.
+   */
   default boolean admitsForward(PeerId from, Bytes transactions) throws DecodeException {
     return true;
   }

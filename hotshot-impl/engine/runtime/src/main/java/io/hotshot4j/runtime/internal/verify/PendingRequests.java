@@ -39,7 +39,10 @@ public final class PendingRequests {
     }
   }
 
-  /** Records an outgoing request for reports, to one peer or to all. */
+  /**
+   * Records an outgoing request, to one peer or to all, for the reports of the members' latest
+   * views that this node needs to rejoin.
+   */
   public synchronized void onReportRequest(ReportRequest request) {
     nonce = Optional.of(request.nonce());
   }
@@ -52,8 +55,8 @@ public final class PendingRequests {
   }
 
   /**
-   * Returns whether a message may be processed: a block response or a report must match an
-   * outstanding request, and any other message is admitted.
+   * Returns whether a message may be processed: a block response or a member's report for a rejoin
+   * must match an outstanding request, and any other message is admitted.
    */
   synchronized boolean admits(PeerId from, Message message) {
     if (message instanceof BlockResponse response) {

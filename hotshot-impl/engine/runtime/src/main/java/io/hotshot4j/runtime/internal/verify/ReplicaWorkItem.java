@@ -22,7 +22,8 @@ public final class ReplicaWorkItem {
    * An input for the replica.
    *
    * @param keep puts payloads or shares that came with it into memory, and returns the inputs that
-   *     the replica must get first. Run on the replica thread, right before the step
+   *     the replica must get first. Run on the replica thread, right before the replica processes
+   *     {@code input}
    */
   public ReplicaWorkItem(@Nullable Input input, Supplier<List<Input>> keep) {
     this.input = input;
@@ -45,7 +46,7 @@ public final class ReplicaWorkItem {
   }
 
   /**
-   * Restricts this arrival to the replica of the epoch for which it was verified, and returns it.
+   * Restricts this work item to the replica of the epoch for which it was verified, and returns it.
    */
   ReplicaWorkItem onlyIn(Epoch checked) {
     epoch = checked;

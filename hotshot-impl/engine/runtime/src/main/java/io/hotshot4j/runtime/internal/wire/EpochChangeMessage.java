@@ -45,19 +45,19 @@ public sealed interface EpochChangeMessage {
    * Requests the ends of epochs, that is, the proofs of how each epoch ended.
    *
    * @param from the first epoch whose end the sender lacks
-   * @param below the height below which it lacks the closing leaves of that end, or the genesis
-   *     height if it has none of them
+   * @param below the height below which it lacks that epoch's closing leaves (those after its last
+   *     block, which prove that block final), or the genesis height if it has none of them
    */
   record EndsRequest(Epoch from, BlockHeight below) implements EpochChangeMessage {}
 
   /**
-   * A response with the ends of consecutive epochs.
+   * A response with the ends of consecutive epochs: the last block of each, with its proof.
    *
    * @param latest the latest epoch that the sender knows, or 0 if it {@linkplain #unconfirmed
    *     cannot tell}
    */
   record Ends(Epoch latest, List<Piece> pieces) implements EpochChangeMessage {
-    /** The maximum number of pieces in a message. */
+    /** The maximum number of epoch ends, or parts of them, in a message. */
     public static final int MAX_PIECES = 64;
 
     /** Copies the list. */
@@ -66,9 +66,9 @@ public sealed interface EpochChangeMessage {
     }
 
     /**
-     * Returns the response to send if the sender's own state may be stale: {@code latest} becomes 0
-     * if there are no pieces. Epoch ends can be verified on their own, but such a sender must not
-     * confirm that none exist.
+     * Returns the response to send if the sender's own state may be stale: if it carries no proof
+     * of an ended epoch, {@code latest} becomes 0, meaning unknown. The receiver can verify such
+     * proofs itself, but a stale sender must not assure it that no later epoch exists.
      */
     public Ends unconfirmed() {
       return pieces.isEmpty() ? new Ends(new Epoch(0), pieces) : this;
@@ -76,14 +76,15 @@ public sealed interface EpochChangeMessage {
   }
 
   /**
-   * An epoch end, or a part of one that has many closing leaves. Parts go from the certificate
-   * downwards, so each can be verified when it arrives.
+   * An epoch's last block with the proof that it is final, or a part of that if the proof has many
+   * closing leaves (the leaves between that block and the certificate). Parts go from the
+   * certificate downwards, so each can be verified when it arrives.
    *
    * @param descending consecutive closing leaves, highest first
-   * @param block the ending block, if it is the parent of the lowest leaf
+   * @param block the epoch's last block, if it is the parent of the lowest leaf
    */
   record Piece(QuorumCertificate certificate, List<Leaf> descending, Optional<Block> block) {
-    /** The maximum number of leaves in a piece. */
+    /** The maximum number of leaves in one piece of the proof that an epoch has ended. */
     public static final int MAX_LEAVES = 256;
 
     /** Copies the list. */
@@ -91,7 +92,10 @@ public sealed interface EpochChangeMessage {
       descending = List.copyOf(descending);
     }
 
-    /** Returns the unverified end, if this piece claims to be all of it. */
+    /**
+     * Returns the epoch's last block with its proof, unverified, if this piece claims to contain
+     * the whole proof.
+     */
     public Optional<EpochEnd> whole() {
       List<Leaf> closing = new ArrayList<>(descending);
       Collections.reverse(closing);

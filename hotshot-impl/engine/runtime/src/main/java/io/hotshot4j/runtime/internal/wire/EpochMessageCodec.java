@@ -56,7 +56,10 @@ public final class EpochMessageCodec {
     return writer.toBytes();
   }
 
-  /** Returns the encoding of a piece within a frame. */
+  /**
+   * Encodes a piece (all or part of the proof that an epoch has ended) as it appears within a
+   * frame.
+   */
   public static Bytes encode(Piece piece) {
     CanonicalWriter writer = piece.certificate().write(new CanonicalWriter(1024));
     writer.i32(piece.descending().size());

@@ -69,14 +69,17 @@ public record PayloadStorageReceipt(
         formerMember, Kind.RETAINED, ended, from, from, from, UNSIGNED);
   }
 
-  /** Returns whether a message is about receipts instead of readiness. */
+  /**
+   * Returns whether a {@code Ready} message carries a storage receipt or a request for one, instead
+   * of announcing readiness for an epoch. Such a message names epoch 0, which does not exist.
+   */
   public static boolean isIn(Ready message) {
     return message.next().equals(NO_EPOCH);
   }
 
   /**
-   * Returns the receipt or request that a readiness message for epoch 0 carries, or empty if it is
-   * malformed.
+   * Returns the receipt or request that is packed into a {@code Ready} message for the nonexistent
+   * epoch 0, or empty if it is malformed.
    */
   public static Optional<PayloadStorageReceipt> of(Ready message) {
     if (message.announcements().size() != 1) {
@@ -138,7 +141,10 @@ public record PayloadStorageReceipt(
     return Statement.ready(domain, NO_EPOCH, numbers(), kind.code);
   }
 
-  /** Returns the readiness message for epoch 0 that carries this receipt or request. */
+  /**
+   * Packs this receipt or request for sending, as a {@code Ready} message for the nonexistent epoch
+   * 0.
+   */
   public Ready message() {
     return new Ready(NO_EPOCH, List.of(new Announcement(signer, numbers(), kind.code, signature)));
   }

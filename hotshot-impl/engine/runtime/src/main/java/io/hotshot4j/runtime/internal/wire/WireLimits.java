@@ -13,10 +13,16 @@ import io.hotshot4j.transport.PeerId;
  * @param controlBytes the limit for a header and the certificates that go with it
  */
 public record WireLimits(int payloadBytes, int controlBytes) {
-  /** Bytes in front of the envelope. */
+  /**
+   * The length of a frame's fixed header, which precedes the envelope (the encoded fields of the
+   * message).
+   */
   public static final int PREFIX_BYTES = 6;
 
-  /** The bytes that a node forwards per view, and the minimum payload capacity of a frame. */
+  /**
+   * The bytes of transactions that a node forwards to leaders per view, and the minimum payload
+   * capacity of a frame.
+   */
   public static final int FORWARD_BYTES = 64 * 1024;
 
   private static final int MIN_CONTROL_BYTES = 64 * 1024;
@@ -27,7 +33,10 @@ public record WireLimits(int payloadBytes, int controlBytes) {
     return of(genesis, quorums, genesis.committee().size(), 0);
   }
 
-  /** Returns the limits once the network may end an epoch with a committee of this size. */
+  /**
+   * Returns frame limits that allow for a committee of this size, including its member list in the
+   * header of an epoch's last block.
+   */
   public static WireLimits of(Genesis genesis, QuorumScheme quorums, int members) {
     return of(genesis, quorums, members, (long) members * (PeerId.MAX_LENGTH + 16));
   }

@@ -18,17 +18,19 @@ public final class OfflineSubmissionRule {
           + " replaced it; try again when it is ready, or submit to another member";
 
   /**
-   * The maximum age of the last decided block. A removal happens after that block, so at least 5 of
-   * the 10 minutes remain for handing transactions over to the members.
+   * The maximum age of the last decided block at which a member that is out of contact still
+   * accepts transactions. The others may have removed it after that block, and take a removed
+   * member's transactions for only 10 minutes, so at least 5 remain for forwarding them.
    */
   private static final long LONGEST_MILLIS = 300_000;
 
   private OfflineSubmissionRule() {}
 
   /**
-   * Returns whether this member has been out of contact so long that it may have been removed from
-   * the committee too long ago to hand over transactions. Always false for a member that is in
-   * every quorum, because it takes part in its own removal.
+   * Returns whether this member has been out of contact for too long to accept transactions. The
+   * others may have removed it from the committee, and take a removed member's transactions for
+   * only 10 minutes. Always false for a member that is in every quorum, because it takes part in
+   * its own removal.
    *
    * @param last the last decided block, or the genesis block
    */

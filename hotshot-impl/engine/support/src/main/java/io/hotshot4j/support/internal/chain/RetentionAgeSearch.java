@@ -11,8 +11,8 @@ public final class RetentionAgeSearch {
   private static final long GAP_MILLIS = 60_000;
 
   /**
-   * The number of intervals into which the age is divided to search for gaps in the timestamps.
-   * Each interval costs a few lookups.
+   * The number of intervals into which the retention period is divided to search for gaps in the
+   * timestamps. Each interval costs a few lookups.
    */
   private static final long PARTS = 1_000;
 
@@ -53,8 +53,8 @@ public final class RetentionAgeSearch {
   }
 
   /**
-   * Walks back from {@code high} towards {@code low}, using up the remaining age, and returns the
-   * lowest height reached.
+   * Walks back from {@code high} towards {@code low}, subtracting the time between blocks from what
+   * remains of the retention period, and returns the lowest height reached.
    */
   private long back(long low, long high) {
     long span = Math.max(0, timestampMillis.applyAsLong(high) - timestampMillis.applyAsLong(low));

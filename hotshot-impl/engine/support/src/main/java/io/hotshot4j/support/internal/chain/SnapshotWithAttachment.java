@@ -31,8 +31,9 @@ public interface SnapshotWithAttachment extends SnapshotChunks {
 
           @Override
           public Optional<Bytes> next() throws IOException {
-            // Fail if nobody has read the attachment: the node would prune the blocks of a
-            // membership change that its snapshot lacks.
+            // Fail if nobody has read the attachment, as when a wrapper hides it. The snapshot
+            // would lack the membership state in the attachment, and the node would then prune the
+            // blocks from which that state could be rebuilt.
             if (!isTaken) {
               throw new IOException(
                   "the members' state in the snapshot would be lost: add Members after any extension that wraps its chunks");

@@ -74,7 +74,8 @@ public final class DirectoryLock implements Closeable {
    */
   public static boolean isHeld(Path directory, String name) throws IOException {
     Path file = directory.resolve(name);
-    // The guard stays locked while the file is open, or closing it could release a new holder's
+    // Locks the .jvm guard file while probing the lock file, so that nobody in this JVM acquires
+    // the lock meanwhile. On POSIX, closing the probe's channel would release that new holder's
     // lock.
     try (FileChannel guard = openIfPresent(guardOf(file))) {
       if (guard != null && guard.tryLock(0, Long.MAX_VALUE, true) == null) {
@@ -93,8 +94,8 @@ public final class DirectoryLock implements Closeable {
   }
 
   /**
-   * Writes and syncs the guard file. On NTFS, this also makes earlier creations, renames and
-   * deletions durable.
+   * Writes and syncs the lock's auxiliary {@code .jvm} file. On NTFS, this also makes earlier
+   * creations, renames and deletions durable.
    */
   public void touch() throws IOException {
     guard.write(ByteBuffer.allocate(1), 0);
@@ -110,7 +111,10 @@ public final class DirectoryLock implements Closeable {
     Files.deleteIfExists(guardOf(file));
   }
 
-  /** Releases the guard last, so that no other holder in this JVM opens the file too early. */
+  /**
+   * Releases the lock file, and then the {@code .jvm} guard file, which keeps other callers in this
+   * JVM from opening the lock file while it is still locked.
+   */
   @Override
   public void close() throws IOException {
     try (guard) {

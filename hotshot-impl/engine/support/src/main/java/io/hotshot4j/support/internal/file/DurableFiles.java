@@ -36,15 +36,15 @@ public final class DurableFiles {
     write(file, out -> out.write(content), attributes);
   }
 
-  /** Creates or replaces a file. If the content fails, the file stays as it was. */
+  /** Creates or replaces a file. If {@code content} throws, the file stays as it was. */
   public static void write(Path file, Content content, FileAttribute<?>... attributes)
       throws IOException {
     writeVia(uniqueDraft(file), file, content, attributes);
   }
 
   /**
-   * Like {@link #write}, for a file with a single writer. Its draft is always {@code NAME.new}, so
-   * that the drafts of killed processes do not accumulate.
+   * Like {@link #write}, for a file with a single writer. Its temporary file is always {@code
+   * NAME.new}, so that those of killed processes do not accumulate.
    */
   public static void rewrite(Path file, Content content) throws IOException {
     Path draft = file.resolveSibling(file.getFileName() + ".new");
@@ -72,12 +72,14 @@ public final class DurableFiles {
     }
     try (Draft draft = new Draft(uniqueDraft(file), out -> out.write(content), ownerOnly(file))) {
       try {
-        // A link fails if the name is taken, whereas a rename would replace the file.
+        // Publishes the file with a hard link, which fails if the name is taken, whereas a rename
+        // would replace the file.
         Files.createLink(file, draft.path);
       } catch (FileAlreadyExistsException e) {
         throw e;
       } catch (UnsupportedOperationException | FileSystemException e) {
-        // Network shares and USB sticks have no links, and each reports that in its own way.
+        // Falls back to a move: network shares and USB sticks have no hard links, and each reports
+        // that with a different exception.
         moveUnlessTaken(draft.path, file);
       }
     }
@@ -85,8 +87,8 @@ public final class DurableFiles {
   }
 
   /**
-   * Moves a draft to its final name, or fails if that name is taken. A lock excludes other writers
-   * between the check and the move.
+   * Moves a temporary file to its final name, or fails if that name is taken. A lock excludes other
+   * writers between the check and the move.
    */
   static void moveUnlessTaken(Path draft, Path file) throws IOException {
     DirectoryLock lock =

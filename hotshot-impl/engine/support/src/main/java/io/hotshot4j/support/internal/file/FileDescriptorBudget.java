@@ -43,7 +43,7 @@ public record FileDescriptorBudget(int limit) {
 
   /**
    * Returns the maximum number of connections that have not finished their handshake. The mesh
-   * takes its observers' connections from this share too.
+   * transport also counts the connections of non-voting nodes against this limit.
    */
   public int forHandshakes() {
     return share(10);

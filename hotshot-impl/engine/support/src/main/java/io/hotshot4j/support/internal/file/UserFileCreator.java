@@ -30,7 +30,8 @@ public final class UserFileCreator {
       // Do not create the parent directory, because it may belong on a disk that is not mounted.
       throw new IOException("cannot write " + file + ": there is no directory " + parent);
     }
-    // The name is fixed, so that the next attempt removes the large draft of a killed process.
+    // The temporary file has a fixed name, so that the next attempt removes a large one left by a
+    // killed process.
     Path draft = file.resolveSibling(file.getFileName() + ".new");
     try {
       Files.deleteIfExists(draft);

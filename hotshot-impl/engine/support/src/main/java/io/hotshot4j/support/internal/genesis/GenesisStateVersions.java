@@ -5,17 +5,20 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Genesis;
 
 /**
- * The state rules version and the machine version with which a state machine starts. They are
- * appended to the genesis's application data, so the genesis hash covers them. Rules version 1
- * appends nothing.
+ * The versions with which a state machine starts: that of the library's execution rules (the state
+ * rules) and that of the application's code (the machine version). They are appended to the
+ * genesis's application data, so the genesis hash covers them. Rules version 1 appends nothing.
  *
  * @param machineVersion from state rules version 3 on, it may be {@link #UNNAMED}
  */
 public record GenesisStateVersions(int rules, int machineVersion) {
-  /** The rules of a genesis that names none. */
+  /**
+   * The versions of a genesis that specifies none: 1 for both the library's execution rules and the
+   * application's state machine.
+   */
   public static final GenesisStateVersions FIRST = new GenesisStateVersions(1, 1);
 
-  /** The latest rules that this release implements. */
+  /** The latest version of the rules for executing a state machine that this release implements. */
   public static final int LATEST = 3;
 
   /**
@@ -39,7 +42,9 @@ public record GenesisStateVersions(int rules, int machineVersion) {
     return new GenesisStateVersions((int) (both >> Integer.SIZE), (int) both);
   }
 
-  /** Returns the application data without the rules. */
+  /**
+   * Returns the genesis's application data without the version numbers that may be appended to it.
+   */
   public static Bytes otherData(Genesis genesis) {
     Bytes data = genesis.application();
     int at = data.length() - LENGTH;
@@ -52,7 +57,7 @@ public record GenesisStateVersions(int rules, int machineVersion) {
         || rules >= 2 && rules <= LATEST && machineVersion >= (rules == 2 ? 1 : UNNAMED);
   }
 
-  /** Returns a genesis that names these rules in place of its own. */
+  /** Returns a copy of a genesis that specifies these versions in place of its own. */
   public Genesis applyTo(Genesis genesis) {
     if (!isSupported()) {
       throw new IllegalArgumentException(

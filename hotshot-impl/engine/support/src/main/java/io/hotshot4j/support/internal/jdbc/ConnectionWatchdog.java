@@ -140,7 +140,7 @@ public final class ConnectionWatchdog {
     try {
       connection.abort(Runnable::run);
     } catch (SQLException e) {
-      // It is closed already, or its pool does not allow this.
+      // Ignored: the connection is closed already, or its pool does not allow aborting it.
     }
   }
 

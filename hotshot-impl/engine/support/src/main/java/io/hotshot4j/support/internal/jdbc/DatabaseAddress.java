@@ -46,7 +46,7 @@ public final class DatabaseAddress {
             + (url.contains("?") ? "&" : "?")
             + "reWriteBatchedInserts=false&targetServerType="
             + (url.split("\\?", 2)[0].contains(",") ? "primary" : "any");
-    // The URL overrides these.
+    // The following properties are defaults, which parameters in the URL override.
     properties.setProperty("connectTimeout", Integer.toString(CONNECT_SECONDS));
     properties.setProperty("socketTimeout", Integer.toString(CONNECT_SECONDS));
     properties.setProperty("tcpKeepAlive", "true");

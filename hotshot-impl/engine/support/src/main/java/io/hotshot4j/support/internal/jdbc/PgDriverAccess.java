@@ -68,7 +68,7 @@ public final class PgDriverAccess {
                   type.getMethod("setPrepareThreshold", int.class)));
         }
       } catch (ClassNotFoundException | SQLFeatureNotSupportedException e) {
-        // The next loader may have it.
+        // Ignored: the next class loader may have the driver.
       } catch (NoSuchMethodException e) {
         throw unsupported(e);
       }

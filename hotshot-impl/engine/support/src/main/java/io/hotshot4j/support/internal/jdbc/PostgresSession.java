@@ -31,7 +31,8 @@ public record PostgresSession(boolean isPooled, String searchPath, Optional<Stri
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(FACTS)) {
       row.next();
-      // A pooler announces a process id of its own.
+      // Detects a pooler such as PgBouncer: the process id that it announces in the handshake
+      // differs from that of the server process that runs the query.
       boolean isPooled = driver.isPresent() && driver.get().announcedProcess() != row.getInt(3);
       if (isPooled) {
         driver.get().setPrepareThreshold(0);

@@ -113,7 +113,7 @@ public final class TimedSockets extends SocketFactory {
       try {
         close();
       } catch (IOException e) {
-        // The blocked write reports the timeout.
+        // Ignores a failure to close the socket: the blocked write reports the timeout.
       }
     }
   }

@@ -132,8 +132,7 @@ public final class Json {
         throw notJson(parser.currentLocation(), "Too large, or too many levels of nesting");
       }
     } catch (JsonProcessingException e) {
-      // The cause may be followed by advice about the parser's settings, which a user cannot
-      // change.
+      // Cuts off the parser's advice about its own settings, which a user cannot change.
       String cause =
           e.getOriginalMessage()
               .split(": enable | [(](start marker|for [A-Za-z]+ starting|not recognized)", 2)[0];
@@ -372,7 +371,7 @@ public final class Json {
         return Bytes.ofHex(text);
       }
     } catch (IllegalArgumentException e) {
-      // Reported below.
+      // Invalid hexadecimal digits are reported by the exception below.
     }
     throw expected("hexadecimal bytes");
   }

@@ -11,7 +11,7 @@ public final class CloseableStack implements AutoCloseable {
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
   private boolean closed;
 
-  /** Creates an empty set, which reports a failure to close a resource and continues. */
+  /** Creates an empty stack, which reports a failure to close a resource and continues. */
   public CloseableStack(Consumer<Exception> onFailure) {
     this.onFailure = onFailure;
   }
@@ -56,7 +56,8 @@ public final class CloseableStack implements AutoCloseable {
     try {
       resource.close();
     } catch (Exception e) {
-      // Failure policy: the others are still closed, or their threads and locks would remain.
+      // Failure policy: the other resources are still closed, or their threads and locks would
+      // remain.
       onFailure.accept(e);
     }
   }

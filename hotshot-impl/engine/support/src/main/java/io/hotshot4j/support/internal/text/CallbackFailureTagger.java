@@ -47,7 +47,10 @@ public final class CallbackFailureTagger {
     }
   }
 
-  /** Wraps a stack overflow, which one transaction can provoke and which leaves the JVM intact. */
+  /**
+   * Wraps a stack overflow in an ordinary exception, so that it is not treated as fatal: one
+   * transaction can provoke it, and it leaves the JVM intact.
+   */
   public static RuntimeException asException(StackOverflowError overflow) {
     return new IllegalStateException(overflow.toString(), overflow);
   }

@@ -33,7 +33,8 @@ public final class FailureText {
     if (failure == null) {
       return "unknown cause";
     }
-    // A HotShotException's message already names its origin.
+    // Appends the name of the application method that threw, except for a HotShotException, whose
+    // message already has it.
     return withoutOrigin(failure)
         + (failure instanceof HotShotException ? "" : CallbackFailureTagger.origin(failure));
   }

@@ -40,7 +40,10 @@ public record Setting(String id, String javaName, String argumentFormat) {
     return "hotshot4j.internal.setting." + id;
   }
 
-  /** Returns the call, option or quoted command with an argument. */
+  /**
+   * Returns this setting with a value, as a message should show it: as a Java call, a command-line
+   * option or a quoted command.
+   */
   public String with(Object value) {
     String name = toString();
     if (name.equals(javaName)) {

@@ -33,7 +33,9 @@ public final class DaemonThreads {
     }
   }
 
-  /** Returns a factory of daemon threads that belong to no set. */
+  /**
+   * Returns a factory of daemon threads that no {@code DaemonThreads} instance tracks or waits for.
+   */
   public static ThreadFactory named(String name) {
     return task -> {
       Thread thread = new Thread(task, name);
@@ -42,7 +44,10 @@ public final class DaemonThreads {
     };
   }
 
-  /** Starts and returns a named daemon thread that belongs to no set. */
+  /**
+   * Starts and returns a named daemon thread that no {@code DaemonThreads} instance tracks or waits
+   * for.
+   */
   public static Thread start(String name, Runnable task) {
     Thread thread = named(name).newThread(task);
     thread.start();

@@ -22,7 +22,7 @@ public final class Worker implements AutoCloseable {
     this(Scheduler.SYSTEM, name, round, failed);
   }
 
-  /** Creates a worker that runs in a scheduler's time. */
+  /** Creates a worker that uses a scheduler's threads and clock, which may be simulated. */
   public Worker(
       Scheduler scheduler, String name, Round round, Function<RuntimeException, Duration> failed) {
     this.scheduler = scheduler;
@@ -36,7 +36,10 @@ public final class Worker implements AutoCloseable {
     task = scheduler.repeat(name, this::next);
   }
 
-  /** Returns whether the worker is closed, in which case a long round should return. */
+  /**
+   * Returns whether the worker is closed, in which case a long-running iteration of its task should
+   * return early.
+   */
   public boolean isClosed() {
     return closed;
   }

@@ -4,13 +4,14 @@ import io.hotshot4j.api.Timing;
 import java.time.Duration;
 
 /**
- * Encodes the block spacing in a {@link Timing}, which is what the CDN server sends and a node
- * stores. The minimum propose time is set to the spacing minus 1 ns; options are whole
- * microseconds, so no explicit minimum has such a value. A node of an earlier release waits that
- * long in each view, which keeps its blocks within about the same rate.
+ * Encodes the block spacing (the minimum interval between blocks) in a {@link Timing}, which is
+ * what the CDN server sends and a node stores. The minimum propose time is set to the spacing minus
+ * 1 ns; options are whole microseconds, so no explicit minimum has such a value. A node that does
+ * not decode the spacing waits that long in each view, which keeps its blocks within about the same
+ * rate.
  */
 public final class BlockSpacingCodec {
-  /** The longest spacing. */
+  /** The longest block spacing (the minimum interval between blocks) that can be set. */
   public static final Duration LONGEST = Duration.ofSeconds(1);
 
   private BlockSpacingCodec() {}
@@ -25,14 +26,20 @@ public final class BlockSpacingCodec {
     return timing.withProposeTimes(Duration.ofNanos(Math.max(0, nanos - 1)), most);
   }
 
-  /** Returns the spacing that a timing carries, or zero. */
+  /**
+   * Returns the block spacing (the minimum interval between blocks) that is encoded in a timing's
+   * minimum propose time, or zero.
+   */
   public static Duration spacing(Timing timing) {
     Duration spacing = timing.minProposeTime().plusNanos(1);
     boolean isMarked = spacing.getNano() % 1000 == 0;
     return isMarked && spacing.compareTo(LONGEST) <= 0 ? spacing : Duration.ZERO;
   }
 
-  /** Returns the timing without the spacing that it may carry. */
+  /**
+   * Returns the timing without the block spacing (the minimum interval between blocks) that may be
+   * encoded in its minimum propose time.
+   */
   public static Timing withoutSpacing(Timing timing) {
     return spacing(timing).isZero() ? timing : of(timing, Duration.ZERO);
   }

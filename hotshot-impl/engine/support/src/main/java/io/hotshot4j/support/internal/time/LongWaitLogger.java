@@ -37,7 +37,10 @@ public final class LongWaitLogger {
     this.warning = warning;
   }
 
-  /** Reports the present cause. Call this regularly until the wait {@linkplain #end ends}. */
+  /**
+   * Logs why the node is waiting: as information at first, and as a warning if the wait lasts. Call
+   * this regularly until the wait {@linkplain #end ends}.
+   */
   public synchronized void warn(String cause) {
     long now = nanoClock.getAsLong();
     if (logged == null) {
@@ -54,7 +57,10 @@ public final class LongWaitLogger {
     }
   }
 
-  /** Records that the node is making progress, so that the time until now does not count. */
+  /**
+   * Records that the node is making progress, so that the time until now does not count towards the
+   * warning about a long wait.
+   */
   public synchronized void postpone() {
     sinceNanos = nanoClock.getAsLong();
   }

@@ -31,8 +31,9 @@ public final class ProposeDelayCheck {
   }
 
   /**
-   * Returns the same warning, for a caller that knows whether the maximum propose time was left
-   * unset.
+   * Returns a warning if the timing cuts the leader's propose delay or the spacing between blocks
+   * short. {@code isDefault} means that the user left the maximum propose time unset, so it is not
+   * checked against the view timeout.
    */
   public static Optional<String> warning(Timing timing, Duration spacing, boolean isDefault) {
     if (spacing.compareTo(timing.viewTimeout().dividedBy(4)) > 0) {

@@ -52,12 +52,16 @@ public final class ControlLaneDataBudget {
     if (!isData(version, kind)) {
       return true;
     }
-    // Refused frames count too, so that a steady stream stays on one connection, and in order.
+    // Charges the frame even if it is refused and goes to the bulk connection. A steady stream
+    // above the budget then stays on that connection, and so in order.
     bucket.takeWithLimitedDebt((long) length + OVERHEAD);
     return bucket.nanosUntilOpen() == 0;
   }
 
-  /** Returns whether a frame that starts with these two bytes is data. */
+  /**
+   * Returns whether a frame that starts with these two bytes counts against the budget, as
+   * forwarded transactions and fetched blocks do, unlike votes and timeouts.
+   */
   public static boolean isData(byte version, byte kind) {
     return version == (byte) SideChannels.APPLICATION || version == VERSION && isData(kind);
   }

@@ -99,7 +99,10 @@ public final class SideChannels extends ForwardingTransport {
     super.onMembersNamed(all);
   }
 
-  /** Denies these peers. Their side-channel frames also go to the engine, which refuses them. */
+  /**
+   * Passes a list of banned peers to the transport. Their side-channel frames then go to the
+   * engine, which refuses them, instead of to the channels.
+   */
   @Override
   public void deny(Set<PeerId> peers) {
     denied = Set.copyOf(peers);

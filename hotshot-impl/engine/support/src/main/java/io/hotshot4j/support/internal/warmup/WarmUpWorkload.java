@@ -14,7 +14,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The throwaway members and transactions of a warm-up. A node's extension may supply one. */
+/**
+ * The throwaway members and transactions of a warm-up, which runs a temporary network so that the
+ * JIT compiles the hot code. A node's extension may supply one.
+ */
 public interface WarmUpWorkload {
   /** The time after which a step of a workload has failed. */
   Duration TIMEOUT = Duration.ofMinutes(1);
@@ -23,7 +26,8 @@ public interface WarmUpWorkload {
   String HOST = "127.0.0.1";
 
   /**
-   * Starts a member in each home. This and the client run on one thread, which may be interrupted.
+   * Starts a member in each of the network's data directories. This method and the returned client
+   * run on one thread, which may be interrupted.
    */
   Client start(Network network) throws Exception;
 
@@ -35,10 +39,13 @@ public interface WarmUpWorkload {
 
   /** The parts from which a workload starts its members. */
   interface Network {
-    /** Returns the members' homes, each with a new key. */
+    /** Returns the members' data directories, each with a new key. */
     List<Path> homes();
 
-    /** Returns a genesis of those keys, with the real node's protocol and kind of availability. */
+    /**
+     * Returns a genesis of the throwaway members' keys, with the real node's protocol version and
+     * data availability mode.
+     */
     Genesis genesis();
 
     /**
@@ -50,7 +57,10 @@ public interface WarmUpWorkload {
     /** Starts a CDN server for the members on {@link #HOST}, and returns its port. */
     int startCdn(Timing timing) throws IOException;
 
-    /** Closes a resource when the warm-up ends, in reverse order. */
+    /**
+     * Registers a resource to be closed when the warm-up ends, and returns it. Resources are closed
+     * in reverse order of registration.
+     */
     <T extends AutoCloseable> T own(T resource);
   }
 
@@ -59,7 +69,9 @@ public interface WarmUpWorkload {
     return ByteBuffer.allocate(100 + number % 7 * 201).putLong(1).putInt(number).array();
   }
 
-  /** Waits for a step. */
+  /**
+   * Waits at most {@code TIMEOUT} for an asynchronous step of the warm-up, and returns its result.
+   */
   static <T> T await(CompletionStage<T> step)
       throws InterruptedException, ExecutionException, TimeoutException {
     return step.toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
