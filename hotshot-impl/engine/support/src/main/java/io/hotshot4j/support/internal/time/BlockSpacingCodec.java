@@ -4,14 +4,14 @@ import io.hotshot4j.api.Timing;
 import java.time.Duration;
 
 /**
- * Encodes the block spacing (the minimum interval between blocks) in a {@link Timing}, which is
+ * Encodes the block spacing (a rate limit, as the time per block) in a {@link Timing}, which is
  * what the CDN server sends and a node stores. The minimum propose time is set to the spacing minus
  * 1 ns; options are whole microseconds, so no explicit minimum has such a value. A node that does
  * not decode the spacing waits that long in each view, which keeps its blocks within about the same
  * rate.
  */
 public final class BlockSpacingCodec {
-  /** The longest block spacing (the minimum interval between blocks) that can be set. */
+  /** The longest block spacing (a rate limit, as the time per block) that can be set. */
   public static final Duration LONGEST = Duration.ofSeconds(1);
 
   private BlockSpacingCodec() {}
@@ -27,7 +27,7 @@ public final class BlockSpacingCodec {
   }
 
   /**
-   * Returns the block spacing (the minimum interval between blocks) that is encoded in a timing's
+   * Returns the block spacing (a rate limit, as the time per block) that is encoded in a timing's
    * minimum propose time, or zero.
    */
   public static Duration spacing(Timing timing) {
@@ -37,7 +37,7 @@ public final class BlockSpacingCodec {
   }
 
   /**
-   * Returns the timing without the block spacing (the minimum interval between blocks) that may be
+   * Returns the timing without the block spacing (a rate limit, as the time per block) that may be
    * encoded in its minimum propose time.
    */
   public static Timing withoutSpacing(Timing timing) {
