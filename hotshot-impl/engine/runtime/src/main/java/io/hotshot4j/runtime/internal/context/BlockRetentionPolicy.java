@@ -15,12 +15,18 @@ import java.util.function.BiPredicate;
  * @param age the largest age at which a block can be guaranteed to be kept
  */
 public record BlockRetentionPolicy(BiPredicate<Block, Block> mayBeKept, long blocks, Duration age) {
-  /** Describes a retention whose predicate is exact. */
+  /**
+   * Creates a policy that guarantees to keep every block that the predicate accepts, with no limit
+   * on distance or age.
+   */
   public static BlockRetentionPolicy of(BiPredicate<Block, Block> isKept) {
     return new BlockRetentionPolicy(isKept, Long.MAX_VALUE, ChronoUnit.FOREVER.getDuration());
   }
 
-  /** Returns whether a block of this distance and age is within both limits. */
+  /**
+   * Returns whether a block this many blocks below the latest, and of this age, is within the
+   * limits up to which retention can be guaranteed.
+   */
   public boolean covers(long distance, long ageMillis) {
     return distance <= blocks && Duration.ofMillis(ageMillis).compareTo(age) <= 0;
   }

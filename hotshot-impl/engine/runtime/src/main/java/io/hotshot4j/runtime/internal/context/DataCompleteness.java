@@ -6,7 +6,7 @@ import java.util.Optional;
 /** Whether a member holds the blocks, payloads and shares that it is meant to keep. Any thread. */
 public interface DataCompleteness {
   /**
-   * The holdings of a node whose blocks all come with their payloads, so that nothing is ever
+   * The instance for a node whose blocks all come with their payloads, so that nothing is ever
    * missing.
    */
   DataCompleteness COMPLETE = new DataCompleteness() {};
@@ -18,8 +18,8 @@ public interface DataCompleteness {
   default void onCaughtUp(ReplicaStatus status) {}
 
   /**
-   * Starts checking the whole log again. Runs {@code then} once the request is durable, so that the
-   * check would also run after a restart.
+   * Starts checking the whole block log again for missing data. Runs {@code then} once the request
+   * is durable, so that the check would also run after a restart.
    */
   default void recheck(Runnable then) {
     then.run();

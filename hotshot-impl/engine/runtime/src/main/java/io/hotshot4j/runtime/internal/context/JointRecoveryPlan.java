@@ -8,7 +8,8 @@ import io.hotshot4j.support.internal.text.Setting;
 import java.util.List;
 
 /**
- * An operator's consent to one joint recovery.
+ * An operator's consent to one joint recovery, in which the members together restart a chain that
+ * has halted because too many of them lost their safety records.
  *
  * @param height that of the last decided block
  * @param leaf the commitment of that block
@@ -37,7 +38,10 @@ public record JointRecoveryPlan(
     return block.height() + ":" + block.commitment();
   }
 
-  /** Returns the advice for a member that cannot rejoin, given the last decided block. */
+  /**
+   * Returns the text that advises the operator of a member that cannot rejoin to restart all
+   * members for a recovery from this last decided block.
+   */
   public static String advice(String block) {
     return "if members with a third of the stake have lost their safety records, restart all members for a joint recovery with "
         + Setting.RECOVER_FROM.with(block);

@@ -36,7 +36,7 @@ public final class MemberPeers {
     return peerSet.contains(peer);
   }
 
-  /** Returns whether the change that is due names a peer. Any thread. */
+  /** Returns whether a peer is in the next committee of a pending membership change. Any thread. */
   public boolean isNamed(PeerId peer) {
     return namedSet.contains(peer);
   }

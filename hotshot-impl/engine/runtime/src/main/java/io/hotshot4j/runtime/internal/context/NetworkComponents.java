@@ -76,8 +76,8 @@ public record NetworkComponents(
   }
 
   /**
-   * Requests a block range from a peer for the replica. A non-member first announces that it will
-   * acknowledge the response.
+   * Requests a block range from a peer for the replica. If this node is not a member, it first
+   * announces that it will acknowledge the response, for the peer's flow control.
    */
   public void askForRange(PeerId peer, RangeRequest request) {
     if (nonMembers.appliesTo(self)) {

@@ -38,10 +38,11 @@ import java.util.function.LongSupplier;
  * @param options the node's own settings
  * @param assignment whether it stores payloads or shares in the first epoch
  * @param voting which votes it sends to everyone
- * @param forcesRejoin whether it rejoins without reports
+ * @param forcesRejoin whether it resumes signing after losing its safety record without waiting for
+ *     other members' reports
  * @param epochSettings how it takes part in changes of members and protocol version
  * @param pacing how it paces the blocks that it proposes
- * @param recovery the joint recovery in which it takes part
+ * @param recovery the coordinated restart of a halted chain in which it takes part
  * @param history the blocks that the application keeps
  */
 public record NodeComponents(
@@ -58,7 +59,10 @@ public record NodeComponents(
     BlockPacing pacing,
     Optional<JointRecoveryPlan> recovery,
     Optional<BlockRetentionPolicy> history) {
-  /** Uses the custody that the genesis specifies, and no pacing. */
+  /**
+   * Creates components that store payloads or shares as the genesis specifies, with no limit on the
+   * rate of proposed blocks.
+   */
   public NodeComponents(
       Genesis genesis,
       CryptoSuite crypto,
@@ -116,8 +120,8 @@ public record NodeComponents(
   }
 
   /**
-   * Returns a copy with this pacing. If {@code spacing} is zero, the spacing in the options' timing
-   * is used.
+   * Returns a copy with this pacing of proposed blocks. If {@code spacing}, the average time between
+   * blocks, is zero, the spacing in the options' timing is used.
    */
   public NodeComponents withPacing(Duration spacing, boolean trailingBlock) {
     Duration chosen = spacing.isZero() ? BlockSpacingCodec.spacing(options.timing()) : spacing;
@@ -126,12 +130,14 @@ public record NodeComponents(
         transport, application, plain, new BlockPacing(chosen, trailingBlock), recovery, history);
   }
 
-  /** Returns a copy with this joint recovery. */
+  /**
+   * Returns a copy with this plan for a joint recovery, the coordinated restart of a halted chain.
+   */
   public NodeComponents withRecovery(Optional<JointRecoveryPlan> plan) {
     return copy(transport, application, options, pacing, plan, history);
   }
 
-  /** Returns a copy with this retention of the application. */
+  /** Returns a copy with this policy for which blocks the application keeps in the log. */
   public NodeComponents withHistory(Optional<BlockRetentionPolicy> kept) {
     return copy(transport, application, options, pacing, recovery, kept);
   }

@@ -135,8 +135,8 @@ public record NodeContext(
 
   /**
    * Returns the peers to fetch data from: the other members of the latest known epoch, followed by
-   * the remaining members of the replica's epoch with a stake of 0. The latter are included because
-   * all new members may lack data that the former ones still have.
+   * the remaining members of the replica's epoch, whose stake is counted as 0. The latter are
+   * included because all new members may lack data that the former ones still have.
    */
   public SourcePeers sources() {
     Committee committee = epochs.history().latest().committee();
@@ -156,9 +156,9 @@ public record NodeContext(
   }
 
   /**
-   * Sends the root certificate of the latest known epoch to a non-member, if no quorum is
-   * reachable. All members that this node knows may have left, and a member of a later epoch
-   * answers with the epoch ends. Older releases ignore the message.
+   * Sends the certificate from which the latest known epoch starts to a non-member, if no quorum is
+   * reachable. All members that this node knows may have left; if the peer is a member of a later
+   * epoch, it answers with the proofs of the epoch changes that this node has missed.
    */
   public void probe(PeerId peer) {
     if (net.nonMembers().appliesTo(peer) && !net.connection().isConnected()) {
@@ -180,7 +180,7 @@ public record NodeContext(
     }
   }
 
-  /** A new lane that ends with the node. */
+  /** Starts a lane (a serial executor) that is closed when the node ends. */
   public Lane lane(String name) {
     Lane lane = scheduling.lane(name, this::fail);
     onClose(lane::close);

@@ -89,7 +89,8 @@ public final class NodeEventReporter {
     } else if (event instanceof TraceEvent.ReportsAwaited awaited) {
       reportRejoin(awaited.progress());
     } else if (event instanceof TraceEvent.Returned returned) {
-      // A member that rejoins a running network has a higher floor.
+      // The floor is the view up to which the member must not sign. It is the first view in a new
+      // network, and higher if the member has rejoined a running one.
       boolean isNew = returned.floor().equals(FIRST);
       LOG.get()
           .info(
@@ -113,7 +114,8 @@ public final class NodeEventReporter {
     // The only member of a new network does not wait for reports.
     boolean hasBegun = !progress.reported().isEmpty() || progress.reachable() == 0;
     if (hasBegun && progress.reachable() < progress.quorum()) {
-      // In a new network, a member may see this just before it learns that it is one of the first.
+      // This warning can be a false alarm: a member of a new network may log it just before it
+      // learns that the network is new.
       rejoining.warn(
           ("%s cannot rejoin without its safety record: the other members have a total"
                   + " stake of %d, but reports from a stake of %d are needed. If the members have"
@@ -277,7 +279,10 @@ public final class NodeEventReporter {
     return decidedByCommitVotes.get();
   }
 
-  /** The advice for a member without a safety record, in the log and in its readiness. */
+  /**
+   * Returns the advice to declare a first start if the network is new. A member without a safety
+   * record shows it in its log and its readiness.
+   */
   static String ifNew() {
     return "if the network is new, restart once with a declared first start (%s)"
         .formatted(Setting.FIRST_START);

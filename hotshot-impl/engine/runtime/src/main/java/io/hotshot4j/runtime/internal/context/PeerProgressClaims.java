@@ -71,7 +71,8 @@ public final class PeerProgressClaims {
       positions.put(from, new Position(current.view().value(), 0));
     } else if (message instanceof Certificates certificates) {
       QuorumCertificate qc = certificates.highQc();
-      // Members of a large committee send the root's certificate in place of their highest.
+      // In a large committee, ignore the epoch's initial certificate, which has no signers. Members
+      // send it in place of their highest one, so it does not show their progress.
       if (isSmall || qc.signers().size() > 0) {
         positions.put(from, new Position(qc.view().value() + 1, 0));
       }
@@ -92,8 +93,8 @@ public final class PeerProgressClaims {
   }
 
   /**
-   * Returns whether this view and certified height cover the positions of other members that
-   * include an honest one, or that form a quorum with this node.
+   * Returns whether this view and certified height reach those claimed by enough other members: a
+   * set that must include an honest one, or that forms a quorum with this node.
    */
   boolean areCoveredBy(View view, BlockHeight certified) {
     long stake = 0;

@@ -23,7 +23,10 @@ public final class ReadinessTracker {
   /** The number of failed views that a node may have missed, for example during a restart. */
   private static final long UNSEEN_FAILURES = 8;
 
-  /** A rejoining member suggests a joint recovery once nothing is decided for this long. */
+  /**
+   * A rejoining member advises its operator to run a joint recovery (a coordinated restart of the
+   * chain) once nothing is decided for this long.
+   */
   private static final long HALTED_NANOS = 10_000_000_000L;
 
   /** How long a node may wait for a certified block, without a decision, and still be ready. */
@@ -84,7 +87,10 @@ public final class ReadinessTracker {
         && replica.record().highQc().view().isAfter(replica.decided().view());
   }
 
-  /** Records the latest epoch that is known. The network has decided its root. */
+  /**
+   * Records the latest known epoch. The network has decided at least up to the block from which
+   * that epoch starts.
+   */
   public synchronized void onLatestEpoch(Membership latest) {
     latestEpoch = latest.epoch();
     minHeight = Math.max(minHeight, latest.root().height().value());
@@ -109,7 +115,10 @@ public final class ReadinessTracker {
     prunedAbove = decided.value();
   }
 
-  /** Records that a peer is gone. Without a quorum in reach, the network may advance unseen. */
+  /**
+   * Records that a peer has disconnected. If no quorum is reachable any more, discards the measured
+   * lag, because the network may advance unseen.
+   */
   public synchronized void onAbsent(PeerId peer, boolean stillConnected) {
     positions.forget(peer);
     if (!stillConnected) {
@@ -117,12 +126,18 @@ public final class ReadinessTracker {
     }
   }
 
-  /** Sets the progress of a joint recovery, during which the node is not ready. */
+  /**
+   * Sets the progress of a joint recovery (a coordinated restart of a halted chain), during which
+   * the node is not ready.
+   */
   public synchronized void setRecovery(Optional<String> progress) {
     recovery = progress;
   }
 
-  /** Returns the advice to recover jointly, once for each block at which the chain halts. */
+  /**
+   * Returns the advice to restart all members for a coordinated recovery, once for each block at
+   * which the chain halts.
+   */
   public synchronized Optional<String> takeAdvice() {
     Optional<String> advice = hasAdvised ? Optional.empty() : advice();
     hasAdvised |= advice.isPresent();
@@ -130,9 +145,9 @@ public final class ReadinessTracker {
   }
 
   /**
-   * Returns the advice to run a joint recovery, if this member is rejoining and nothing has been
-   * decided for 10 s. Returns empty if the other members have less than a third of the stake (half
-   * a quorum).
+   * Returns the advice to run a joint recovery (a coordinated restart of the chain), if this member
+   * is rejoining and nothing has been decided for 10 s. Returns empty if the other members have
+   * less than a third of the stake (half a quorum).
    */
   private Optional<String> advice() {
     return replica != null
@@ -226,7 +241,7 @@ public final class ReadinessTracker {
   /**
    * Returns whether this member is waiting to join an existing chain of which no peer has reported
    * anything. Such a member must not bootstrap a network, and is recognized by having a signing
-   * floor before any report.
+   * floor (a view up to which it must not sign) before any peer has reported.
    */
   private boolean waitsForChain() {
     ReplicaStatus status = replica;

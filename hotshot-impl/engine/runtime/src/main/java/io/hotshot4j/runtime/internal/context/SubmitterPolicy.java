@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Decides whose transactions enter the pool, on every transport: those of members, of the members
- * of a due change, and of observers that the transport allows to submit. A removed key may only
- * hand over its backlog, for a short time. Any thread.
+ * Decides whose transactions enter the pool, on every transport: those of members, of the next
+ * committee of a pending membership change, and of observers that the transport allows to submit. A
+ * removed key may only hand over its backlog, for a short time. Any thread.
  */
 public final class SubmitterPolicy {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(SubmitterPolicy.class);
@@ -40,7 +40,10 @@ public final class SubmitterPolicy {
   private final Scheduling clocks;
   private final Map<PeerId, Removal> removals = new ConcurrentHashMap<>();
 
-  /** The removed keys that have announced a handover. */
+  /**
+   * The removed members that have announced that they forward only the transactions that they
+   * accepted as members.
+   */
   private final Set<PeerId> handingOver = ConcurrentHashMap.newKeySet();
 
   // Guarded by this.
@@ -49,7 +52,10 @@ public final class SubmitterPolicy {
 
   /** A key's last epoch, and the timestamp of the block that ended it. */
   public record Removal(Epoch epoch, long millis) {
-    /** Returns whether the time for a handover has passed. */
+    /**
+     * Returns whether the time in which the removed member may still forward its pending
+     * transactions has passed.
+     */
     public boolean isOverAt(long nowMillis) {
       return nowMillis - millis > HANDOVER.toMillis();
     }
@@ -92,7 +98,10 @@ public final class SubmitterPolicy {
     next.members().forEach(each -> removals.remove(each.key().toPeerId()));
   }
 
-  /** Returns when a key was removed, unless it is a member again or a due change names it. */
+  /**
+   * Returns when a key was removed from the committee, unless it is a member again or a pending
+   * change adds it back.
+   */
   public Optional<Removal> removal(PeerId key) {
     // Trust the pending change only if the replica is in the latest epoch. A lagging replica
     // still has the members and the changes of a past epoch.
@@ -103,7 +112,6 @@ public final class SubmitterPolicy {
   /**
    * Returns whether the transactions that a peer forwards may enter the pool. A removed key must
    * first send an empty forward, which announces that it sends only what it accepted as a member.
-   * Earlier releases never send that announcement.
    */
   public boolean admit(PeerId from, boolean isEmpty) {
     Removal removal = removal(from).orElse(null);

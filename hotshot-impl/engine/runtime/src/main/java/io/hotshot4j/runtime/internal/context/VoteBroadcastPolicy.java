@@ -7,7 +7,8 @@ import io.hotshot4j.core.Limits;
  * Which votes a member sends to everyone.
  *
  * @param broadcastLimit the largest committee in which it broadcasts its votes
- * @param commitVotes whether it also casts commit votes there, from protocol version 2
+ * @param commitVotes whether it also casts commit votes (a second round of votes that decides a
+ *     block sooner) in such a committee, from protocol version 2
  */
 public record VoteBroadcastPolicy(int broadcastLimit, boolean commitVotes) {
   /** The settings of a node that is not configured. */

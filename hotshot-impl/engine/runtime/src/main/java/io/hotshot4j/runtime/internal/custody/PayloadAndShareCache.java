@@ -121,7 +121,10 @@ public final class PayloadAndShareCache {
     return payloads.countAhead(view);
   }
 
-  /** Like {@link #admitsAhead}, for a share. */
+  /**
+   * Counts an unrequested VID share for a view, and returns whether the view's leader is still
+   * within its limit of such shares.
+   */
   public boolean admitsShareAhead(View view) {
     return shares.countAhead(view);
   }
@@ -140,7 +143,10 @@ public final class PayloadAndShareCache {
     return gone;
   }
 
-  /** Keeps the payloads of a deferred range again, because they may have been evicted. */
+  /**
+   * Caches the payloads of a block range again when its delayed processing resumes, because they
+   * may have been evicted meanwhile. Returns the resulting evictions as inputs for the replica.
+   */
   public List<Input> keepAgain(RangeResponse range) {
     return keepAnswers(
         byView(

@@ -129,7 +129,7 @@ public class PayloadAssignment {
     return scheme().shape().sharesOf(member);
   }
 
-  /** The scheme of the committee. */
+  /** Returns the VID (erasure coding) scheme of this epoch's committee. */
   public VidScheme scheme() {
     if (scheme == null) {
       throw new IllegalStateException("Payloads are not dispersed in this network");
@@ -181,7 +181,10 @@ public class PayloadAssignment {
         dispersal.share(member).encoded());
   }
 
-  /** Releases the shares of a payload, which take more than twice its length. */
+  /**
+   * Drops the cached shares of a payload once they are sent, because they take more than twice its
+   * length.
+   */
   public void sent(Payload payload) {
     synchronized (cachedDispersal) {
       cachedDispersal.removeIf(each -> each.payload().encoded().equals(payload.encoded()));
@@ -211,7 +214,8 @@ public class PayloadAssignment {
 
   /**
    * Returns a member's share of a stored block, if it is available. Another member's share can only
-   * be taken from the stored evidence or computed from the payload.
+   * be taken from the shares stored as evidence of an invalid dispersal, or computed from the
+   * payload.
    */
   public Optional<VidShare> share(BlockRecord stored, int member) {
     View view = stored.block().view();
@@ -228,7 +232,7 @@ public class PayloadAssignment {
   }
 
   /**
-   * Returns the evidence of a stored block as messages.
+   * Returns, as messages, the stored shares that prove that no payload matches a block's header.
    *
    * @throws java.io.UncheckedIOException if it cannot be decoded
    */

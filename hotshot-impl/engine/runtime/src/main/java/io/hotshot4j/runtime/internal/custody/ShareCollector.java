@@ -98,7 +98,7 @@ public final class ShareCollector {
         : Optional.of(Payload.EMPTY);
   }
 
-  /** Returns the shares as a record holds them. */
+  /** Returns the collected shares in the form in which a {@code BlockRecord} stores them. */
   public List<StoredShare> stored() {
     Bytes encoded = common == null ? Bytes.EMPTY : common.encoded();
     return shares.values().stream().map(each -> new StoredShare(encoded, each.encoded())).toList();

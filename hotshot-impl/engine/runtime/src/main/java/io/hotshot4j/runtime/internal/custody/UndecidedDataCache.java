@@ -18,7 +18,8 @@ import java.util.function.ToIntFunction;
 public final class UndecidedDataCache<V> {
   /**
    * The limit on unrequested entries per view. An honest leader sends one, another one if it had
-   * sent the first ahead on a parent that was not certified, and one more if it has restarted.
+   * sent the first early, for a parent block that was then not certified, and one more if it has
+   * restarted.
    */
   private static final int AHEAD_PER_VIEW = 3;
 

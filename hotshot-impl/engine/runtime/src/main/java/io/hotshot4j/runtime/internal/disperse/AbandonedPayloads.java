@@ -28,8 +28,8 @@ final class AbandonedPayloads {
   static final int MAX_RETRIES_PER_MEMBER = 8;
 
   /**
-   * How long an abandoned height counts as recent. Members may still appear connected for this long
-   * after this node's own link has failed.
+   * How long after a payload was given up it is still retried if this node turns out to be
+   * disconnected. Members may appear connected for this long after this node's own link has failed.
    */
   private static final long RECENT_NANOS = 60_000_000_000L;
 
@@ -46,7 +46,8 @@ final class AbandonedPayloads {
 
   /**
    * Whether {@code heights} has overflowed, so that it omits some between its lowest and its
-   * highest. From then on, those two are not removed individually.
+   * highest. From then on, heights are not removed individually, so that those two still span the
+   * omitted ones.
    */
   private boolean overflowed;
 
@@ -102,7 +103,7 @@ final class AbandonedPayloads {
     return !unasked.isEmpty();
   }
 
-  /** Returns a member that has connected since it could not be asked. */
+  /** Returns a member that is connected now but was unreachable when a payload was given up. */
   synchronized Optional<PeerId> newcomer(Predicate<PeerId> present) {
     return unasked.stream().filter(present).findFirst();
   }
@@ -123,7 +124,7 @@ final class AbandonedPayloads {
     overflowed = false;
   }
 
-  /** Returns the report on the heights that were added since the last one. */
+  /** Returns a log message that lists the heights given up since the last call, if any. */
   synchronized Optional<String> takeReport() {
     if (unreported.isEmpty()) {
       return Optional.empty();

@@ -25,9 +25,10 @@ import java.util.function.Supplier;
 
 /**
  * Restores the payloads and shares that a member has lost with its storage or skipped with a
- * snapshot, and takes over {@link UnreplicatedEpochs}. Once the member has rejoined, this reads the
- * log in order and retrieves whatever is missing, whether or not the application wants it. On the
- * loop of the {@link PayloadRetrieval}, except for {@link DataCompleteness}.
+ * snapshot, and copies those of past epochs that may exist on only one disk
+ * ({@link UnreplicatedEpochs}). Once the member has rejoined, this reads the log in order and
+ * retrieves whatever is missing, whether or not the application wants it. On the loop of the
+ * {@link PayloadRetrieval}, except for {@link DataCompleteness}.
  */
 public final class PayloadBackfill implements DataCompleteness, PayloadRetrieval.Follower {
   /** The search of the log pauses while this many payloads are missing. */
@@ -36,15 +37,24 @@ public final class PayloadBackfill implements DataCompleteness, PayloadRetrieval
   /** The log is read at about 250 MB/s at most. */
   private static final long NANOS_PER_BYTE = 4;
 
-  /** The pause while the application lacks a few blocks that readiness needs. */
+  /**
+   * How long the scan for missing payloads pauses when it must wait for the application to apply
+   * the next block, and the node's readiness depends on that block.
+   */
   private static final long APPLY_NANOS = 20_000_000L;
 
   private static final long REVIEW_NANOS = 1_000_000_000L;
 
-  /** A damaged block gets this many reviews in which peers may repair it. */
+  /**
+   * The number of failed reads after which a damaged block is given up. Peers may repair it between
+   * the reads.
+   */
   private static final int MAX_FAILED_READS = 30;
 
-  /** The signing floor of the members of a new network. */
+  /**
+   * The signing floor (the view up to which a member must not sign) of the members of a new
+   * network.
+   */
   private static final View FIRST_FLOOR = View.GENESIS.next();
 
   private final NodeContext node;
@@ -75,17 +85,20 @@ public final class PayloadBackfill implements DataCompleteness, PayloadRetrieval
   private long readAtNanos;
   private long reviewAtNanos;
 
-  /** Readiness waits for the blocks up to this height. */
+  /** The node is not ready until the blocks up to this height are checked for missing payloads. */
   private volatile long required;
 
   private volatile long checked;
   private volatile boolean isComplete;
 
-  /** The heights that an earlier run has given up on, for which readiness does not wait again. */
+  /**
+   * The heights whose payloads were given up before the last restart. They are sought again, but
+   * the node's readiness does not wait for them.
+   */
   private volatile Optional<Heights> background;
 
   /**
-   * The other parts of the node that a refill uses.
+   * The other parts of the node that the backfill uses.
    *
    * @param applied gives the application's height, on any thread
    * @param afterSync runs a task once all that the log has stored so far is durable
@@ -114,8 +127,8 @@ public final class PayloadBackfill implements DataCompleteness, PayloadRetrieval
   }
 
   /**
-   * Begins a refill if the node has no safety record, or resumes one that is unfinished. Must be
-   * called before the replica starts, because that may store a new record.
+   * Begins a backfill of missing payloads if the node has no safety record, or resumes one that is
+   * unfinished. Must be called before the replica starts, because that may store a new record.
    */
   public static DataCompleteness open(
       NodeContext node, SafetyGuard guard, Dependencies dependencies) {
@@ -208,8 +221,8 @@ public final class PayloadBackfill implements DataCompleteness, PayloadRetrieval
 
   @Override
   public Optional<String> progress() {
-    // Check newcomer() before the two fields, because a retry resets them before it clears the
-    // newcomer.
+    // Read newcomer() before isComplete and background. A retry for a newly connected member resets
+    // those fields before it clears that member, so the other order could report completion early.
     return !unreplicatedEpochs.isDue()
             && newcomer().isEmpty()
             && (isComplete || background.isPresent())
@@ -293,7 +306,10 @@ public final class PayloadBackfill implements DataCompleteness, PayloadRetrieval
         && next <= Math.min(last, dependencies.applied().get().value());
   }
 
-  /** Reads the next blocks, and returns their cost in bytes. */
+  /**
+   * Checks the next blocks of the log, requests their missing payloads, and returns the cost of the
+   * reads in bytes.
+   */
   private long search() {
     long bytes = 0;
     while (maySearch() && bytes < StoredPayloadScanner.MAX_BYTES) {
@@ -323,7 +339,7 @@ public final class PayloadBackfill implements DataCompleteness, PayloadRetrieval
    * Returns whether this node must store a block's whole payload. That holds if it was on the DA
    * committee of the block's epoch. For a past epoch it also holds if this node has retrieval on or
    * is on the current DA committee, because such members take over the payloads of former members,
-   * or if the payload may be a sole copy.
+   * or if the payload may exist on only one disk.
    */
   private boolean needsPayload(Block block) {
     PayloadAssignment current = node.epochs().current().assignment();
@@ -343,7 +359,7 @@ public final class PayloadBackfill implements DataCompleteness, PayloadRetrieval
   }
 
   /**
-   * Syncs the log before the refill counts as complete. Retrieved payloads are written without a
+   * Syncs the log before the backfill counts as complete. Retrieved payloads are written without a
    * sync, and the operator may replace another member's disk as soon as this node is ready.
    */
   private void sync() {

@@ -12,12 +12,12 @@ import java.util.function.IntPredicate;
 final class PayloadHolderSelector {
   private final List<Integer> keepers;
 
-  /** The time charged to each member, by its index. */
+  /** The time that this node has spent waiting for each member's answers, by member index. */
   private final long[] waited;
 
   /**
-   * The least time charged to any reachable keeper. A keeper that is offline is raised to this
-   * level, so that it does not get all requests when it returns.
+   * The least total time spent waiting for any reachable DA member. An offline member's total is
+   * raised to this level, so that it does not get all requests when it returns.
    */
   private long level;
 
@@ -31,9 +31,10 @@ final class PayloadHolderSelector {
   }
 
   /**
-   * Chooses a keeper and charges it the whole time that its answer is awaited.
+   * Chooses the reachable DA member, not yet asked, for which this node has waited least so far,
+   * and adds the whole timeout to its waiting time in advance.
    *
-   * @param start decides among keepers that have been charged the same
+   * @param start breaks ties between members
    */
   OptionalInt choose(IntPredicate present, IntPredicate asked, long start, long timeoutNanos) {
     OptionalInt best = OptionalInt.empty();
@@ -57,8 +58,8 @@ final class PayloadHolderSelector {
   }
 
   /**
-   * Credits a keeper that has delivered a payload with the unused part of the timeout that it was
-   * charged.
+   * Subtracts the unused part of the timeout from the total waiting time of a DA member that has
+   * delivered a payload. The whole timeout was added when it was asked.
    */
   void onDelivered(int keeper, long spareNanos) {
     waited[keeper] -= Math.max(0, spareNanos);

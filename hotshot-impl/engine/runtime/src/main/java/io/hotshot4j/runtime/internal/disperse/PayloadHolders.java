@@ -90,8 +90,8 @@ final class PayloadHolders {
   }
 
   /**
-   * Credits a peer that has delivered a payload with the unused part of the timeout that it was
-   * charged.
+   * Subtracts the unused part of the timeout from the total waiting time of a peer that has
+   * delivered a payload. Peers with less waiting time are asked first.
    */
   void onDelivered(PeerId from, long spareNanos) {
     int index = peers.indexOf(from);

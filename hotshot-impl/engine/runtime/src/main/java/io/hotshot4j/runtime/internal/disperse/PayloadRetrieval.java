@@ -56,7 +56,7 @@ public final class PayloadRetrieval implements RetrievalSink {
   /** The maximum number of queued heights. The application is asked again for any others. */
   public static final int MAX_WAITING = 16_384;
 
-  /** A block that cannot be read is tried again after a pause that doubles between these. */
+  /** The first pause before an unreadable block is read again. It doubles up to a maximum. */
   private static final long FIRST_REREAD_NANOS = 1_000_000_000L;
 
   private static final long MAX_REREAD_NANOS = 1_024 * FIRST_REREAD_NANOS;
@@ -87,8 +87,8 @@ public final class PayloadRetrieval implements RetrievalSink {
   private final Map<BlockHeight, Block> copies = new HashMap<>();
 
   /**
-   * The heights of payloads that no peer has supplied, each with the number of passes through the
-   * committee that its next attempt may take.
+   * The heights of payloads that no peer has supplied, each with the number of times that its next
+   * attempt may ask the whole committee.
    */
   private final Map<BlockHeight, Long> postponed = new LinkedHashMap<>();
 
@@ -98,7 +98,10 @@ public final class PayloadRetrieval implements RetrievalSink {
   private final Backoff rereads = new Backoff(FIRST_REREAD_NANOS, MAX_REREAD_NANOS);
   private long rereadAtNanos;
 
-  /** The unreadable heights that were last tried again. Only their failures lengthen the pause. */
+  /**
+   * The heights of the unreadable blocks in the latest retry. Only another failure of one of these
+   * lengthens the pause between retries.
+   */
   private Set<BlockHeight> reread = Set.of();
 
   private final Set<BlockHeight> recentlyVoid = new HashSet<>();
@@ -223,7 +226,10 @@ public final class PayloadRetrieval implements RetrievalSink {
         });
   }
 
-  /** Retrieves a payload for the log; returns false if it is under way already. On the loop. */
+  /**
+   * Queues the retrieval of a payload that is only to be stored, not given to the application.
+   * Returns false if it is under way already. Runs on the retrieval's loop.
+   */
   boolean takeOver(BlockHeight height) {
     return !active.containsKey(height)
         && !postponed.containsKey(height)
@@ -232,13 +238,20 @@ public final class PayloadRetrieval implements RetrievalSink {
         && logOnly.add(height);
   }
 
-  /** Retrieves a payload for the log, even if it has been postponed. On the loop. */
+  /**
+   * Queues the retrieval of a payload for the block log. If it was postponed after a failure, its
+   * next attempt asks all members often enough to tell whether it is unavailable. Runs on the
+   * retrieval's loop.
+   */
   void insist(BlockHeight height) {
     takeOver(height);
     postponed.replace(height, RetrievalAttempt.FULL_PASSES);
   }
 
-  /** Sets the only follower. On the loop. */
+  /**
+   * Sets the one task that runs in each iteration of the retrieval's loop and is told each
+   * payload's outcome. Called on that loop.
+   */
   void follow(Follower next) {
     follower = next;
   }
@@ -331,7 +344,8 @@ public final class PayloadRetrieval implements RetrievalSink {
     if (logOnly.contains(block.height())
         && payload.encoded().isEmpty()
         && !attempt.assignment().keepsEvidence()) {
-      // Asks the application whether it lacks this void payload, which the log cannot record.
+      // No payload matches this header, and the log cannot record that. Ask the application again
+      // which payloads it lacks, in case it needs this result.
       askAgain |= recentlyVoid().add(block.height());
     }
     boolean onlyShare =
@@ -344,8 +358,9 @@ public final class PayloadRetrieval implements RetrievalSink {
   }
 
   /**
-   * Returns the heights whose payloads have proved void in the current minute, and are not recorded
-   * as such in the log. Readers do not start their retrieval again. Runs on the retrieval's loop.
+   * Returns the heights for which shares have proved, in the current minute, that no payload
+   * matches the header, and for which the log cannot record that. Readers of the log do not start
+   * their retrieval again. Runs on the retrieval's loop.
    */
   Set<BlockHeight> recentlyVoid() {
     if (recentlyVoid.isEmpty() || scheduling.nanoTime() - voidSinceNanos >= VOID_MEMORY_NANOS) {
@@ -419,9 +434,9 @@ public final class PayloadRetrieval implements RetrievalSink {
   }
 
   /**
-   * Postpones the idle attempts that have used up their passes while other payloads wait, and drops
-   * those whose blocks are pruned. A payload may be lost with the members that held it, and must
-   * not hold up the others.
+   * Postpones the attempts that have asked all members as often as allowed and expect no more
+   * answers, if other payloads wait, and drops those whose blocks are pruned. A payload may be lost
+   * with the members that held it, and must not hold up the others.
    */
   private void postponeFruitless() {
     long now = scheduling.nanoTime();
@@ -463,8 +478,9 @@ public final class PayloadRetrieval implements RetrievalSink {
   }
 
   /**
-   * Returns the next waiting height: the first one queued or, while any payload is postponed, the
-   * highest. Older payloads may then be lost too, and are slow to fail.
+   * Returns the next height to retrieve: the first one queued or, while any payload is postponed
+   * because nobody supplied it, the highest. Other old payloads may then be lost too, and would
+   * take long to fail.
    */
   private BlockHeight nextWaiting() {
     return postponed.isEmpty() ? waiting.iterator().next() : Collections.max(waiting);

@@ -36,8 +36,8 @@ final class RetrievalAttempt {
   private static final int MAX_TIMEOUTS = 2;
 
   /**
-   * The most passes through the committee that one attempt may take. Up to this limit, each attempt
-   * may take twice as many as the previous one.
+   * The most times that one attempt may ask the whole committee. Up to this limit, each attempt may
+   * do so twice as often as the previous one.
    */
   private static final long MAX_PASSES = 16;
 
@@ -52,13 +52,19 @@ final class RetrievalAttempt {
   private final Map<SentRequest, Sent> unanswered = new HashMap<>();
   private final Set<PeerId> askedForPayload = new HashSet<>();
 
-  /** Whether the last requests of a pass are out. The next pass waits until they have expired. */
+  /**
+   * Whether the last requests of a pass (one round of asking every member) have been sent. The next
+   * pass waits until they have expired.
+   */
   private boolean isEndingPass;
 
   /** The keepers (peers that store whole payloads) that have been asked in this round. */
   private final BitSet keepersAsked = new BitSet();
 
-  /** Whether no keeper has supplied the payload, so that shares are being requested. */
+  /**
+   * Whether no peer that stores whole payloads has supplied the payload, so that shares are being
+   * requested.
+   */
   private boolean gathering;
 
   /** When the last requests were made; negative before the first. */
@@ -75,7 +81,7 @@ final class RetrievalAttempt {
   /** How often all members have been asked for shares. */
   private int passes;
 
-  /** After this many passes, the attempt yields to waiting payloads. */
+  /** After asking all members this many times, the attempt yields its slot to waiting payloads. */
   private final long passesAllowed;
 
   private final PayloadAssignment assignment;
@@ -93,10 +99,13 @@ final class RetrievalAttempt {
   /** How many requests have timed out. */
   private int timeouts;
 
-  /** How many more shares each peer may send in place of the payload. Any thread. */
+  /**
+   * How many more shares each peer may send in place of the payload, as proof that no payload
+   * matches the header. Any thread.
+   */
   private final Map<PeerId, AtomicInteger> evidenceDue = new ConcurrentHashMap<>();
 
-  /** How many members this pass through the committee has covered. */
+  /** How many members the current round of share requests has covered. */
   private int passed;
 
   private record SentRequest(PeerId peer, boolean forShare) {}
@@ -176,8 +185,8 @@ final class RetrievalAttempt {
   }
 
   /**
-   * Returns whether the attempt has just completed a pass, in which it asks each member once, and
-   * allows the next pass. Called once the last requests have timed out.
+   * Lets the next round of requests to all members begin, and returns whether a finished round was
+   * waiting for that. Called once the last requests have timed out.
    */
   boolean endPass() {
     boolean wasEnding = isEndingPass;
@@ -232,7 +241,10 @@ final class RetrievalAttempt {
     }
   }
 
-  /** Records a request, unless the answer to the same one may be on its way. */
+  /**
+   * Records a request and returns true, unless the answer to an identical one may still be on its
+   * way.
+   */
   private boolean mayAsk(RetrievalRequests requests, SentRequest request, long bytes) {
     Sent before = unanswered.get(request);
     if (before != null && before.expiryNanos() - askedNanos > 0) {
@@ -335,12 +347,18 @@ final class RetrievalAttempt {
         && assignment.proven(message).isPresent();
   }
 
-  /** Whether neither the DA committee nor the shares have supplied the payload in a whole pass. */
+  /**
+   * Whether the DA committee has been asked for the payload, and all members for shares, at least
+   * once without success.
+   */
   boolean wasFruitless() {
     return passes > 0 || isRetry();
   }
 
-  /** Whether every connected member has been asked for the payload, in enough passes. */
+  /**
+   * Whether every connected member has been asked for the payload often enough for it to count as
+   * unavailable.
+   */
   boolean hasAskedAll() {
     return (isRetry() ? passes : passes - 1) >= FULL_PASSES;
   }
@@ -360,7 +378,10 @@ final class RetrievalAttempt {
     return Math.min(2 * passesAllowed, MAX_PASSES);
   }
 
-  /** Counts a share against what a peer may send as evidence. Any thread. */
+  /**
+   * Returns whether a peer may send one more share as proof that no payload matches the header, and
+   * counts that share. Any thread.
+   */
   boolean admitsEvidence(PeerId from) {
     AtomicInteger due = evidenceDue.get(from);
     return due != null && due.getAndUpdate(left -> Math.max(0, left - 1)) > 0;

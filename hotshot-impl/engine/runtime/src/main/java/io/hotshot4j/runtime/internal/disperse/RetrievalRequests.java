@@ -26,7 +26,10 @@ final class RetrievalRequests {
 
   private static final long MAX_TIMEOUT_NANOS = 8 * MIN_TIMEOUT_NANOS;
 
-  /** Shares cost the network more than payloads, so they must be this many times faster. */
+  /**
+   * Shares are requested before the whole payload only if that has been this many times faster,
+   * because they cost the network more.
+   */
   private static final int SHARES_COST = 4;
 
   /** The number of epochs whose holders are remembered. */

@@ -48,7 +48,8 @@ public final class StoredPayloadScanner {
   }
 
   /**
-   * Skips the blocks whose payloads are stored or pruned, from {@code from} up to {@code last}.
+   * Scans from {@code from} up to {@code last} for the first retained block whose payload is
+   * missing, and reports where the scan stopped.
    *
    * @param formerMember the node that asks, and that may have the missing payloads
    * @param fetch whether to start retrieving the next missing ones
@@ -120,7 +121,10 @@ public final class StoredPayloadScanner {
         });
   }
 
-  /** Skips the blocks of which this node has neither the payload nor a share. */
+  /**
+   * Scans past the blocks of which this node has neither the payload nor a share, and reports where
+   * the scan stopped.
+   */
   public void skipAbsent(long from, long last, Consumer<Found> then) {
     retrieval.execute(
         () -> {

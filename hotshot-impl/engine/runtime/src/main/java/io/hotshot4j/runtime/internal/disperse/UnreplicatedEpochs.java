@@ -18,8 +18,8 @@ final class UnreplicatedEpochs {
   private final BackfillProgressMarker marker;
 
   /**
-   * The first epoch that has not been examined for sole copies. This field and the following ones
-   * are guarded by this.
+   * The first epoch that has not been examined for payloads that may be on a single disk. This
+   * field and the following ones are guarded by this.
    */
   private Epoch considered = Epoch.FIRST;
 
@@ -72,7 +72,10 @@ final class UnreplicatedEpochs {
     return isMember && needed > copied;
   }
 
-  /** Returns the heights to check, once. */
+  /**
+   * Returns the heights whose payloads may be on a single disk and must be copied, or empty if
+   * there are no new ones since the last call.
+   */
   synchronized Optional<Heights> take() {
     if (!isDue() || needed <= taken) {
       return Optional.empty();

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Decides when this node proposes or votes for an ending block. On the application lane. */
+/**
+ * Decides when this node proposes or votes for a block that ends the epoch. Runs on the
+ * application's thread.
+ */
 public final class EndingBlockPolicy implements EpochEndRules {
   private static final int MAX_TURNS_SKIPPED = 64;
 
@@ -24,13 +27,16 @@ public final class EndingBlockPolicy implements EpochEndRules {
   private final Supplier<EpochChangeReadiness> books;
   private final Consumer<EpochChangeMessage> broadcast;
 
-  // Exponential backoff for proposing the epoch's end. Voters may wait longer for unready
-  // members than this leader does, so it does not propose the end in every turn.
+  // Exponential backoff for proposing the epoch's end. Voters may wait longer for unready members
+  // than this leader does, so it does not propose the end in every view that it leads.
   private Epoch attempted = Epoch.FIRST;
   private int backoff;
   private int turnsToSkip;
 
-  /** Creates the rules of one node; {@code books} gives the book of the replica's epoch. */
+  /**
+   * Creates the rules of one node; {@code books} gives the record of which members are ready to end
+   * the replica's epoch.
+   */
   public EndingBlockPolicy(
       EpochHistory epochs,
       NextCommitteeQuery named,

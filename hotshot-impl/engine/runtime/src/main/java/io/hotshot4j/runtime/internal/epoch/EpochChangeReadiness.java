@@ -28,8 +28,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records which members are ready to end one epoch, and implements rule V7. Only the current
- * members and those that the application names are recorded. Any thread.
+ * Records which members are ready to end one epoch, and implements rule V7: vote for the epoch's
+ * last block only if enough current and next members are ready. Only the current members and those
+ * that the application names are recorded. Any thread.
  *
  * <p>An announcement is for one committee, and the application may name another in every block. A
  * member's readiness depends only on the size of the committee, so its latest announcement also
@@ -50,8 +51,8 @@ public final class EpochChangeReadiness {
   private static final int COMMITTEES_PER_MEMBER = 3;
 
   /**
-   * The number of recently named committees whose sizes are remembered. A member whose latest
-   * announcement is for an older one does not count as ready.
+   * The number of recent candidates for the next committee whose sizes are remembered. A member
+   * whose latest announcement is for an older one does not count as ready.
    */
   private static final int RECENT_COMMITTEES = 1_024;
 
@@ -69,9 +70,11 @@ public final class EpochChangeReadiness {
   private @Nullable Due due;
 
   /**
-   * The change that is due on this node: the named committee, with the version that it allows.
+   * The pending epoch change: the next committee that the application has chosen, with the protocol
+   * version that this node allows.
    *
-   * @param sinceNanos when a committee last replaced one for which too few members were ready
+   * @param sinceNanos since when the change counts as pending; restarts when the committee replaces
+   *     one for which too few members were ready
    */
   private record Due(NextEpoch next, Hash hash, long sinceNanos) {}
 
@@ -81,7 +84,7 @@ public final class EpochChangeReadiness {
   /** An announcement, and the time at which its signer last confirmed it. */
   private record TimedAnnouncement(Announcement announcement, long nanos) {}
 
-  /** Creates an empty book. */
+  /** Creates a tracker in which no member is ready yet. */
   public EpochChangeReadiness(
       Membership membership,
       Verifier signatures,
@@ -99,7 +102,10 @@ public final class EpochChangeReadiness {
     return membership;
   }
 
-  /** Sets the change that is due on this node. The timeout starts for each newly named member. */
+  /**
+   * Sets the pending epoch change. For each member that is new in its committee, starts the timeout
+   * after which the change stops waiting for that member.
+   */
   public synchronized void setDue(Optional<NextEpoch> change) {
     long now = nanoTime.getAsLong();
     long since = due != null && hasQuorums(due.next().committee()) ? due.sinceNanos() : now;
@@ -188,8 +194,8 @@ public final class EpochChangeReadiness {
     }
     long now = nanoTime.getAsLong();
     if (known != null && !direct && now - known.nanos() < FRESH_NANOS) {
-      // Keep the fresh one. The relayed one may be a replay from before the member lowered its
-      // version.
+      // Keep the member's recent announcement. The relayed one may be a replay from before the
+      // member lowered its protocol version.
       return true;
     }
     TimedAnnouncement recorded = new TimedAnnouncement(said, direct ? now : now - FRESH_NANOS);
@@ -220,12 +226,15 @@ public final class EpochChangeReadiness {
         });
   }
 
-  /** Returns whether a change is due on this node. */
+  /** Returns whether a change of committee or protocol version is pending on this node. */
   public synchronized boolean isDue() {
     return due != null;
   }
 
-  /** The ways in which an end violates V7. */
+  /**
+   * The reasons not to vote for a block that ends the epoch: a disallowed protocol version, or too
+   * few ready members (rule V7).
+   */
   public enum Violation {
     VERSION_NOT_ALLOWED("this node does not allow the protocol version"),
     NO_CURRENT_QUORUM("no quorum of the current members is ready"),
@@ -240,12 +249,18 @@ public final class EpochChangeReadiness {
     }
   }
 
-  /** V7: returns why this node must not vote for a block with this end, or empty if it may. */
+  /**
+   * Returns why this node must not vote for a block that ends the epoch in favor of {@code next},
+   * or empty if the version is allowed and enough members are ready (rule V7).
+   */
   public synchronized Optional<Violation> objection(NextEpoch next) {
     return objection(next, ready(next, false));
   }
 
-  /** Returns the end that a leader may propose for this committee, with the highest version. */
+  /**
+   * Returns the next epoch that a leader may propose for this committee, with the highest protocol
+   * version for which enough members are ready, or empty if there is none.
+   */
   public synchronized Optional<NextEpoch> proposal(Committee named) {
     int allowed = due == null ? 0 : due.next().protocolVersion();
     for (int version = allowed; version >= membership.protocolVersion(); version--) {
@@ -325,9 +340,9 @@ public final class EpochChangeReadiness {
   }
 
   /**
-   * Returns whether a change no longer waits for this member: it has been named for the whole
-   * timeout, or the change has been pending for twice the timeout. The second limit keeps a series
-   * of newly named, silent members from preventing every change.
+   * Returns whether a change no longer waits for this member: it has been in the proposed next
+   * committee for the whole timeout, or the change has been pending for twice the timeout. The
+   * second limit keeps a series of newly added, silent members from preventing every change.
    */
   private boolean isOverdue(PublicKey member) {
     long now = nanoTime.getAsLong();
@@ -336,7 +351,10 @@ public final class EpochChangeReadiness {
         || due != null && (now - due.sinceNanos()) / 2 >= timeoutNanos;
   }
 
-  /** Returns how long it takes until all these named members are overdue; negative if they are. */
+  /**
+   * Returns the time until the pending change stops waiting for all these members of the next
+   * committee; negative if it already has.
+   */
   public synchronized Optional<Duration> timeLeft(List<PublicKey> members) {
     Due own = due;
     if (own == null) {
@@ -376,9 +394,9 @@ public final class EpochChangeReadiness {
   }
 
   /**
-   * Returns the members that are ready for an end.
+   * Returns the members that have announced that they are ready for this next epoch.
    *
-   * @param fresh whether to leave out members that may have gone since
+   * @param fresh whether to leave out members that may have gone offline since
    */
   public synchronized Set<PublicKey> ready(NextEpoch next, boolean fresh) {
     return ready(next, fresh, next.committee().size());
@@ -399,9 +417,9 @@ public final class EpochChangeReadiness {
   }
 
   /**
-   * Returns the announcements for exactly this end's committee, by signer.
+   * Returns the readiness announcements for exactly this next epoch's committee, by signer.
    *
-   * @param fresh whether to leave out members that may have gone since
+   * @param fresh whether to leave out members that may have gone offline since
    */
   synchronized Map<PublicKey, Announcement> announcements(NextEpoch next, boolean fresh) {
     Hash hash = next.committeeHash();

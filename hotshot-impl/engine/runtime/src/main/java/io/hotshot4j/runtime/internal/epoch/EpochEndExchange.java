@@ -21,15 +21,20 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Exchanges epoch ends with peers: sends them to peers in earlier epochs, and requests them from
- * peers in later ones. Sends nothing in a network whose first epoch has not ended, unless it is
- * polled. Used by one thread at a time.
+ * Exchanges epoch ends (the proofs of each epoch's last block) with peers: sends them to peers in
+ * earlier epochs, and requests them from peers in later ones. Sends nothing in a network whose
+ * first epoch has not ended, unless it is polled. Used by one thread at a time.
  */
 public final class EpochEndExchange {
-  /** A peer is told or asked at most once in this time, unless a transfer is making progress. */
+  /**
+   * A peer is sent epoch-end proofs, or asked for them, at most once in this time, unless a
+   * transfer is making progress.
+   */
   private static final long PAUSE_NANOS = 500_000_000L;
 
-  /** Further ends go into an answer only up to this size, which every frame can hold. */
+  /**
+   * Further epoch-end proofs go into an answer only up to this size, which every frame can hold.
+   */
   private static final int ANSWER_BYTES = WireLimits.FORWARD_BYTES;
 
   private static final int MAX_PEERS = 2 * Committee.MAX_MEMBERS;
@@ -73,14 +78,16 @@ public final class EpochEndExchange {
     }
   }
 
-  /** Asks a peer for the ends that this node lacks. Every release with epochs answers. */
+  /** Asks a peer for the epoch-end proofs that this node lacks, subject to a rate limit. */
   public void ask(PeerId peer) {
     if (canVerifyMore() && isDue(asked, peer)) {
       outbound.accept(Recipients.only(peer), missing());
     }
   }
 
-  /** Asks a peer for its ends from the first epoch on, although this node has them. */
+  /**
+   * Asks a peer for its epoch-end proofs from the first epoch on, although this node has its own.
+   */
   public void askFromFirst(PeerId peer) {
     outbound.accept(Recipients.only(peer), new EndsRequest(Epoch.FIRST, BlockHeight.GENESIS));
   }
@@ -107,7 +114,10 @@ public final class EpochEndExchange {
     return Optional.of(ends);
   }
 
-  /** Takes ends from a peer, and asks it for more as long as that brings progress. */
+  /**
+   * Verifies and stores epoch-end proofs from a peer, and asks it for more as long as that brings
+   * progress.
+   */
   public void onEnds(PeerId from, Ends ends) {
     EndsRequest before = missing();
     for (Piece piece : ends.pieces()) {
@@ -118,8 +128,8 @@ public final class EpochEndExchange {
           return;
         }
         if (piece.certificate().epoch().equals(epochs.latest())) {
-          // Take one piece per epoch: a valid frame has no more, and each may cost a certificate
-          // check.
+          // Stop after a fragment that does not complete its epoch's proof: a valid frame has only
+          // one per epoch, and each further one may cost a certificate check.
           break;
         }
       }

@@ -17,12 +17,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Splits the proof of an epoch's end into pieces that fit in a frame, and reassembles received
  * pieces. Only leaves that a valid certificate covers are kept, and a piece is taken only if it
- * gets closer to the ending block, so a faulty peer can neither fill the memory nor undo progress.
+ * gets closer to the block that ends the epoch, so a faulty peer can neither fill the memory nor
+ * undo progress.
  */
 final class EpochEndFragments {
   /**
-   * The most leaves in a piece that also carries the ending block, which may nearly fill a frame by
-   * itself.
+   * The most leaves in a piece that also carries the block that ends the epoch, which may nearly
+   * fill a frame by itself.
    */
   private static final int LEAVES_WITH_BLOCK = 16;
 
@@ -36,7 +37,10 @@ final class EpochEndFragments {
     this.isCertified = isCertified;
   }
 
-  /** Returns the piece that starts below a height, or at the top for the genesis height. */
+  /**
+   * Returns the fragment of an epoch-end proof whose leaves descend from just below this height.
+   * The genesis height selects the first fragment, which starts at the highest leaf.
+   */
   static Piece piece(EpochEnd end, BlockHeight below) {
     int size = end.closing().size();
     long wanted = Math.max(0, below.value() - end.block().height().value() - 1);
@@ -60,7 +64,10 @@ final class EpochEndFragments {
     descending = new ArrayList<>();
   }
 
-  /** Takes a piece, and returns the end that it completes. The caller has to verify that end. */
+  /**
+   * Adds a received fragment, and returns the epoch-end proof if it is now complete. The caller has
+   * to verify that proof.
+   */
   Optional<EpochEnd> add(Piece piece) {
     List<Leaf> leaves = piece.descending();
     QuorumCertificate known = certificate;

@@ -18,11 +18,12 @@ import java.util.function.Supplier;
  *
  * @param highestVersion the highest protocol version that it implements
  * @param allowedVersion the version up to which its operator lets the network go
- * @param changeTimeout how long a change waits for all named members, before a quorum of them is
- *     enough
+ * @param changeTimeout how long a change waits for all next members to be ready, before a quorum of
+ *     them is enough
  * @param checkpoint a block that the chain must contain
  * @param reasonToStay why the host still needs the node
- * @param discounted the members of a committee that count towards no quorum for a change, with why
+ * @param discounted the members of a committee that count towards no quorum for a change, each with
+ *     the reason
  */
 public record EpochSettings(
     int highestVersion,
@@ -57,7 +58,10 @@ public record EpochSettings(
       return block.height().equals(height) && !block.commitment().equals(leaf);
     }
 
-    /** Stops the node if a decided block is excluded. */
+    /**
+     * Throws, which stops the node, if a decided block is at the checkpoint's height but has
+     * another leaf.
+     */
     public void require(Block decided) {
       if (excludes(decided)) {
         throw new HotShotException(
@@ -69,7 +73,7 @@ public record EpochSettings(
     }
   }
 
-  /** Returns the settings that keep the version in force. */
+  /** Returns the default settings, which allow no upgrade of the protocol version. */
   public static EpochSettings defaults() {
     return new EpochSettings(
         SigningDomain.highestVersion(),

@@ -40,8 +40,8 @@ import java.util.function.Predicate;
  */
 public final class EpochTable implements KnownEpochs {
   /**
-   * The number of epochs whose parts are cached. A few are enough, because past epochs are needed
-   * for one range of blocks at a time.
+   * The number of epochs whose {@code EpochContext} is cached. A few are enough, because past
+   * epochs are needed for one range of blocks at a time.
    */
   private static final int CACHED = 8;
 
@@ -59,7 +59,7 @@ public final class EpochTable implements KnownEpochs {
   private volatile EpochContext current;
   private volatile boolean switching;
 
-  /** Starts with the first epoch, whose custody is given. */
+  /** Creates a table with only the first epoch, given its assignment of payloads and shares. */
   public EpochTable(
       Genesis genesis,
       QuorumScheme quorums,
@@ -84,15 +84,16 @@ public final class EpochTable implements KnownEpochs {
     return epochs.withParents(parents);
   }
 
-  /** Calls the listener with each end that is added from now on. */
+  /** Calls the listener with each epoch-end proof that is added from now on. */
   public void onEnd(Consumer<EpochEnd> listener) {
     listeners.add(listener);
   }
 
   /**
-   * Reads the ends from the recovered storage.
+   * Reads the epoch-end proofs from the recovered storage.
    *
-   * @return the end that was stored by {@link #keepConflicting}, if any
+   * @return the conflicting end of the first epoch that was stored by {@link #keepConflicting}, if
+   *     any
    */
   public Optional<EpochEnd> load() throws IOException, DecodeException {
     for (Bytes encoded : storage.ends()) {
@@ -112,8 +113,9 @@ public final class EpochTable implements KnownEpochs {
   }
 
   /**
-   * Stores a second, verified end of the first epoch after this node's own ends. It does not join
-   * the history. Unlike the safety record, it survives a rejoin.
+   * Stores a verified proof that the first epoch also ended with another block than on this node's
+   * chain. It is kept as evidence of the fork, after this node's own proofs, and does not join the
+   * history. Unlike the safety record, it survives a rejoin.
    */
   public void keepConflicting(EpochEnd end) throws IOException {
     storage.keepEnd(end.encoded());
@@ -148,7 +150,7 @@ public final class EpochTable implements KnownEpochs {
   }
 
   /**
-   * Adds the end that this node's own chain has.
+   * Adds an epoch end that this node has decided on its own chain.
    *
    * @throws ForkException if it is invalid, or the epoch is known to have another
    */
@@ -190,8 +192,9 @@ public final class EpochTable implements KnownEpochs {
   }
 
   /**
-   * Returns whether the chain may begin at the subject of this proof, as it does with a snapshot.
-   * The skipped blocks must not be needed to find the ends again or to meet the checkpoint.
+   * Returns whether this node's log may begin at the block that this proof decides, as it does with
+   * a snapshot. The skipped blocks must not be needed to rebuild the epoch history or to confirm
+   * the operator's checkpoint.
    */
   public boolean mayBeginAt(CommitProof proof) {
     Leaf subject = proof.subject();
@@ -208,7 +211,11 @@ public final class EpochTable implements KnownEpochs {
         || trusted.leaf().equals(epochs.at(trusted.height().next()).root().commitment());
   }
 
-  /** Returns the root certificate of an epoch, if that has ended or has a settlement tree. */
+  /**
+   * Returns the certificate from which an epoch starts, to send with a block whose parent's
+   * certificate is not stored. Empty unless the epoch has ended or has a settlement tree (a Merkle
+   * tree of blocks whose root the members sign).
+   */
   public Optional<QuorumCertificate> standInRoot(Epoch epoch) {
     return epochs
         .membership(epoch)
@@ -216,7 +223,10 @@ public final class EpochTable implements KnownEpochs {
         .map(Membership::rootCertificate);
   }
 
-  /** Returns the height from which the log must keep blocks because they hold the only ends. */
+  /**
+   * Returns the height from which the log must keep blocks because the storage has no separate
+   * record of how epochs ended, or {@code Long.MAX_VALUE} if none are needed.
+   */
   public long neededFrom() {
     return storage.keepsEnds()
         ? Long.MAX_VALUE
@@ -239,7 +249,7 @@ public final class EpochTable implements KnownEpochs {
     current = parts(epoch);
   }
 
-  /** Records whether the replica is being replaced. */
+  /** Records whether the replica is being replaced by that of another epoch. */
   public void setSwitching(boolean now) {
     if (switching != now) {
       switching = now;

@@ -19,9 +19,8 @@ import java.util.function.Supplier;
 
 /**
  * Measures the round-trip time to the other members when a view is overdue, so that the node can
- * lengthen its timeouts at once in a congested network. The probe is a request for the ends of a
- * future epoch, which every release with epochs answers with a few bytes. Runs on the replica
- * thread.
+ * lengthen its timeouts at once in a congested network. The probe is a request for the proof of a
+ * future epoch's end, which a peer answers with a few bytes. Runs on the replica thread.
  *
  * <p>It asks a few members, and all of them if none answers soon. The result is the time for which
  * connected members with over a third of the stake have not answered, so one of them is honest.
@@ -36,7 +35,7 @@ public final class RoundTripProbe {
   private static final long LONGEST_NANOS = 4_000_000_000L;
   private static final long HALF_LIFE_NANOS = 15_000_000_000L;
 
-  /** How often the result is raised while answers are missing. */
+  /** How often the round-trip estimate is raised while answers are missing. */
   private static final long TICK_NANOS = 50_000_000L;
 
   /**
@@ -145,7 +144,7 @@ public final class RoundTripProbe {
   }
 
   /**
-   * Takes the steps that are due, and reports the result if it has changed.
+   * Sends the probes that are due, and reports the round-trip estimate if it has changed.
    *
    * @param wakeAt is told when to call this method again
    */

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Measures how long this member's disk, signer and application delay each of its statements. Only
- * lasting delays count, and only those that a block's content cannot cause. Thread-safe.
+ * Measures how long this member's disk, signer and application delay each of the messages that it
+ * signs. Only lasting delays count, and only those that a block's content cannot cause.
+ * Thread-safe.
  */
 public final class LocalDelayTracker {
   /**
@@ -21,7 +22,10 @@ public final class LocalDelayTracker {
    */
   private static final long NANOS_PER_BYTE = 100;
 
-  /** Validations that take this long are compared with that of an empty block. */
+  /**
+   * Once validations take this long, an empty block is validated too, to tell a slow application
+   * from expensive blocks.
+   */
   private static final long SLOW_VALIDATION_NANOS = 25_000_000L;
 
   private static final long PROBE_PAUSE_NANOS = 10_000_000_000L;
@@ -35,10 +39,10 @@ public final class LocalDelayTracker {
   private long syncedBytes;
   private volatile Delay longest = new Delay(Step.SYNC, 0);
 
-  /** A step, and the least time that it has recently taken. */
+  /** A step (disk sync, signing or validation), and the least time that it has recently taken. */
   public record Delay(Step step, long nanos) {}
 
-  /** The latest calls of one step. */
+  /** The durations of the latest calls of one step: disk sync, signing or validation. */
   private static final class Series {
     final Step step;
 

@@ -60,7 +60,10 @@ public final class StepTimer {
     return delays;
   }
 
-  /** Begins a sync, a signature or a validation, which also counts for the {@link #delays}. */
+  /**
+   * Starts timing a disk sync, a signature or a validation. The duration also goes to
+   * {@link #delays}, which detects that this member is slow.
+   */
   public Span beginDelay(Step step, boolean hasTransactions) {
     Span delay = delays.begin(step, hasTransactions);
     Span span = begin(step);

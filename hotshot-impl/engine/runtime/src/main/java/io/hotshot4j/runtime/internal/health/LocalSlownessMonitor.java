@@ -15,7 +15,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class LocalSlownessMonitor {
   private static final long LOG_NANOS = 60_000_000_000L;
 
-  /** A transaction that other leaders have not proposed for this long needs this member's turn. */
+  /**
+   * If other leaders have not proposed one of this member's transactions for this long, it leads a
+   * view itself although it is slow.
+   */
   private static final long INCLUSION_TIMEOUT_NANOS = 1_000_000_000L;
 
   private final NodeContext node;
@@ -23,13 +26,16 @@ public final class LocalSlownessMonitor {
   private final AtomicBoolean isRequested = new AtomicBoolean();
   private BlockHeight lastApplied = BlockHeight.GENESIS;
 
-  /** The delay for which this member last gave up a turn. */
+  /**
+   * The delay of the disk, signer or application because of which this member last declined to lead
+   * a view.
+   */
   private long stoodBackNanos = Long.MAX_VALUE;
 
   private long nextLogNanos = Long.MIN_VALUE;
   private long nextCheckNanos = Long.MIN_VALUE;
 
-  /** Why this member has given up its last turn, if it has. */
+  /** Why this member declined to lead its last view as leader, if it did. */
   private volatile Optional<String> reason = Optional.empty();
 
   public LocalSlownessMonitor(NodeContext node, TransactionPool pool) {
@@ -63,8 +69,8 @@ public final class LocalSlownessMonitor {
   }
 
   /**
-   * Clears the reason for skipping turns. Called when this member leads again, and when an epoch
-   * begins in which it may have no turn.
+   * Clears the reported reason why this member declines to lead. Called when it leads again, and
+   * when an epoch begins, in which it may never be leader.
    */
   public void clear() {
     reason = Optional.empty();

@@ -94,7 +94,8 @@ public final class StallDetector {
   }
 
   /**
-   * Returns the cause and the remedy if drafts fail, or work has waited this long plus a few views.
+   * Returns the cause and the remedy of a stall: the application fails to build blocks, or pending
+   * work has stayed undecided for {@code limitNanos} plus a few views.
    */
   synchronized Optional<String> check(NodeStatus status, long limitNanos, long viewNanos) {
     long now = node.nanoTime();
@@ -133,7 +134,10 @@ public final class StallDetector {
         .map(what -> undecided(status, idleNanos, what));
   }
 
-  /** Returns whether a few empty blocks have been decided since the last transaction arrived. */
+  /**
+   * Returns whether leaders seem to skip the waiting transactions: a few empty blocks have been
+   * decided since the last one arrived.
+   */
   private boolean areSkipped(NodeStatus status) {
     long height = status.decidedHeight().value();
     arrivalHeight = status.waitingTransactions() > waiting ? height : arrivalHeight;

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 
 /**
  * Checks twice a second whether the node is stalled, logs each stall once, and adds stalls and the
- * application's own reason to the node's readiness. Any thread.
+ * application's {@code unreadyReason} to the node's readiness. Any thread.
  */
 public final class StallWatchdog {
   private static final long PERIOD_NANOS = 500_000_000L;
@@ -105,7 +105,10 @@ public final class StallWatchdog {
     return PERIOD_NANOS;
   }
 
-  /** Returns the node's readiness, given the answer from comparing it with the other nodes. */
+  /**
+   * Returns the node's readiness: {@code compared}, which reflects its progress relative to other
+   * nodes, combined with any stall or problem of the application.
+   */
   public NodeReadiness readiness(NodeReadiness compared) {
     Reason reason = compared.reason();
     if (reason == Reason.NOT_RUNNING) {

@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
 public record WatchedApplication(Object target, CallbackTracker callbacks, StepTimer steps)
     implements InvocationHandler {
 
-  /** Returns an application of the same kinds, which forwards all calls. */
+  /**
+   * Returns a proxy that implements the same interfaces as the application, and tracks and forwards
+   * all calls.
+   */
   public static Application of(
       Application application, CallbackTracker callbacks, StepTimer steps) {
     Class<?>[] kinds =

@@ -29,17 +29,20 @@ final class BackfillRangePipeline {
   static final long MAX_BYTES = 8 << 20;
 
   /**
-   * An answer within this time grows the window by one range. An answer that takes at least twice
-   * this time halves the window.
+   * An answer within this time grows the window (the number of block ranges requested at once) by
+   * one. An answer that takes at least twice this time halves the window.
    */
   private static final long PROMPT_NANOS = 1_000_000_000L;
 
-  /** If a block would get a longer proof than this, further suppliers are asked for its range. */
+  /**
+   * If a block would get a commit proof with more leaves than this, further suppliers are asked for
+   * its range.
+   */
   private static final int MAX_USUAL_PATH = RangeResponse.MAX_BLOCKS + 8;
 
   /**
    * How often the parent of the lowest block is requested. More than once, because a supplier's
-   * denial may have been meant for an earlier request.
+   * empty answer may have been meant for an earlier request.
    */
   private static final int ATTEMPTS = 3;
 
@@ -52,7 +55,10 @@ final class BackfillRangePipeline {
   /** The ranges that wait for the blocks above them, by first height. */
   private final TreeMap<Long, Answer> received = new TreeMap<>();
 
-  /** The best answer for each wanted range whose answers have had a long proof or none. */
+  /**
+   * By first height, the answer with the shortest commit proof for each range that has so far come
+   * only with an unusually long proof or none. Kept while other peers are asked.
+   */
   private final Map<Long, Answer> padded = new HashMap<>();
 
   private final ArrayDeque<Size> recent = new ArrayDeque<>();
@@ -61,7 +67,10 @@ final class BackfillRangePipeline {
   /** The highest height that no supplier had. */
   private long floor;
 
-  /** The number of times that no supplier had the parent, and when to ask again. */
+  /**
+   * The number of times that no supplier had the parent of the log's lowest block, and when to ask
+   * again.
+   */
   private int attempts;
 
   private long attemptNanos;
@@ -178,7 +187,8 @@ final class BackfillRangePipeline {
   private boolean raiseFloor(long parent) {
     List<Long> exhausted = search.wanted().keySet().stream().filter(search::isExhausted).toList();
     exhausted.forEach(from -> floor = Math.max(floor, from));
-    // The parent stays wanted, for suppliers that connect later.
+    // Keep requesting the parent of the log's lowest block, because a peer that connects later may
+    // have it.
     List<Long> cancelled = exhausted.stream().filter(from -> from != parent).toList();
     cancelled.forEach(this::cancel);
     return !cancelled.isEmpty();

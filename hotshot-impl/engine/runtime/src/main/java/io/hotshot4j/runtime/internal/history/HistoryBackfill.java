@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Backfills a member's log with the blocks below the snapshot that it started from, as far back as
  * its retention reaches, while the member votes. Afterwards it triggers a check for the missing
- * payloads of those blocks. A new member begins as soon as a pending change names it. Public
- * methods are thread-safe.
+ * payloads of those blocks. A new member begins as soon as a pending change puts it in the next
+ * committee. Public methods are thread-safe.
  */
 public final class HistoryBackfill implements DataCompleteness {
   /** The pause after an error, and between the checks whether an observer has become a member. */
@@ -61,23 +61,29 @@ public final class HistoryBackfill implements DataCompleteness {
   private static final int MAX_RETRIES_PER_MEMBER = 8;
 
   /**
-   * The number of failed steps after which the fill gives up. The pauses between them give peers
-   * time to repair the lowest block.
+   * The number of failed steps after which the backfill gives up. The pauses between them give
+   * peers time to repair the lowest block.
    */
   private static final int MAX_FAILURES = 60;
 
   /**
-   * After this long without a quorum in reach, the fill no longer promises older blocks, so that
-   * the application serves those that it has.
+   * After this long without a reachable quorum, the backfill stops telling the application to
+   * expect older blocks, so that the application serves those that it has.
    */
   private static final long MAX_DISCONNECTED_NANOS = 5_000_000_000L;
 
   private enum State {
     COMPLETE,
     FETCHING,
-    /** A former member has offered blocks after the fill was complete. Readiness does not wait. */
+    /**
+     * The backfill was complete, but has resumed because a former member has older blocks. The
+     * node's readiness does not wait for it.
+     */
     REOPENED,
-    /** The search continues, but readiness does not wait for it. */
+    /**
+     * The older blocks could not be fetched. The backfill keeps retrying, but the node's readiness
+     * does not wait for it.
+     */
     GIVEN_UP
   }
 
@@ -97,8 +103,8 @@ public final class HistoryBackfill implements DataCompleteness {
   private final Map<PeerId, Integer> retries = new HashMap<>();
 
   /**
-   * The fill's loop, created on first use because most nodes never need it. This field and {@code
-   * isClosed} are guarded by this.
+   * The backfill's loop, created on first use because most nodes never need it. This field and
+   * {@code isClosed} are guarded by this.
    */
   private @Nullable Loop loop;
 
@@ -116,12 +122,15 @@ public final class HistoryBackfill implements DataCompleteness {
 
   private @Nullable LogStart start;
 
-  /** The point from which the speed is measured. */
+  /** The height and time from which the backfill's speed is measured, to estimate the time left. */
   private @Nullable Progress measured;
 
   private record Progress(long height, long nanos) {}
 
-  /** Whether the log has blocks whose payloads have yet to be checked. The marker says so too. */
+  /**
+   * Whether the log has blocks whose payloads have yet to be checked. This is also persisted, to
+   * survive a restart.
+   */
   private boolean hasNewBlocks;
 
   /** Whether a step is under way on another thread. */
@@ -136,7 +145,7 @@ public final class HistoryBackfill implements DataCompleteness {
   private int failures;
 
   /**
-   * Resumes the fill that the storage has recorded, if any.
+   * Resumes the backfill that the storage has recorded, if any.
    *
    * @param isDue whether this start has begun the chain at a snapshot, or on a pruned backup
    */
@@ -172,14 +181,17 @@ public final class HistoryBackfill implements DataCompleteness {
         "history", node.components().storage().snapshotStore(), node.reporter()::trouble);
   }
 
-  /** Records that a fill is due, before a starting node begins its log at a snapshot. */
+  /**
+   * Records that a backfill of older blocks is due, before a starting node begins its log at a
+   * snapshot.
+   */
   public static void schedule(NodeContext node) {
     marker(node).write(Optional.of(Heights.ALL));
   }
 
   /**
-   * Records that a fill is due below a snapshot that a running node restores, unless the log
-   * already has that height. The fill must be suspended.
+   * Records that a backfill is due below a snapshot that a running node restores, unless the log
+   * already has that height. The backfill must be suspended.
    */
   public CompletableFuture<Void> scheduleBelow(BlockHeight snapshot) {
     var recorded = new CompletableFuture<Void>();
@@ -199,7 +211,7 @@ public final class HistoryBackfill implements DataCompleteness {
     return recorded;
   }
 
-  /** Starts the fill if one is due. Called once the node is listening for peers. */
+  /** Starts the backfill if one is due. Called once the node is listening for peers. */
   public void start() {
     startedNanos = Optional.of(node.nanoTime());
     if (state != State.COMPLETE) {
@@ -218,17 +230,17 @@ public final class HistoryBackfill implements DataCompleteness {
   }
 
   /**
-   * Takes the offer of a former member that has older blocks. Its first offer reopens a complete
-   * fill, which may have ended without that supplier, or with a shorter retention.
+   * Records that a former member can supply older blocks. The first call for that member reopens a
+   * completed backfill, which may have ended without that supplier, or with a shorter retention.
    *
-   * @return the start of the log, unless the log has all retained blocks that exist
+   * @return the log's lowest height, unless the log has all retained blocks that exist
    */
   public OptionalLong offer(PeerId formerMember) {
     if (offering.add(formerMember)) {
       wake();
     }
-    // Read checkedOffers before state, because an offer counts as checked only after the state
-    // has changed.
+    // Read checkedOffers before state. The loop reopens the backfill for a new former member before
+    // it raises checkedOffers, so the other order could wrongly report completion.
     return offering.size() == checkedOffers && state == State.COMPLETE
         ? OptionalLong.empty()
         : OptionalLong.of(lowest);
@@ -243,7 +255,8 @@ public final class HistoryBackfill implements DataCompleteness {
   }
 
   private boolean isFetching() {
-    // Read state last, because the other two conditions end only after the state has changed.
+    // Read state last. A suspension or a newly connected member is cleared only after state has
+    // changed, so the other order could miss a backfill that is just resuming.
     return (isSuspended || newcomer().isPresent() || state == State.FETCHING) && isMember();
   }
 
@@ -283,9 +296,9 @@ public final class HistoryBackfill implements DataCompleteness {
   }
 
   /**
-   * Returns whether this node should fetch older blocks: it is a member, or a pending change names
-   * it and payloads are not dispersed. Dispersed blocks are useless without their payloads, which
-   * only members retrieve.
+   * Returns whether this node should fetch older blocks: it is a member, or a pending change makes
+   * it one and payloads are not dispersed. Dispersed blocks are useless without their payloads,
+   * which only members retrieve.
    */
   private boolean needsHistory() {
     NodeComponents own = node.components();
@@ -336,7 +349,8 @@ public final class HistoryBackfill implements DataCompleteness {
     try {
       step();
     } catch (RuntimeException e) {
-      // Failure policy: neither a damaged block nor the host's predicate stops a voting member.
+      // Failure policy: retry, and give up the backfill in the end. Neither a damaged block nor an
+      // exception from the host's retention predicate may stop a voting member.
       start = null;
       reset();
       if (++failures >= MAX_FAILURES) {
@@ -495,8 +509,8 @@ public final class HistoryBackfill implements DataCompleteness {
   }
 
   /**
-   * Pauses the fill until the returned callback is run. The callback then runs {@code task} on the
-   * fill's loop, unless the log may have been replaced in the meantime.
+   * Pauses the backfill until the returned callback is run. The callback then runs {@code task} on
+   * the backfill's loop, unless the log may have been replaced in the meantime.
    */
   private Runnable afterWaiting(Runnable task) {
     isWaiting = true;
@@ -540,9 +554,9 @@ public final class HistoryBackfill implements DataCompleteness {
   }
 
   /**
-   * Ends the fill in the given state, and persists the heights that are still missing. If blocks
-   * were added, the check of their payloads is scheduled first, so that neither a readiness query
-   * nor a crash can fall between the two.
+   * Ends the backfill in the given state, and persists the heights that are still missing. If
+   * blocks were added, the check of their payloads is scheduled first, so that neither a readiness
+   * query nor a crash can fall between the two.
    */
   private void end(State next, Optional<Heights> missing) {
     Runnable then =

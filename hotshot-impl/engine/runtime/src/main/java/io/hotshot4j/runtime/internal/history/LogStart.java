@@ -32,7 +32,10 @@ final class LogStart {
   private final ArrayDeque<WriteBatch.DecidedRecord> decided = new ArrayDeque<>();
   private long batchBytes;
 
-  /** The payloads of the added blocks. For automatic retention, the other blocks count as empty. */
+  /**
+   * The total payload length of the blocks prepended to the log so far. The size estimate for
+   * automatic retention counts all other blocks as empty.
+   */
   private long payloadBytes;
 
   /** Searches the log, and throws if its lowest block cannot be read. */
@@ -53,7 +56,9 @@ final class LogStart {
     return lowest.height().value();
   }
 
-  /** Returns whether pruning has passed this block. Reads the log. */
+  /**
+   * Returns whether the block recorded as the log's lowest has been pruned since. Reads the log.
+   */
   boolean isPruned() {
     return !log.keeps(lowest.height());
   }
@@ -68,7 +73,7 @@ final class LogStart {
    * It is no loss if members with the same retention have just pruned it. Automatic retention is an
    * estimate, so it gets a margin.
    *
-   * @param mayExist whether a member that has not denied the block may have it
+   * @param mayExist whether a member that has not answered that it lacks the block may have it
    */
   boolean isLoss(long networkHeight, boolean mayExist) {
     long distance = distance(networkHeight);
@@ -77,7 +82,10 @@ final class LogStart {
         || isKeptByOptions(distance, age(), 2);
   }
 
-  /** Returns whether the application's retention cannot be judged before the node has caught up. */
+  /**
+   * Returns whether this node must first catch up to the network's height to tell whether the
+   * application still wants the blocks below the log's lowest one.
+   */
   boolean awaitsHeight(long networkHeight) {
     return log.lastDecided().value() < networkHeight && isKeptByApplication();
   }
@@ -94,7 +102,10 @@ final class LogStart {
         : distance <= blocks;
   }
 
-  /** Returns how far the block below is from the latest one. */
+  /**
+   * Returns how many blocks the parent of the log's lowest block is below the latest decided one,
+   * on this node or in the network.
+   */
   private long distance(long networkHeight) {
     return Math.max(log.lastDecided().value(), networkHeight) - height() + 1;
   }
@@ -103,7 +114,10 @@ final class LogStart {
     return log.last().header().timestampMillis() - lowest.header().timestampMillis();
   }
 
-  /** Estimates how many blocks below are retained, if they came as fast as those above. */
+  /**
+   * Estimates how many blocks below the log's lowest one the retention covers, assuming that they
+   * were produced at the same rate as the stored ones.
+   */
   long remaining() {
     long distance = distance(0);
     long low = 0;

@@ -5,7 +5,8 @@ import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
 
 /**
- * An admitted frame. It counts against its peer until it is released.
+ * A received frame that the inbox has accepted. It counts against its sender's queue limits until
+ * it has been processed and released.
  *
  * @param from the sender
  * @param bytes the frame

@@ -24,12 +24,15 @@ public final class MessageInbox {
   private final PeerQueue nonMembers;
   private final UnaryOperator<PeerId> accounts;
 
-  /** Creates a queue for each of these peers, and an account for each other peer. */
+  /** Creates a queue for each of these members, and one that all other peers share fairly. */
   public MessageInbox(Collection<PeerId> memberPeers, InboxLimits limits) {
     this(memberPeers, limits, UnaryOperator.identity());
   }
 
-  /** Creates a queue for each of these peers. {@code accounts} gives the account of any other. */
+  /**
+   * Creates a queue for each of these members, and one that all other peers share. {@code accounts}
+   * maps a non-member to the identity that its traffic is charged to.
+   */
   public MessageInbox(
       Collection<PeerId> memberPeers, InboxLimits limits, UnaryOperator<PeerId> accounts) {
     memberPeers.forEach(peer -> members.put(peer, new PeerQueue(limits, peer)));
@@ -46,14 +49,15 @@ public final class MessageInbox {
   }
 
   /**
-   * Queues a frame and returns whether it was accepted. A full queue evicts frames of an account
-   * that holds more than the sender's, if there is one.
+   * Queues a frame and returns whether it was accepted. A full queue evicts frames of an account (a
+   * peer, or a group of non-members) that holds more than the sender's, if there is one.
    */
   public synchronized boolean offer(PeerId from, Bytes frame) {
     PeerQueue queue = members.getOrDefault(from, nonMembers);
     PeerId account = members.containsKey(from) ? from : accounts.apply(from);
     boolean added = queue.add(account, new InboxFrame(from, frame, queue));
-    // Even a refused frame may have displaced all that waited.
+    // Check the queue even if the frame was refused: the attempt may have evicted all waiting
+    // frames.
     boolean waits = !queue.isEmpty();
     if (queue.setListed(waits) != waits) {
       if (waits) {

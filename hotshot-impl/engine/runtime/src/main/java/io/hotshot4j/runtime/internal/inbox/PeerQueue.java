@@ -9,9 +9,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frames of one member, or of all non-members together. Accounts take turns, and when the queue
- * is full, the account that holds the most loses its latest frames. Guarded by its {@link
- * MessageInbox}.
+ * The frames of one member, or of all non-members together. Accounts (single peers, or groups of
+ * non-members) are served round-robin, and when the queue is full, the account that holds the most
+ * loses its latest frames. Guarded by its {@link MessageInbox}.
  *
  * <p>Ranges of decided blocks overtake and displace the other frames of their own account. A node
  * that is behind has no use for those, and the network can produce more blocks while a range waits
@@ -26,19 +26,24 @@ public final class PeerQueue {
 
   private final Map<PeerId, AccountQueue> queues = new HashMap<>();
 
-  /** The account queues that have frames, in the order of their turns. */
+  /** The per-sender queues that have frames, in round-robin order. */
   private final ArrayDeque<AccountQueue> ring = new ArrayDeque<>();
 
   private InboxLimits limits;
 
-  /** The member whose queue this is. Its entry is kept while empty, to save allocations. */
+  /**
+   * The member whose queue this is. Its {@code AccountQueue} is kept while empty, to save
+   * allocations.
+   */
   private final @Nullable PeerId owner;
 
   private int messages;
   private long bytes;
   private boolean listed;
 
-  /** The waiting frames of one account. */
+  /**
+   * The waiting frames of one account: a peer, or a group of non-members that are limited together.
+   */
   private static final class AccountQueue {
     final PeerId account;
     final ArrayDeque<InboxFrame> ranges = new ArrayDeque<>(0);
@@ -144,7 +149,10 @@ public final class PeerQueue {
     bytes -= frame.bytes().length();
   }
 
-  /** Sets whether this queue is in the inbox's ring, and returns the previous value. */
+  /**
+   * Sets whether this queue is in the inbox's round-robin list of non-empty queues, and returns the
+   * previous value.
+   */
   boolean setListed(boolean now) {
     boolean before = listed;
     listed = now;

@@ -39,14 +39,18 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Runs this node's rounds of a joint recovery until a later block is decided. Recovery messages
- * travel as epoch messages, so this class wraps the sink for those and picks out its own. Runs on
- * the replica thread unless stated otherwise.
+ * Runs this node's part in a joint recovery (the coordinated restart of a chain halted by lost
+ * safety records) until a later block is decided. Recovery messages travel as epoch messages, so
+ * this class wraps the sink for those and picks out its own. Runs on the replica thread unless
+ * stated otherwise.
  */
 public final class JointRecovery implements EpochMessageSink {
   private static final long TICK_NANOS = 250_000_000L;
 
-  /** A round may take this long before the node names the members that it waits for. */
+  /**
+   * The number of timer ticks that a round of requests to all participants may take before the node
+   * reports which members have not answered.
+   */
   private static final int USUAL_TICKS = 8;
 
   private final NodeContext node;
@@ -136,8 +140,9 @@ public final class JointRecovery implements EpochMessageSink {
   }
 
   /**
-   * Returns why this member can neither send nor answer recovery requests (R1, and the quorum of
-   * R3), or empty if it can.
+   * Returns why this member can neither send nor answer recovery requests, or empty if it can. The
+   * plan's block must be its last decided one, in an epoch that has not ended (rule R1), and the
+   * participants must be a quorum (R3).
    */
   private Optional<String> obstacle() {
     Block decided = loop.status().decided();
@@ -178,7 +183,10 @@ public final class JointRecovery implements EpochMessageSink {
                     : Optional.empty());
   }
 
-  /** Takes the next step if the round is complete, sends the requests, and returns the progress. */
+  /**
+   * Takes the next recovery step if all participants have answered, asks those whose answers are
+   * missing, and returns a progress message.
+   */
   private String continueRound() {
     SafetyRecord record = loop.status().record();
     Duration running = Duration.ofNanos(node.nanoTime() - startNanos);

@@ -18,9 +18,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A request for a member's signing state ({@code SafetySummary}) in a joint recovery, or the
- * answer. It is encoded as readiness announcements for epoch 0, which earlier releases ignore,
- * whereas they would log a new kind of frame as invalid.
+ * A request for a member's signing state ({@code SafetySummary}) in a joint recovery (the
+ * coordinated restart of a halted chain), or the answer. It is encoded as readiness announcements
+ * for epoch 0, which nodes without support for recovery ignore, whereas they would log a new kind
+ * of frame as invalid.
  */
 record RecoveryMessage(Hash plan, Hash nonce, Optional<SafetySummary> summary) {
   static final Signature UNSIGNED = new Signature(Bytes.EMPTY);

@@ -18,8 +18,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides a member's next step in a joint recovery: rules R2 to R6, and B2 and B5 of a recovery
- * from backups. A round maps the index of each participant to its standing, the summary of its
+ * Decides a member's next step when the members together restart a chain halted by lost safety
+ * records: refuse, wait, store a view up to which it will not sign, or skip past that view (rules
+ * R2 to R6; B2 and B5 from backups). A round maps each participant's index to the summary of its
  * safety record.
  */
 final class RecoveryRule {
@@ -29,7 +30,7 @@ final class RecoveryRule {
    */
   private static final long VIEWS_AHEAD = 1000;
 
-  /** The result of a round. */
+  /** The action that a member takes after it has collected every participant's safety summary. */
   sealed interface Step {}
 
   record Refuse(String reason) implements Step {}
@@ -38,22 +39,29 @@ final class RecoveryRule {
 
   record Skip(View view) implements Step {}
 
-  /** The members have yet to store a floor or pause, or to confirm it from the same start. */
+  /**
+   * Wait for these members: they have yet to store the view up to which they will not sign, or to
+   * confirm it in a second answer without a restart in between.
+   */
   record Wait(List<Integer> members) implements Step {}
 
   private RecoveryRule() {}
 
   /**
-   * Returns whether a node with this record accepts another participant's standing: its quorum
-   * certificate must not be higher than the node's own, and its views must be within a limit. The
-   * limit grows with time, so that a lying member cannot push honest members beyond it permanently.
+   * Returns whether a node with this record accepts another participant's safety summary: its
+   * quorum certificate must not be higher than the node's own, and its views must be within a
+   * limit. The limit grows with time, so that a lying member cannot push honest members beyond it
+   * permanently.
    */
   static boolean counts(SafetySummary other, SafetyRecord own, Duration sinceStart) {
     return countsUpTo(
         other, own, SafetySummary.certified(own).value() + VIEWS_AHEAD + sinceStart.toMillis());
   }
 
-  /** Like {@code counts}, but with an explicit limit on the other participant's views. */
+  /**
+   * Returns whether another participant's safety summary is acceptable: its quorum certificate is
+   * not higher than this node's, and its views do not exceed {@code highestView}.
+   */
   static boolean countsUpTo(SafetySummary other, SafetyRecord own, long highestView) {
     return !other.highQc().isAfter(own.highQc().view())
         && View.max(other.reached(), other.awaited()).value() <= highestView;
@@ -69,7 +77,10 @@ final class RecoveryRule {
                 .formatted(stake, committee.quorum()));
   }
 
-  /** Returns the step after a complete round of participants that are a quorum. */
+  /**
+   * Returns this member's next recovery step, given the safety summaries of all participants from
+   * this round of requests and the previous one. The participants must be a quorum.
+   */
   static Step next(
       Committee committee,
       SafetyRecord record,
@@ -97,9 +108,11 @@ final class RecoveryRule {
   }
 
   /**
-   * Like {@link #next}, for a recovery from backups.
+   * Returns this member's next step in a recovery from backups, given all participants' safety
+   * summaries.
    *
-   * @param clock the floor of a reset at this moment
+   * @param clock the view, derived from the wall clock, up to which this member will not sign if it
+   *     resets its safety record now
    */
   static Step nextFromBackups(
       Membership epoch,
@@ -138,9 +151,10 @@ final class RecoveryRule {
   }
 
   /**
-   * Returns the next step under R5 and R6: waits until every participant has a signing floor,
-   * stores a pause up to the highest awaited view, and skips past that view once all participants
-   * have confirmed the pause in two rounds.
+   * Returns the next step towards a view in which all participants can sign. Waits until each has a
+   * usable safety record, stores a promise not to sign up to the highest view that any of them
+   * cannot help to end (rule R5), and skips past that view once all have confirmed that promise in
+   * two rounds of answers (R6).
    */
   private static Step stopAndSkip(
       SafetyRecord record,
@@ -159,7 +173,8 @@ final class RecoveryRule {
     List<Integer> open = new ArrayList<>();
     for (Map.Entry<Integer, SafetySummary> each : round.entrySet()) {
       SafetySummary first = previous.get(each.getKey());
-      // Within one start, the closed view never falls.
+      // Check only the earlier answer, and that the member has not restarted since. Without a
+      // restart, the view up to which it has stopped voting never falls.
       if (first == null
           || first.kind() == Kind.LOST
           || pause.isAfter(first.closed())

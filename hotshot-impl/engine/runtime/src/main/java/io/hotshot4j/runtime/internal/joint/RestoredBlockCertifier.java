@@ -20,8 +20,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a recovery from backups may continue from the last decided block (B1), and certifies
- * that block again, because a backup need not have its certificate (B3). On the replica thread.
+ * Checks that a recovery from backups may continue from the last decided block (rule B1), and
+ * certifies that block again, because a backup need not have its certificate (rule B3). On the
+ * replica thread.
  */
 public final class RestoredBlockCertifier {
   private final NodeContext node;
@@ -51,7 +52,10 @@ public final class RestoredBlockCertifier {
     this.scanner = scanner;
   }
 
-  /** Returns why this member cannot continue from the plan's block, which is its last one. */
+  /**
+   * Returns why this member cannot continue from the block that the operator has chosen for the
+   * recovery, which is its last decided one.
+   */
   Optional<String> obstacle(Block block, List<Integer> participants) {
     DaCommittee keepers = node.epochs().current().membership().daCommittee();
     if (scanner.isPresent() && participants.stream().noneMatch(keepers::contains)) {
@@ -109,8 +113,8 @@ public final class RestoredBlockCertifier {
 
   /**
    * Signs the vote for the restored block that this member's reset safety record contains. Does
-   * nothing if the vote is already signed, or if the block is the epoch's root, which needs no
-   * vote.
+   * nothing if the vote is already signed, or if the block is the one from which the epoch starts,
+   * which needs no vote.
    */
   void sign(Consumer<Throwable> onFailure) {
     if (own.isEmpty() && !isRoot(loop.status().decided())) {
@@ -130,7 +134,10 @@ public final class RestoredBlockCertifier {
     return own;
   }
 
-  /** Counts a verified vote, and returns whether it is for the block of this member's reset. */
+  /**
+   * Counts a verified vote towards a new certificate for the block restored from backup. Returns
+   * false if it does not match the vote for that block in this member's safety record.
+   */
   boolean count(Vote vote) {
     SafetyRecord record = loop.status().record();
     if (!vote.epoch().equals(record.epoch())

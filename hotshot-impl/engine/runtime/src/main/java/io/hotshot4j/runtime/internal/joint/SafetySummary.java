@@ -5,12 +5,14 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
 
 /**
- * A participant's summary of its safety record, exchanged during a joint recovery.
+ * A participant's summary of its safety record, exchanged during a joint recovery (the coordinated
+ * restart of a halted chain).
  *
  * @param start identifies the participant's current run, and changes when it restarts
  * @param reached the highest view in the record
  * @param closed the view up to which the participant casts no more votes
- * @param awaited the view up to which the participant cannot help to end a view
+ * @param awaited the view up to which the participant cannot contribute a vote or timeout, so that
+ *     it waits for the network to pass it
  * @param highQc the view of the participant's highest quorum certificate
  */
 record SafetySummary(Kind kind, Hash start, View reached, View closed, View awaited, View highQc) {
@@ -18,8 +20,8 @@ record SafetySummary(Kind kind, Hash start, View reached, View closed, View awai
   enum Kind {
     LOST(1),
     /**
-     * The record has a signing floor, but may lack the lock of a vote cast before the record was
-     * lost.
+     * The record replaces a lost one. It has a view up to which the member must not sign, but may
+     * lack the lock of a vote cast before the loss.
      */
     FLOOR_ONLY(2),
     INTACT(3);

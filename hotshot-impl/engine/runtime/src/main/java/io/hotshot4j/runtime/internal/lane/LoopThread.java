@@ -9,8 +9,8 @@ import java.util.function.Function;
 /** A loop on a thread of its own, parked while there is nothing to do. */
 final class LoopThread implements Loop, SpinWait.Waiter {
   /**
-   * How long {@link #close} lets the current turn run, counted from the start of the turn. It
-   * always waits for at least {@code GRACE_MILLIS}.
+   * How long {@link #close} lets the current iteration run, counted from the start of the
+   * iteration. It always waits for at least {@code GRACE_MILLIS}.
    */
   private static final long TURN_MILLIS = 5_000;
 
@@ -67,8 +67,8 @@ final class LoopThread implements Loop, SpinWait.Waiter {
         }
       }
     } catch (Throwable e) {
-      // Failure policy: whatever comes out of a lane, errors included, stops the node. The handler
-      // does that; swallowing it here would leave a node that looks alive.
+      // Failure policy: whatever comes out of the loop's body, errors included, stops the node. The
+      // handler does that; swallowing it here would leave a node that looks alive.
       onFailure.accept(e);
     }
   }

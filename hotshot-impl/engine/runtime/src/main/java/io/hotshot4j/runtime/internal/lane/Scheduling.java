@@ -33,13 +33,13 @@ public interface Scheduling {
    *
    * @param name the name of its thread
    * @param turn the body of the loop
-   * @param onFailure receives the exception from a turn, which ends the loop
+   * @param onFailure receives the exception from the body, which ends the loop
    */
   Loop loop(String name, Turn turn, Consumer<Throwable> onFailure);
 
   /**
    * Like {@link #loop}, for the latency-critical loop that processes every message. The loop may
-   * spin between turns.
+   * spin between iterations.
    */
   default Loop urgentLoop(String name, Turn turn, Consumer<Throwable> onFailure) {
     return loop(name, turn, onFailure);
@@ -50,7 +50,10 @@ public interface Scheduling {
     return loop(name, turn, onFailure);
   }
 
-  /** Starts a lane. Failures are handled as in {@link #loop}. */
+  /**
+   * Starts a lane, an executor that runs its tasks one at a time in order. Failures are handled as
+   * in {@link #loop}.
+   */
   default Lane lane(String name, Consumer<Throwable> onFailure) {
     return new QueueLane(this, name, onFailure);
   }

@@ -12,7 +12,10 @@ import java.util.function.Consumer;
 public final class SystemScheduling implements Scheduling {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(SystemScheduling.class);
 
-  /** How long one step of closing may take. It exceeds the wait for a loop's turn. */
+  /**
+   * How long one step of closing the node may take. It exceeds the time for which closing a loop
+   * waits for the current iteration.
+   */
   private static final long STEP_NANOS = 10_000_000_000L;
 
   /**
@@ -40,8 +43,8 @@ public final class SystemScheduling implements Scheduling {
   }
 
   /**
-   * Creates the scheduling for a node whose urgent loop may spin for up to {@code spinWait} before
-   * it parks.
+   * Creates the scheduling for a node whose latency-critical message loop may spin for up to
+   * {@code spinWait} before it parks.
    */
   public SystemScheduling(String node, Duration spinWait) {
     this.node = node;

@@ -11,7 +11,10 @@ import java.util.function.Supplier;
  * replica thread.
  */
 public final class Backpressure {
-  /** The maximum number of statements that wait to be durable and signed. */
+  /**
+   * The maximum number of votes and other statements that may wait for the disk and the signer
+   * before the node stops taking messages.
+   */
   static final int MAX_STATEMENTS = 128;
 
   /** The maximum number of calls that wait for the application; each may hold a payload. */
@@ -22,7 +25,7 @@ public final class Backpressure {
   private boolean open = true;
 
   /**
-   * Evaluates {@code objection} on every check.
+   * Creates a gate for incoming messages that evaluates {@code objection} on every check.
    *
    * @param objection returns why no more messages may be taken, if so
    * @param trouble called once at the start of each pause

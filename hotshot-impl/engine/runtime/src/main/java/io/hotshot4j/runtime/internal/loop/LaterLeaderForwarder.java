@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
  * nothing on copies. Used on the replica thread.
  */
 final class LaterLeaderForwarder {
-  /** The bucket gains one byte in this time, which is 1 MB per second. */
+  /**
+   * The token bucket that limits the copies to later leaders gains one byte in this time, which is
+   * 1 MB per second.
+   */
   static final long NANOS_PER_BYTE = 1_000;
 
   static final long BURST_BYTES = 2_000_000;
@@ -52,7 +55,10 @@ final class LaterLeaderForwarder {
   /** The member that the whole batch was forwarded to, if it was only one. */
   private @Nullable PeerId holder;
 
-  /** The time at which the bucket is empty. It is in the future while the bucket is overdrawn. */
+  /**
+   * The time at which the rate limit's token bucket is empty. It is in the future while the bucket
+   * is overdrawn.
+   */
   private long emptyAtNanos;
 
   private boolean timerSet;
@@ -126,7 +132,7 @@ final class LaterLeaderForwarder {
 
   /**
    * Returns the leaders of view {@code open} and the next two views that lack the batch. The list
-   * stops at this node's own turn, in which it proposes the remaining transactions itself.
+   * stops at a view that this node leads, in which it proposes the remaining transactions itself.
    */
   private List<Proposer> recipients(View open) {
     List<Proposer> recipients = new ArrayList<>();

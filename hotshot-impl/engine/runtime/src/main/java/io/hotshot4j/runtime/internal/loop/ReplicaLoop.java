@@ -26,9 +26,9 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds the replica. Each turn runs completions and events, then due timers, then messages. It
+ * Feeds the replica. Each iteration runs completions and events, then due timers, then messages. It
  * stops taking messages when a completion or timer is due, so a flood cannot starve those. Any
- * exception from a turn stops the node.
+ * exception from an iteration stops the node.
  */
 public final class ReplicaLoop implements Executor {
   /** Carries out all effects of the replica. */
@@ -89,15 +89,18 @@ public final class ReplicaLoop implements Executor {
   }
 
   /**
-   * Stops passing inputs to the current replica, and cancels its timers. Must not be called within
-   * a step.
+   * Stops passing inputs to the current replica, and cancels its timers. Must not be called while
+   * the replica is processing an input.
    */
   public void retire() {
     retired = true;
     timers.cancelAllKinds();
   }
 
-  /** Continues with another replica, and returns the previous one. Not within a step. */
+  /**
+   * Continues with another replica, and returns the previous one. Must not be called while the
+   * replica is processing an input.
+   */
   public Replica replace(Replica next) {
     Replica previous = replica;
     timers.cancelAllKinds();
@@ -129,14 +132,18 @@ public final class ReplicaLoop implements Executor {
   }
 
   /**
-   * Ends the {@link #hold}, so that the replica may sign again. Must not be called within a step.
+   * Lets the replica sign again after {@link #hold}. Must not be called while the replica is
+   * processing an input.
    */
   public void release() {
     isHeld = false;
     call(Replica::release);
   }
 
-  /** On the replica thread. */
+  /**
+   * Returns the undecided blocks from the highest certificate down, or none if one is missing. On
+   * the replica thread.
+   */
   public List<Block> lockedBlocks() {
     return replica.lockedBlocks();
   }
@@ -161,12 +168,15 @@ public final class ReplicaLoop implements Executor {
     loop.wake();
   }
 
-  /** Hands an input to the replica in its next turn. Any thread. */
+  /** Hands an input to the replica in the loop's next iteration. Any thread. */
   public void post(Input input) {
     execute(() -> step(input));
   }
 
-  /** Handles an event in the next turn, in order with the completions. Any thread. */
+  /**
+   * Handles an event in the loop's next iteration, in order with the other queued tasks. Any
+   * thread.
+   */
   public void post(LoopEvent event) {
     execute(() -> dispatch(event));
   }
@@ -215,12 +225,18 @@ public final class ReplicaLoop implements Executor {
     return replica.status().record().highQc();
   }
 
-  /** On the replica thread. */
+  /**
+   * Returns whether the replica has the block of its highest quorum certificate. On the replica
+   * thread.
+   */
   public boolean knowsCertifiedBlock() {
     return replica.knowsCertifiedBlock();
   }
 
-  /** See {@link Replica#setOwnDelay}. On the replica thread. */
+  /**
+   * Tells the replica how slow this member's disk, signer or application is, so that it can decline
+   * to lead; see {@link Replica#setOwnDelay}. On the replica thread.
+   */
   public void setOwnDelay(long delayNanos, boolean canBuild, boolean needsTurn) {
     replica.setOwnDelay(delayNanos, canBuild, needsTurn);
   }
@@ -288,8 +304,8 @@ public final class ReplicaLoop implements Executor {
 
   /**
    * Stores the payloads or shares that came with an input in memory, and then passes the input to
-   * the replica. Must not be called within a step, because the replica relies on that memory
-   * staying unchanged.
+   * the replica. Must not be called while another input is being processed, because the replica
+   * relies on that memory staying unchanged.
    */
   public void take(ReplicaWorkItem workItem) {
     if (stepping) {
@@ -317,7 +333,10 @@ public final class ReplicaLoop implements Executor {
     publish();
   }
 
-  /** Calls one of the replica's methods that work like a step. Not within a step. */
+  /**
+   * Calls a replica method with the current time, and executes the effects that it returns. Must
+   * not be called while the replica is processing an input.
+   */
   public void call(BiFunction<Replica, Long, List<Effect>> method) {
     if (!retired && !halted) {
       stepping = true;

@@ -187,7 +187,10 @@ public final class TransactionForwarder {
         || BlockPacing.isLarge(genesis, 0, pool.bytes() * count / Math.max(count, pool.size()));
   }
 
-  /** Sends the due notifications and forwards. On the replica thread, outside of a step. */
+  /**
+   * Tells the replica if the number of proposable transactions has changed, and forwards those that
+   * are due. On the replica thread, between the replica's inputs.
+   */
   public void flush(Consumer<Input> replica, Timers timers) {
     // Read again after each change, because a concurrent submitter compares with the old count.
     for (int now = enough(); now != announced; now = enough()) {
@@ -211,7 +214,7 @@ public final class TransactionForwarder {
 
   /**
    * Holds back further forwards for {@code GATHER_NANOS}, so that they are batched. The timer need
-   * not flush, because every turn of the replica's loop ends with a flush.
+   * not flush, because every iteration of the replica's loop ends with a flush.
    */
   private void gather(Timers timers) {
     if (gathered != null) {

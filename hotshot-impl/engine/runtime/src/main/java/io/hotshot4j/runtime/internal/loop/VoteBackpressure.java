@@ -9,15 +9,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Delays this member's vote while its application is behind the chain, so that blocks get fewer and
- * larger. It withholds the verdict on the proposal from the replica, whose view does not time out
- * during a validation. The network waits only if a quorum needs the vote: the delay ends with the
- * view. On the replica thread, unless a method says otherwise.
+ * larger. It withholds the application's validation result for the proposal from the replica, whose
+ * view does not time out during a validation. The network waits only if a quorum needs the vote:
+ * the delay ends with the view. On the replica thread, unless a method says otherwise.
  */
 public final class VoteBackpressure {
   /** The number of stored blocks that the application may be behind without a delay. */
   static final int MAX_LAG = 4;
 
-  /** A vote waits for at most this many blocks, so that the lag shrinks while the chain goes on. */
+  /**
+   * A vote waits until the application has applied at most this many more blocks, so that its lag
+   * shrinks while the chain goes on.
+   */
   private static final int MAX_AWAITED = 2;
 
   private final ReplicaLoop loop;
@@ -31,7 +34,7 @@ public final class VoteBackpressure {
   /** When the application began the block that it is applying. */
   private volatile long busySinceNanos;
 
-  /** The proposal of the current view, once the replica has asked for its verdict. */
+  /** The proposal of the current view, once the replica has asked for its validation. */
   private @Nullable Block proposal;
 
   private volatile @Nullable Withheld withheld;
@@ -68,13 +71,15 @@ public final class VoteBackpressure {
     }
   }
 
-  /** The replica has asked for the verdict on a proposal. */
+  /** Records that the replica has asked the application to validate a proposal. */
   public void onProposal(Block block) {
     release();
     proposal = block;
   }
 
-  /** Releases any withheld verdict and forgets the proposal, because a new view begins. */
+  /**
+   * Releases any withheld validation result and forgets the proposal, because a new view begins.
+   */
   public void onViewEntered() {
     release();
     proposal = null;
@@ -85,7 +90,10 @@ public final class VoteBackpressure {
     return stored > applied && nanoTime.getAsLong() - behindSinceNanos >= patienceNanos;
   }
 
-  /** Passes a verdict to the replica, now or later. */
+  /**
+   * Passes a proposal's validation result to the replica, or withholds it for a while to delay the
+   * vote if the application is behind.
+   */
   public void onVerdict(Input input) {
     long due = busySinceNanos + patienceNanos;
     if (proposal == null

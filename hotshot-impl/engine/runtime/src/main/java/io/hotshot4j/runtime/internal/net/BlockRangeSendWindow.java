@@ -16,7 +16,10 @@ import java.util.function.LongSupplier;
  * Thread-safe.
  */
 public final class BlockRangeSendWindow {
-  /** The acknowledgment: a request for a block that does not exist, which older nodes ignore. */
+  /**
+   * The message by which a non-member acknowledges a block range. It is a request for a block that
+   * does not exist, so nodes that expect no acknowledgments ignore it.
+   */
   public static final BlockRequest ACKNOWLEDGMENT = new BlockRequest(Hash.ZERO, false);
 
   /**

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * Queues requests, and serves the account that has received the fewest bytes next. All accounts
- * therefore get equal shares, however much one requests. A new account starts behind all that are
- * waiting. Any thread.
+ * Queues requests, and serves the account (a peer, or a group of non-members) that has received the
+ * fewest bytes next. All accounts therefore get equal shares, however much one requests. A new
+ * account starts behind all that are waiting. Any thread.
  */
 final class FairRequestQueue {
   private final int maxPeers;
@@ -21,10 +21,16 @@ final class FairRequestQueue {
   // Guarded by this.
   private final Map<PeerId, AccountQueue> queues = new LinkedHashMap<>();
 
-  /** The bytes that the last served account had received. Idle accounts resume from this level. */
+  /**
+   * The total bytes sent to the requester that was served last. An idle requester resumes from this
+   * count, so that it saves up no credit.
+   */
   private long level;
 
-  /** A peer's request, and the account that it counts against. */
+  /**
+   * A peer's request, and the identity whose rate limit it counts against, which several
+   * non-members may share.
+   */
   record Request(PeerId account, PeerId from, Message message) {}
 
   private static final class AccountQueue {
@@ -32,7 +38,7 @@ final class FairRequestQueue {
     long servedBytes;
   }
 
-  /** Limits the number of accounts with queued requests, and the requests of each. */
+  /** Limits the number of requesters with queued requests, and the requests of each. */
   FairRequestQueue(int maxPeers, int maxRequests) {
     this.maxPeers = maxPeers;
     this.maxRequests = maxRequests;
@@ -67,7 +73,8 @@ final class FairRequestQueue {
   }
 
   /**
-   * Returns the shortest delay of an account with requests, or {@link Turn#IDLE} if there is none.
+   * Returns the shortest time that the rate limit makes any queued requester wait, or
+   * {@link Turn#IDLE} if none is queued.
    */
   synchronized long nanosUntilNext(ToLongFunction<PeerId> delay) {
     return queues.entrySet().stream()
@@ -77,7 +84,7 @@ final class FairRequestQueue {
         .orElse(Turn.IDLE);
   }
 
-  /** Removes and returns the next request of an account that has no delay. */
+  /** Removes and returns the next request of a requester that the rate limit does not delay. */
   synchronized Optional<Request> next(ToLongFunction<PeerId> delay) {
     Optional<AccountQueue> least =
         queues.entrySet().stream()
@@ -92,7 +99,9 @@ final class FairRequestQueue {
         });
   }
 
-  /** Charges an account for an answer. */
+  /**
+   * Adds an answer's bytes to its requester's total. Requesters with lower totals are served first.
+   */
   synchronized void onAnswered(PeerId account, long bytes) {
     AccountQueue queue = queues.get(account);
     if (queue != null) {

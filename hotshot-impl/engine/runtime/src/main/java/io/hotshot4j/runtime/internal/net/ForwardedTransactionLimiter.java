@@ -19,15 +19,17 @@ import java.util.function.Supplier;
  * transaction is forwarded again by its owner. Each member has an equal share, and all other peers
  * have one share together.
  *
- * <p>That common share is divided equally among the accounts that have forwarded lately, with one
- * portion to spare for the next. An account that stays within its portion is admitted whatever the
- * others have overdrawn. A larger forward overdraws the portion, and is admitted unless the common
- * share is overdrawn by more than one account. Any thread.
+ * <p>That common share is divided equally among the accounts (single non-members, or groups of
+ * them) that have forwarded lately, with one portion to spare for the next. An account that stays
+ * within its portion is admitted whatever the others have overdrawn. A larger forward overdraws the
+ * portion, and is admitted unless the common share is overdrawn by more than one account. Any
+ * thread.
  */
 public final class ForwardedTransactionLimiter {
   /**
-   * The budget of one share per view, in bytes of work. It exceeds what an honest node forwards in
-   * a view, even if all its transactions are short.
+   * The budget per view of each member, and of all non-members together, in forwarded bytes plus a
+   * fixed cost per transaction. It exceeds what an honest node forwards in a view, even if all its
+   * transactions are short.
    */
   static final long WORK_OF_A_VIEW = 2 << 20;
 
@@ -41,8 +43,8 @@ public final class ForwardedTransactionLimiter {
   private static final long MAX_NANOS = 500_000_000L;
 
   /**
-   * The maximum number of elapsed views that one forward adds to the turn counter, so that the
-   * refill calculation cannot overflow.
+   * The maximum number of elapsed views for which budgets are refilled at once, so that the
+   * calculation cannot overflow.
    */
   private static final long MAX_TURNS = 4096;
 
@@ -64,8 +66,8 @@ public final class ForwardedTransactionLimiter {
   private Share overdrawn = new Share();
 
   /**
-   * The work admitted in this turn from non-member accounts that stayed within their portions of
-   * the common budget.
+   * The cost in bytes of the forwards admitted since the last refill from non-members that stayed
+   * within their portions of the budget that all non-members share.
    */
   private long withinPortions;
 
@@ -73,7 +75,10 @@ public final class ForwardedTransactionLimiter {
   private long begun;
   private long turn;
 
-  /** A peer's remaining budget for a turn, which is a view or a part of a long one. */
+  /**
+   * A peer's remaining budget for forwarded transactions. It is refilled in each view, and
+   * periodically during a long one.
+   */
   private static final class Share {
     private long left = WORK_OF_A_VIEW;
     private long turn;
@@ -95,7 +100,8 @@ public final class ForwardedTransactionLimiter {
   }
 
   /**
-   * Returns whether a peer's forward is within its share. Reads only the number of transactions.
+   * Returns whether a peer's forwarded transactions are within its budget, and charges them if so.
+   * Reads only the number of transactions.
    *
    * @param transactions an encoded payload
    */
@@ -150,7 +156,10 @@ public final class ForwardedTransactionLimiter {
     return true;
   }
 
-  /** Returns the portion of an account, and drops those of accounts that are no longer active. */
+  /**
+   * Returns a non-member's portion of the budget that all non-members share, and drops the portions
+   * of those that have stopped forwarding.
+   */
   private Share active(PeerId account, long now) {
     Share portion = ofAccounts.computeIfAbsent(account, first -> new Share());
     portion.heardNanos = now;

@@ -13,17 +13,19 @@ import org.jspecify.annotations.Nullable;
  * a fixed rate, plus a fraction of the size of the decided blocks, so that an observer can follow a
  * busy network.
  *
- * <p>One answer can cost many seconds of the budget. Such an overdraft is a loan to the account
- * that asked for it. That account waits until the loan is repaid, out of half of the budget and
- * whatever the others leave unused. There is one loan at a time. Any thread.
+ * <p>One answer can cost many seconds of the budget. Such an overdraft is a loan to the account (a
+ * non-member, or a group of them) that asked for it. That account waits until the loan is repaid,
+ * out of half of the budget and whatever the others leave unused. There is one loan at a time. Any
+ * thread.
  */
 public final class NonMemberSendLimits {
   static final long BYTES_PER_SECOND = 1 << 20;
   static final long BURST_BYTES = 1 << 20;
 
   /**
-   * The overdraft above which an answer is booked as a loan to the requesting account, instead of
-   * against the common budget. Snapshot chunks and ranges of small blocks cost less.
+   * The overdraft above which an answer's cost becomes a debt that only its requester must wait
+   * out, instead of being charged to the budget of all non-members. Snapshot chunks and ranges of
+   * small blocks cost less.
    */
   private static final long LOAN_BYTES = BURST_BYTES / 2;
 
@@ -77,7 +79,10 @@ public final class NonMemberSendLimits {
     return appliesTo(peer) ? accounts.of(peer) : peer;
   }
 
-  /** Returns the nanoseconds until an account may be answered, or an estimate; 0 if it may now. */
+  /**
+   * Returns the nanoseconds until the rate limit allows an answer to this requester, or an
+   * estimate; 0 if it may now.
+   */
   synchronized long nanosUntilAnswer(PeerId account) {
     refill();
     long owed = Math.max(1 - balance, Objects.equals(account, borrower) ? loan : 0);

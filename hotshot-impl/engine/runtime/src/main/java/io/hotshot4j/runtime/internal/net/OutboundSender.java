@@ -104,7 +104,9 @@ public final class OutboundSender {
     }
   }
 
-  /** Sends the answer to a request and returns its length, which the caller accounts for. */
+  /**
+   * Sends the answer to a request and returns its length, which the caller charges to a rate limit.
+   */
   int answer(PeerId peer, Message request, Message message) {
     ByteBuffer frame = codec.frame(message);
     int length = frame.remaining();
@@ -122,7 +124,10 @@ public final class OutboundSender {
     return inTransit.contains(peer, request);
   }
 
-  /** A peer has connected or disconnected, so earlier answers will not reach it. */
+  /**
+   * Forgets the answers in transit to a peer that has connected or disconnected, because they will
+   * not reach it.
+   */
   public void onPeer(PeerId peer) {
     inTransit.forget(peer);
   }

@@ -137,8 +137,8 @@ public final class RequestServer {
     }
     long untilMembers = ofMembers.nanosUntilNext(member -> memberLimit.nanosUntilOpen());
     if (untilMembers != Turn.IDLE && window.nanosUntilOpen() == 0) {
-      // While members use the whole rate, acknowledged ranges are still served at the non-members'
-      // own rate.
+      // While members use up their rate, non-members that acknowledge block ranges get none of it,
+      // so serve them at the non-members' own rate.
       answerNext(ofRanges, nonMembers::nanosUntilAnswer, nonMembers::onAnswered);
     }
     if (untilMembers == 0) {
@@ -163,7 +163,8 @@ public final class RequestServer {
   }
 
   /**
-   * Answers the next request of an account that has no delay, and charges its cost to a rate limit.
+   * Answers the next request whose sender need not wait for its rate limit, and charges the cost to
+   * that limit.
    */
   private void answerNext(
       FairRequestQueue queue, ToLongFunction<PeerId> delay, ObjLongConsumer<PeerId> charge) {
@@ -171,7 +172,8 @@ public final class RequestServer {
     if (request == null) {
       return;
     }
-    // The peer announced that it acknowledges ranges after this request was queued.
+    // Move the request to the queue of flow-controlled block ranges if, since it was queued, the
+    // peer has announced that it acknowledges them.
     if (queue != ofRanges && isInWindow(request.from(), request.message())) {
       ofRanges.add(request);
       return;

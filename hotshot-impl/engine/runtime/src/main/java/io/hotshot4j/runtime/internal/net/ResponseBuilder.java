@@ -45,7 +45,8 @@ public final class ResponseBuilder {
    * @param message the message to send
    * @param bytes its approximate length
    * @param work bytes that were read or coded for it and are not sent
-   * @param evidence shares to send before the message, in place of a payload
+   * @param evidence shares to send before the message, which prove that no payload matches the
+   *     block's header
    */
   record Answer(Message message, long bytes, long work, List<VidShare> evidence) {
     Answer(Message message, long bytes, long work) {
@@ -54,10 +55,11 @@ public final class ResponseBuilder {
   }
 
   /**
-   * Creates the answers for a log.
+   * Creates a builder that answers from this log.
    *
-   * @param assignment gives the custody of an epoch
-   * @param standInRoot gives the root certificate of an epoch, if it may stand in for another
+   * @param assignment gives which members store payloads and which store shares in an epoch
+   * @param standInRoot gives the certificate from which an epoch starts, if it may be sent in place
+   *     of a block's missing parent certificate
    */
   public ResponseBuilder(
       BlockLogReader log,
@@ -116,8 +118,9 @@ public final class ResponseBuilder {
 
   /**
    * Returns the certificate of a block's parent, to send with the block. A block that was received
-   * in a range has none. With dispersed payloads the epoch's root certificate is then used instead,
-   * because this node may be the only holder of the payload.
+   * in a range has none. With dispersed payloads the certificate from which the epoch starts is
+   * then used as a placeholder, so that the block can still be sent, because this node may be the
+   * only holder of the payload.
    */
   private Optional<QuorumCertificate> justify(BlockRecord record) {
     return record.justify().isPresent() || !dispersed
@@ -146,9 +149,10 @@ public final class ResponseBuilder {
   }
 
   /**
-   * Returns a range, without a proof if none of its blocks has one of its own. The receiver proves
-   * all blocks with the last one's certificate. The range therefore ends before a block whose
-   * certificate is far above it, or the proofs would grow with each copy.
+   * Builds the answer with a range of decided blocks. It has no commit proof if none of the blocks
+   * has one of its own. The receiver derives each block's proof from the last one's, so the range
+   * ends before a block that only a far higher certificate decides. Otherwise proofs would grow
+   * each time they are passed to another node.
    */
   private Answer range(RangeRequest request, int rangeBytes) {
     BlockHeight decided = log.lastDecided();

@@ -33,7 +33,9 @@ public final class AdaptivePayloadLimit {
     bytes = initialBytes;
   }
 
-  /** Sets how many transactions a leader waits for. The window never keeps these out of a block. */
+  /**
+   * Sets how many transactions a leader waits for. The size limit never keeps these out of a block.
+   */
   public synchronized void setMinTransactions(int count) {
     minTransactions = count;
   }
@@ -56,9 +58,9 @@ public final class AdaptivePayloadLimit {
   }
 
   /**
-   * Adjusts the window by the outcome of this leader's payloads in the views before the one now
-   * entered. {@code byQc} is true if the previous view ended with a quorum certificate, false after
-   * a timeout.
+   * Adjusts the payload size limit by the outcome of this leader's payloads in the views before the
+   * one now entered. {@code byQc} is true if the previous view ended with a quorum certificate,
+   * false after a timeout.
    */
   public synchronized void onViewEntered(View view, boolean byQc) {
     while (!sent.isEmpty() && view.isAfter(sent.firstKey())) {
@@ -74,7 +76,7 @@ public final class AdaptivePayloadLimit {
 
   /**
    * Forgets the payloads in flight when an epoch begins, because it reuses the view numbers above
-   * its root.
+   * that of the block from which it starts.
    */
   synchronized void onEpoch() {
     sent.clear();
@@ -85,8 +87,8 @@ public final class AdaptivePayloadLimit {
   }
 
   /**
-   * Returns how many bytes of transactions to select for the next block: the window, plus an
-   * allowance for those that the application skips, which are not sent.
+   * Returns how many bytes of transactions to select for the next block: the current size limit,
+   * plus an allowance for those that the application skips, which are not sent.
    */
   public synchronized long wantedBytes() {
     return bytes + 2 * skippedBytes;

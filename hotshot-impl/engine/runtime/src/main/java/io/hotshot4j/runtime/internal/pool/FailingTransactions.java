@@ -11,12 +11,13 @@ import java.util.function.LongSupplier;
 
 /**
  * The transactions that this leader leaves out of its blocks because the application fails on them,
- * each with the time of its next trial. It also covers an application's own pool. Thread-safe.
+ * each with the time at which it is next tried alone in a block build. It also covers an
+ * application's own pool. Thread-safe.
  */
 public final class FailingTransactions {
   /**
    * The maximum number of entries. Beyond it the oldest is evicted, which costs only the block
-   * drafts needed to identify that transaction again.
+   * builds needed to identify that transaction again.
    */
   static final int CAPACITY = 100_000;
 
@@ -24,22 +25,22 @@ public final class FailingTransactions {
   private static final long MAX_PAUSE_NANOS = 3_600 * FIRST_PAUSE_NANOS;
 
   /**
-   * The minimum pause before a transaction's next trial, as a multiple of the duration of the block
-   * draft that failed.
+   * The minimum pause before a failing transaction is tried again, as a multiple of the duration of
+   * the block build that failed.
    */
   private static final int PAUSE_PER_DRAFT = 8;
 
   /**
-   * A skipped transaction, the time of its next trial and its current pause, which is 0 until it
-   * has failed a trial.
+   * A transaction that is left out of blocks, the time at which it is next tried alone, and the
+   * pause between such tries, which is 0 until one has failed.
    */
   private record Entry(Hash hash, long dueNanos, long pauseNanos, long number) {}
 
   private final LongSupplier nanoTime;
 
   /**
-   * All entries by hash. Includes released transactions, so that their pauses keep growing if they
-   * fail again.
+   * All entries by hash. Includes transactions that are allowed in blocks again, so that their
+   * pauses keep growing if they fail again.
    */
   private final Map<Hash, Entry> entries = new LinkedHashMap<>();
 
@@ -83,17 +84,23 @@ public final class FailingTransactions {
     return before == 0;
   }
 
-  /** Returns the transactions that are left out although they have not failed a trial. */
+  /**
+   * Returns the transactions that are left out of blocks on suspicion, but have not yet failed when
+   * tried alone.
+   */
   public synchronized List<Hash> untried() {
     return skipped.stream().filter(each -> each.pauseNanos() == 0).map(Entry::hash).toList();
   }
 
-  /** Returns whether a trial is due. */
+  /** Returns whether it is time to try one of the excluded transactions alone in a block build. */
   public synchronized boolean isDue() {
     return !isEmpty && skipped.first().dueNanos() <= nanoTime.getAsLong();
   }
 
-  /** Returns the next transaction to try. It is due again if its trial does not end in time. */
+  /**
+   * Returns the next excluded transaction to try alone in a block build. It becomes due again if
+   * that has no result within {@code trialNanos}.
+   */
   public synchronized Optional<Hash> takeDue(long trialNanos) {
     if (!isDue()) {
       return Optional.empty();

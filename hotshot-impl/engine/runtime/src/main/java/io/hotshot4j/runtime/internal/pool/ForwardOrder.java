@@ -24,7 +24,10 @@ final class ForwardOrder {
     return lastEarly == null ? first : lastEarly.after;
   }
 
-  /** Adds a transaction before the result of {@link #firstNotEarly}. */
+  /**
+   * Inserts a transaction near the front: after those inserted this way before, and ahead of
+   * {@code overtaken}, which must be the result of {@link #firstNotEarly}.
+   */
   void addEarly(PendingTransaction added, PendingTransaction overtaken) {
     added.before = lastEarly;
     added.after = overtaken;

@@ -29,8 +29,8 @@ final class ForwardQueue {
   static final int BUDGET_BYTES = WireLimits.FORWARD_BYTES - 4;
 
   /**
-   * The number of missed blocks after which a transaction is no longer resent immediately.
-   * Unlimited resends would cause empty blocks at full speed.
+   * The number of blocks that may leave out a forwarded transaction before it is no longer resent
+   * immediately. Unlimited resends would cause empty blocks at full speed.
    */
   private static final int MAX_MISSES = 2;
 
@@ -41,16 +41,22 @@ final class ForwardQueue {
    */
   private static final int VIEWS_UNTIL_RETRIEVED = 8;
 
-  /** A transaction is overdue after this many forwards beyond one for each member. */
+  /**
+   * A transaction counts as overdue (leaders may be ignoring it) once its number of forwards
+   * reaches the committee size plus this.
+   */
   private static final int SPARE_FORWARDS = 16;
 
   /**
-   * The limit on the bytes of forwarded, undecided transactions. Above it, a node sends no copies,
-   * and a member outside the DA committee forwards no new transactions.
+   * The limit on the bytes of forwarded, undecided transactions. Above it, a node sends no extra
+   * copies to later leaders, and a member outside the DA committee forwards no new transactions.
    */
   private static final int MAX_SHARED_BYTES = 4 * BUDGET_BYTES;
 
-  /** After this many forwards, a leader proposes a transaction although it exceeds the window. */
+  /**
+   * After this many forwards, a leader proposes a transaction although it exceeds the leader's
+   * adaptive limit on the payload size.
+   */
   private static final int FORWARDS_BEYOND_WINDOW = 3;
 
   private final PoolLimits limits;
@@ -86,12 +92,15 @@ final class ForwardQueue {
   /** Whether this node leads views without seeing payloads. */
   private boolean leadsBlind;
 
-  /** The number of own transactions that are overdue. */
+  /**
+   * The number of transactions of this node's clients that have been forwarded so often that
+   * leaders may be ignoring them.
+   */
   private int overdue;
 
   private boolean newlyOverdue;
 
-  /** All own transactions. */
+  /** All pending transactions of this node's clients, in forwarding order. */
   private final ForwardOrder order = new ForwardOrder();
 
   private List<PendingTransaction> batch = new ArrayList<>();
@@ -136,7 +145,7 @@ final class ForwardQueue {
     onEpoch(membership, seesPayloads);
   }
 
-  /** Starts the batch for a view, unless this node leads it. */
+  /** Starts collecting the transactions to forward to a view's leader, unless that is this node. */
   void onNextProposer(View next, boolean forward) {
     if (next.equals(view) && forward == forwarding) {
       return;
@@ -158,7 +167,10 @@ final class ForwardQueue {
     }
   }
 
-  /** An epoch begins. It reuses the views above its root, whose blocks are abandoned. */
+  /**
+   * Switches to a new epoch, and forgets what was forwarded for views after the block from which it
+   * starts. The epoch reuses those views, and their blocks are abandoned.
+   */
   void onEpoch(Membership next, boolean seesPayloads) {
     long root = next.root().view().value();
     membership = next;
@@ -190,7 +202,8 @@ final class ForwardQueue {
    * still expected to include it, or while it has a copy.
    */
   private boolean isDue(PendingTransaction pending) {
-    // A failed view can also cause the blocks of earlier views to be abandoned.
+    // Resend what was sent for any view up to the last failed one, because a failed view can also
+    // cause the blocks of earlier views to be abandoned.
     return pending.state() == State.WAITING
         || pending.view() <= lastFailed
         || view.value() > Math.max(pending.view() + viewsToWait(pending), pending.copiedUpTo);
@@ -234,8 +247,9 @@ final class ForwardQueue {
   }
 
   /**
-   * Charges a copy of this length to a member. Returns false, without charging, if the member lags
-   * and has reached its forwarding limit.
+   * Counts an extra copy of forwarded transactions, for a later leader, against that member's
+   * forwarding limit. Returns false, without counting, if the member lags and has reached the
+   * limit.
    */
   boolean admitCopy(int member, int bytes) {
     if (!hasRoom(member, 0)) {
@@ -251,7 +265,9 @@ final class ForwardQueue {
     return !lagging.lags(member) || lagging.hasRoom(member, queuedBytes, nanoTime.getAsLong());
   }
 
-  /** The block of a view has transactions. */
+  /**
+   * Records that a view's leader has proposed transactions, so that it no longer counts as lagging.
+   */
   void onProposed(View made) {
     lagging.onProposed(made);
   }
@@ -305,7 +321,8 @@ final class ForwardQueue {
   /**
    * Returns whether a transaction that missed the block of view {@code made} may be resent at once,
    * which {@code MAX_MISSES} limits. One extra miss is allowed if this node's own application built
-   * an empty block: copies stop at this node's turn, so the next leader has none.
+   * an empty block: transactions are not copied to the leaders after this node, so the next one
+   * lacks it.
    */
   private boolean mayMiss(PendingTransaction pending, View made) {
     return pending.state() == State.PROPOSED
@@ -375,8 +392,8 @@ final class ForwardQueue {
 
   /**
    * Returns whether a transaction may be forwarded. A member that leads without seeing payloads
-   * cannot propose what it has forwarded, so it forwards no more than a leader keeps, and proposes
-   * the rest of a backlog itself.
+   * cannot propose what it has forwarded, because an unseen block may contain it. It therefore
+   * forwards no more than another leader's pool keeps, and proposes the rest of a backlog itself.
    */
   private boolean mayForward(PendingTransaction pending) {
     return !leadsBlind
@@ -389,8 +406,8 @@ final class ForwardQueue {
    * Returns whether a large, repeatedly forwarded transaction is withheld from the next proposer
    * because that is outside the DA committee. Such leaders propose no forwarded transactions while
    * they lack payloads, and more forwards would only delay the payloads. A DA member does not need
-   * them, because it has turns of its own. A lone transaction still goes to every leader, because
-   * the network may be idle.
+   * those leaders, because it leads views itself. A lone transaction still goes to every leader,
+   * because the network may be idle.
    */
   private boolean staysInDaCommittee(PendingTransaction pending) {
     return !toKeeper
@@ -406,10 +423,10 @@ final class ForwardQueue {
   }
 
   /**
-   * Returns whether this leader stops waiting for other leaders, which may be refusing an overdue
-   * transaction, and proposes it itself at the risk of a duplicate. Each call counts one of this
-   * leader's turns; the first overdue turn returns false, to leave time to find the transaction in
-   * older payloads.
+   * Returns whether this leader proposes a transaction itself, at the risk of a duplicate, because
+   * it has been forwarded so often that other leaders may be refusing it. Called once per view that
+   * this node leads. The first call after that many forwards still returns false, to leave time to
+   * find the transaction in older payloads.
    */
   boolean givesUpOn(PendingTransaction pending) {
     if (pending.forwards >= overdueForwards() && pending.overdueTurns < 2) {
@@ -422,7 +439,10 @@ final class ForwardQueue {
     return membership.committee().size() + SPARE_FORWARDS;
   }
 
-  /** Returns whether a transaction has become overdue since the last call. */
+  /**
+   * Returns whether, since the last call, a transaction has reached the number of forwards that
+   * suggests that leaders ignore it.
+   */
   boolean takeOverdue() {
     boolean was = newlyOverdue;
     newlyOverdue = false;
@@ -453,9 +473,10 @@ final class ForwardQueue {
   }
 
   /**
-   * Returns whether a repetition has to wait for the previous forward. A small transaction waits
-   * only before it goes to the same member again. A large one waits before it goes to any member,
-   * and longer for the same one, so that the others get their turns.
+   * Returns whether resending a transaction has to wait because its previous forward may be in
+   * transit. A small transaction waits only before it goes to the same member again. A large one
+   * waits before it goes to any member, and longer for the same one, so that the others are tried
+   * too.
    */
   private boolean isInTransit(PendingTransaction pending) {
     if (!pending.wasSentTo(recipient)) {
@@ -478,8 +499,8 @@ final class ForwardQueue {
   /**
    * Returns whether this leader omits one of its clients' transactions from its own block and
    * relies on forwarding it, which costs its link one copy instead of one per member. It does so
-   * for the first few forwards if the transaction exceeds the payload window, and during the first
-   * forward if the transaction is large and there is a backlog.
+   * for the first few forwards if the transaction exceeds {@code window}, the current limit on the
+   * payload size, and during the first forward if the transaction is large and there is a backlog.
    */
   boolean leavesToForwarding(PendingTransaction pending, View own, int window) {
     if (pending.length() > window) {

@@ -12,7 +12,7 @@ import java.util.Set;
  * member and one for all other peers together. Not thread-safe.
  */
 final class ForwardQuotas {
-  /** Room for the largest transaction and a frame of small ones. */
+  /** The least size of a quota: enough for the largest transaction and a frame of small ones. */
   private static final int MIN_BYTES = PoolLimits.MAX_TRANSACTION_BYTES + 65_536;
 
   private static final int MIN_COUNT = 64;
@@ -37,7 +37,7 @@ final class ForwardQuotas {
     return new Quota(count(limits, memberCount), bytes, true);
   }
 
-  /** Returns the number of transactions in one part. */
+  /** Returns how many forwarded transactions one member's quota can hold. */
   static int count(PoolLimits limits, int memberCount) {
     return Math.max(MIN_COUNT, limits.transactions() / 4 / (memberCount + 1));
   }

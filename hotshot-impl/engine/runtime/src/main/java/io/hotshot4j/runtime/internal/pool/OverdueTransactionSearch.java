@@ -22,7 +22,7 @@ final class OverdueTransactionSearch {
   private final int depth;
   private final Set<Long> awaited = new HashSet<>();
 
-  /** The next height to request; 0 at the end of a pass. */
+  /** The next height to request; 0 once the backward scan of decided payloads has ended. */
   private long next;
 
   private long transactions;
@@ -30,14 +30,17 @@ final class OverdueTransactionSearch {
   private long applied;
   private long appliedAtProgress;
 
-  /** Creates a search whose passes cover the latest {@code depth} transactions. */
+  /**
+   * Creates a search that scans decided payloads backwards over the latest {@code depth}
+   * transactions.
+   */
   OverdueTransactionSearch(int depth) {
     this.depth = depth;
   }
 
   /**
-   * Schedules another pass because a transaction has become overdue. The current pass may have
-   * missed it.
+   * Schedules another scan of the decided payloads, because one more transaction has been forwarded
+   * many times without being seen in a block. The current scan may have missed it.
    */
   void onOverdue() {
     passDue = true;

@@ -36,7 +36,10 @@ final class PendingTransaction {
 
   private State state = State.WAITING;
 
-  /** The view of the last {@link #propose} or {@link #send}; 0 only while it is waiting. */
+  /**
+   * The view for which the transaction was last selected by this node or forwarded to a leader; 0
+   * only while no leader is expected to include it.
+   */
   private long view;
 
   /** The last view whose leader was sent a copy; 0 for none. */
@@ -66,7 +69,10 @@ final class PendingTransaction {
   /** Whether it has been forwarded so often that the leaders may be ignoring it. */
   boolean overdue;
 
-  /** In how many of this node's turns it has been overdue. */
+  /**
+   * The number of views that this node has led since the transaction became overdue, that is,
+   * forwarded so often that leaders may be ignoring it.
+   */
   byte overdueTurns;
 
   /** Its neighbours in the {@link ForwardOrder} of forwarding. */
@@ -117,7 +123,10 @@ final class PendingTransaction {
     restingTurns = 1 << Math.min(skips++, 16);
   }
 
-  /** Records that a periodic check has found it waiting, and returns whether one had before. */
+  /**
+   * Records that a periodic check has found the transaction still pending, and returns whether an
+   * earlier check had too.
+   */
   boolean hasWaitedBefore() {
     boolean before = hasWaited;
     hasWaited = true;
@@ -128,7 +137,10 @@ final class PendingTransaction {
     return skips;
   }
 
-  /** Returns whether the transaction comes last in this sort, and counts the sort if so. */
+  /**
+   * Returns whether the transaction ranks last in this priority sort because the application
+   * skipped it recently. If so, reduces the number of sorts for which that penalty remains.
+   */
   boolean takeRestingTurn() {
     boolean isResting = restingTurns > 0;
     restingTurns -= isResting ? 1 : 0;
@@ -185,8 +197,9 @@ final class PendingTransaction {
   }
 
   /**
-   * Forgets copies of the transaction, and any assignment to a view above the root of a new epoch.
-   * The epoch reuses those views for other blocks and other leaders.
+   * Forgets that later leaders were sent copies of the transaction, and any assignment to a view
+   * above {@code root}, the view of the block from which a new epoch starts. The epoch reuses those
+   * views for other blocks and other leaders.
    */
   void releaseAbove(long root) {
     copiedUpTo = 0;

@@ -27,13 +27,13 @@ final class RecentlyDecidedHashes {
    */
   private final long multiplier = ThreadLocalRandom.current().nextLong() | 1;
 
-  /** Two longs for each slot. */
+  /** The ring buffer of hashes. Each slot is two longs, which hold 16 bytes of one hash. */
   private long[] ring;
 
   /**
-   * The hash table for the current lap of the ring, always less than half full. An entry's low bits
-   * hold the slot number plus one. Its high bits hold bits of the hash, which avoid most reads of
-   * the ring.
+   * The hash table of the slots written since the ring buffer last wrapped around, always less than
+   * half full. An entry's low bits hold the slot number plus one. Its high bits hold bits of the
+   * hash, which avoid most reads of the ring.
    */
   private int[] thisLap;
 
@@ -131,7 +131,8 @@ final class RecentlyDecidedHashes {
   }
 
   /**
-   * Doubles the ring, up to the capacity, and rebuilds the table. Happens only in the first lap.
+   * Doubles the ring buffer of hashes, up to the capacity, and rebuilds the table. Happens only
+   * before the buffer first wraps around.
    */
   private void grow() {
     int slots = (int) Math.min(capacity, 2L * next);

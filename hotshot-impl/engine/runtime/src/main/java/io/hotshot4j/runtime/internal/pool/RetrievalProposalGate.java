@@ -6,11 +6,11 @@ import java.util.TreeMap;
  * Determines whether a leader holds transactions back because it is retrieving decided payloads
  * that may contain them.
  *
- * <p>A <em>round</em> covers the payloads that are awaited in one of the leader's turns, and is
- * <em>slow</em> if some are still awaited in its next turn. Faulty leaders can make a node await
- * new payloads all the time, so only a limited number of slow rounds hold anything back. The new
- * ones may also be retrieved first, so a round that they keep overtaking counts repeatedly. Guarded
- * by {@link UnretrievedPayloads}.
+ * <p>A <em>round</em> covers the payloads that are awaited in a view that this node leads, and is
+ * <em>slow</em> if some are still awaited in the next view that it leads. Faulty leaders can make a
+ * node await new payloads all the time, so only a limited number of slow rounds hold anything back.
+ * The new ones may also be retrieved first, so a round that they keep overtaking counts repeatedly.
+ * Guarded by {@link UnretrievedPayloads}.
  */
 final class RetrievalProposalGate {
   static final int MAX_SLOW_ROUNDS = 8;
@@ -22,17 +22,24 @@ final class RetrievalProposalGate {
   static final int MAX_FAILURES = 12;
 
   /**
-   * The number of turns in which only payloads outside the round arrive, after which the round
-   * counts as one more slow round.
+   * The number of views that this node may lead while only other payloads arrive than the batch
+   * that it waits for, before that batch counts as slow once more. Only a limited number of slow
+   * batches make the leader withhold transactions.
    */
   private static final int MAX_OVERTAKEN_TURNS = 32;
 
-  /** A round of this many payloads counts as slow from its beginning. */
+  /**
+   * A batch of this many awaited payloads counts as slow at once. Only a limited number of slow
+   * batches make the leader withhold transactions.
+   */
   private static final int LARGE_ROUND = 16;
 
   private static final int MAX_AWAITED = 32_768;
 
-  /** A forward may arrive this many blocks after the one that contains its transaction. */
+  /**
+   * The number of latest blocks whose payloads a new node awaits even with an empty pool, because a
+   * forwarded transaction may arrive this many blocks after the one that contains it.
+   */
   private static final int LATE_FORWARD_BLOCKS = 64;
 
   private static final long NO_ROUND = -1;
@@ -50,18 +57,24 @@ final class RetrievalProposalGate {
   /** The number of awaited payloads that nobody has supplied since the last one that arrived. */
   private int failures;
 
-  /** The highest height of the current round. */
+  /**
+   * The highest height in the batch of missing payloads that the leader currently waits for, or
+   * {@code NO_ROUND} if there is none.
+   */
   private long roundEnd = NO_ROUND;
 
   private boolean isSlow;
   private int slowRounds;
 
-  /** Whether a payload outside the round has arrived since the last turn, and none in it after. */
+  /**
+   * Whether, since this node last led a view, a payload outside the batch that it waits for has
+   * arrived, and none of that batch after it.
+   */
   private boolean isOvertaken;
 
   /**
-   * The number of turns in which only payloads outside the round arrived, since a retrieval within
-   * the round last ended.
+   * The number of views that this node has led while only payloads outside the awaited batch
+   * arrived, since a retrieval within that batch last ended.
    */
   private int overtakenTurns;
 
@@ -155,14 +168,18 @@ final class RetrievalProposalGate {
     return (holds || isSlow) && failures < MAX_FAILURES && slowRounds <= MAX_SLOW_ROUNDS;
   }
 
-  /** Whether the last turn was in a slow round. */
+  /**
+   * Returns whether, when this node last led a view, the batch of payloads that it waited for was
+   * large, or still incomplete from an earlier view that it led.
+   */
   boolean isSlow() {
     return isSlow;
   }
 
   /**
-   * Resets the count of slow rounds after a turn that withheld no transactions, provided no round
-   * is in progress.
+   * Records that this node has led a view without withholding transactions. Unless it is waiting
+   * for a batch of payloads, this resets the count of slow batches, which limits how long it
+   * withholds.
    */
   void onNothingWithheld() {
     if (roundEnd == NO_ROUND) {

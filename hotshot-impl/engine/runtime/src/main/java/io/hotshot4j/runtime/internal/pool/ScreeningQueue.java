@@ -12,8 +12,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Queues forwards for screening on a lane, round-robin by peer. A forward that exceeds the queue
- * limits is dropped, and its sender repeats it. Any thread.
+ * Queues forwarded transactions for the application's admission check on a serial executor,
+ * round-robin by peer. A forward that exceeds the queue limits is dropped, and its sender repeats
+ * it. Any thread.
  */
 public final class ScreeningQueue {
   /** The queue limit for one peer. */
@@ -37,7 +38,10 @@ public final class ScreeningQueue {
 
   private record Forward(Payload payload, Quota quota, long bytes) {}
 
-  /** Calls {@code screen} on the lane. Neither function is called under this queue's lock. */
+  /**
+   * Creates a queue that runs {@code screen}, the admission check of forwarded transactions, on the
+   * executor {@code lane}. Neither function is called under this queue's lock.
+   */
   ScreeningQueue(
       Executor lane, Function<PeerId, Quota> quotas, BiConsumer<PeerId, Payload> screen) {
     this.lane = lane;
@@ -45,7 +49,10 @@ public final class ScreeningQueue {
     this.screen = screen;
   }
 
-  /** Queues a forward. A peer with nothing queued may exceed the limit of its quota. */
+  /**
+   * Queues a peer's forwarded transactions for the admission check. A peer with nothing queued may
+   * exceed the byte limit that it shares with other peers.
+   */
   public void add(PeerId from, Payload forward) {
     Quota quota = quotas.apply(from);
     long bytes = OVERHEAD + forward.encoded().length();

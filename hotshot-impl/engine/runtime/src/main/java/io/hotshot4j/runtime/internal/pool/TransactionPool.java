@@ -138,7 +138,7 @@ public final class TransactionPool {
 
   /**
    * Sets whether the engine has kept a transaction of the application's own pool out of the latest
-   * block draft. If so, this member keeps requesting blocks until it leads again.
+   * block that it built. If so, this member keeps requesting blocks until it leads again.
    */
   public void setOwnPoolWaiting(boolean isWaiting) {
     isOwnPoolWaiting = isWaiting;
@@ -251,9 +251,9 @@ public final class TransactionPool {
   }
 
   /**
-   * Switches to an application's screening, and returns the queue to use in place of {@link
-   * #addForwarded}. From now on, new submissions are forwarded before those that leaders keep
-   * leaving out.
+   * Makes forwarded transactions pass the application's admission check, and returns the queue to
+   * use in place of {@link #addForwarded}. From now on, new submissions are forwarded before those
+   * that leaders keep leaving out.
    */
   public synchronized ScreeningQueue screenForwards(
       Screening screening, Executor lane, Runnable onChanged) {
@@ -271,7 +271,8 @@ public final class TransactionPool {
     try {
       return List.copyOf(screening.admitted(forwarded));
     } catch (RuntimeException | StackOverflowError e) {
-      // Failure policy: one transaction must not keep out the others.
+      // Failure policy: check the transactions one by one, so that one on which the application
+      // throws does not keep out the others.
       return passing(each -> !screening.admitted(List.of(each)).isEmpty(), forwarded);
     }
   }
@@ -384,8 +385,9 @@ public final class TransactionPool {
   }
 
   /**
-   * Returns whether the whole pool fits in the next block and in the payload window. Transactions
-   * in undecided blocks do not count against the window; under load they alone would exceed it.
+   * Returns whether the whole pool fits in the next block and in the payload window, this leader's
+   * adaptive size limit. Transactions in undecided blocks do not count against the window; under
+   * load they alone would exceed it.
    */
   private synchronized boolean fitsNextBlock(int maxCount, int maxPayloadBytes) {
     long encoded = bytes + 4L * (pending.size() + 1);
@@ -413,8 +415,9 @@ public final class TransactionPool {
   /**
    * Selects the oldest transactions that fit in a block and are not in its undecided ancestors. A
    * leader that lacks a payload of that chain selects only transactions that no other leader can
-   * have received, and overdue ones of its own clients that other leaders have not included. The
-   * selection ends with the transaction that fills the {@linkplain AdaptivePayloadLimit window}.
+   * have received, and those of its own clients that other leaders have not included after many
+   * forwards. The selection ends with the transaction that fills the
+   * {@linkplain AdaptivePayloadLimit size limit}.
    */
   public synchronized List<Transaction> select(
       View view, Hash parent, int maxCount, int maxPayloadBytes) {
@@ -618,8 +621,9 @@ public final class TransactionPool {
       forwards.onMissed(view);
       emptyBlocks = 0;
     } else if (++emptyBlocks % RECHECK_BLOCKS == 0) {
-      // Stops counting long-waiting forwarded transactions as proposable. A member whose own views
-      // fail never learns that leaders skip them, whereas their sender does.
+      // Stop counting long-waiting forwarded transactions as proposable, so that they cause no more
+      // empty blocks. A member whose own views fail never learns that leaders skip them, whereas
+      // their sender does.
       pending.values().stream()
           .filter(each -> each.quota != own && each.hasWaitedBefore())
           .forEach(this::markInVain);
@@ -632,7 +636,10 @@ public final class TransactionPool {
     return unseen;
   }
 
-  /** Returns the applied blocks whose payloads this pool needs although retrieval is off. */
+  /**
+   * Returns the applied blocks whose payloads must be fetched to learn which pending transactions
+   * are decided, on a node that does not retrieve all payloads anyway.
+   */
   public synchronized List<BlockHeight> neededPayloads(BlockHeight applied) {
     return unseen.request(applied, forwards, seesPayloads && !pending.isEmpty());
   }
@@ -645,7 +652,10 @@ public final class TransactionPool {
     return Payload.of(old.transactions().stream().filter(each -> contains(each.hash())).toList());
   }
 
-  /** Drops forwarded transactions, which blocks that this node has skipped may contain. */
+  /**
+   * Drops all transactions that peers have forwarded, because blocks that this node has skipped may
+   * already contain them.
+   */
   public synchronized void dropForwarded() {
     pending.values().stream().filter(each -> each.quota != own).toList().forEach(this::remove);
   }
@@ -692,8 +702,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Returns whether a transaction of the application's own pool is proposable, or one of this
-   * node's clients that was proposable at an earlier call too.
+   * Returns whether the application's own pool has a proposable transaction, or a transaction of
+   * this node's clients is proposable now and was at an earlier call too.
    */
   public synchronized boolean stillHasOwnWaiting() {
     boolean found = isOwnPoolWaiting;
@@ -734,7 +744,10 @@ public final class TransactionPool {
     forwards.onNextProposer(view, forward);
   }
 
-  /** The block of a view has no transactions. */
+  /**
+   * Records that the block of a view is empty, so that the transactions meant for it can be
+   * forwarded again.
+   */
   public synchronized void onEmptyBlock(View view) {
     forwards.onEmptyBlock(view);
   }
@@ -755,8 +768,9 @@ public final class TransactionPool {
   }
 
   /**
-   * Charges a copy of this length to a member. Returns false, without charging, if the member lags
-   * and has reached its forwarding limit.
+   * Counts an extra copy of forwarded transactions, for a later leader, against that member's
+   * forwarding limit. Returns false, without counting, if the member lags and has reached the
+   * limit.
    */
   public synchronized boolean admitCopy(int member, int bytes) {
     return forwards.admitCopy(member, bytes);

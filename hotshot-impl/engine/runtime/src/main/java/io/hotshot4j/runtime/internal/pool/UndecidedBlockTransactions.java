@@ -27,7 +27,10 @@ final class UndecidedBlockTransactions {
     private final List<Transaction> transactions;
     private @Nullable RecentlyDecidedHashes hashes;
 
-    /** The transactions that were pooled while the block was counted; some may have left since. */
+    /**
+     * The pool's entries for this block's transactions, collected while the block kept them from
+     * being proposed again. Some may have left the pool since.
+     */
     private final List<PendingTransaction> pooled = new ArrayList<>();
 
     private long linkedBytes;
@@ -46,7 +49,7 @@ final class UndecidedBlockTransactions {
 
     /**
      * Finds, records and returns the block's transactions that are in the pool, or none if the
-     * block is not {@code counted}. Called once.
+     * block no longer keeps them from being proposed. Called once.
      */
     List<PendingTransaction> link(Map<Hash, PendingTransaction> pool) {
       for (int i = 0; counted && i < transactions.size() && !pool.isEmpty(); i++) {
@@ -154,7 +157,10 @@ final class UndecidedBlockTransactions {
     return false;
   }
 
-  /** Links a new transaction to the counted blocks that contain it, and returns their number. */
+  /**
+   * Links a newly pooled transaction to the undecided blocks that contain it and still keep it from
+   * being proposed, and returns their number.
+   */
   int link(PendingTransaction added) {
     int count = 0;
     for (Node node : nodes.values()) {

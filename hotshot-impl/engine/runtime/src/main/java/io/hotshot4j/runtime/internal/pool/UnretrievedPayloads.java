@@ -17,8 +17,9 @@ public final class UnretrievedPayloads {
   private static final int KEPT = 2_048;
 
   /**
-   * A member of the DA committee holds transactions back for at most this many turns in a row,
-   * unless a {@link RetrievalProposalGate} applies.
+   * A DA member that lacks payloads withholds transactions that they might contain for at most this
+   * many of its views as leader in a row, unless {@link RetrievalProposalGate} makes it wait for a
+   * retrieval in progress.
    */
   private static final int MAX_BLIND_TURNS = 2;
 
@@ -82,9 +83,9 @@ public final class UnretrievedPayloads {
   }
 
   /**
-   * Returns whether a retrieved payload was fetched only to search for overdue transactions. The
-   * application may already have seen such a payload, and it may be older than the transactions
-   * that the pool remembers.
+   * Returns whether a retrieved payload was fetched only to search for transactions that were
+   * forwarded many times without being seen in a block. The application may already have seen such
+   * a payload, and it may be older than the transactions that the pool remembers.
    */
   public synchronized boolean isOnlySearched(BlockHeight height) {
     return !retrieving && !heights.containsKey(height.value());
@@ -97,7 +98,10 @@ public final class UnretrievedPayloads {
     hold.forgetUpTo(height.value());
   }
 
-  /** A payload is being retrieved, and will be supplied, found unsupplied, or pruned. */
+  /**
+   * Records that a payload's retrieval has begun. It ends when the payload arrives, no peer
+   * supplies it, or its block is pruned.
+   */
   public synchronized void onRequested(BlockHeight height) {
     if (retrieving) {
       requested.add(height.value());
@@ -149,7 +153,8 @@ public final class UnretrievedPayloads {
   }
 
   /**
-   * Returns the applied blocks whose payloads must be fetched although retrieval is off.
+   * Returns the applied blocks whose payloads must be fetched to learn which pending transactions
+   * are decided, on a node that does not retrieve all payloads anyway.
    *
    * @param forwards this node's transactions, whose pool is locked by the caller
    * @param all whether every missing payload since the node started is needed

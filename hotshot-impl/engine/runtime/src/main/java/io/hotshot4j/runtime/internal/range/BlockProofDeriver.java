@@ -35,9 +35,10 @@ public final class BlockProofDeriver {
   }
 
   /**
-   * Returns the supplied proof, or the one that leads through the block's stored child if that is
-   * shorter. A supplier can pad its proof, and a supplied proof about a higher block may be about
-   * one beside the chain.
+   * Returns a commit proof for the block at {@code index}: the one from the range, or the stored
+   * child's proof {@code above} extended down to it, if that is shorter. A peer can pad its proof.
+   * A proof from the range that does not reach down to the block is not used, because it may be for
+   * a block on another branch.
    */
   public static CommitProof shortest(
       RangeResponse range, int index, Block child, CommitProof above) {

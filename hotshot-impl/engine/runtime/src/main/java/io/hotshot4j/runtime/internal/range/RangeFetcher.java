@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * repeats lost requests, times them out and verifies the answers.
  *
  * <p>An answer with blocks is matched by its supplier and first height. An empty answer names no
- * request, so it is a denial only if one request to that supplier is left open. Otherwise the
- * requests are sent again, one at a time.
+ * request, so it shows that the supplier lacks a range only if one request to that supplier is left
+ * open. Otherwise the requests are sent again, one at a time.
  */
 public final class RangeFetcher {
   /** The most bytes of answers that wait for their searches, unless a single answer has more. */
@@ -94,7 +94,9 @@ public final class RangeFetcher {
     /** The length of the answer's frame. */
     int bytes;
 
-    /** The last decided height that the supplier reported when it denied the request. */
+    /**
+     * The last decided height that the supplier reported when it answered that it lacks the range.
+     */
     long decided;
 
     private final boolean wasPresent;
@@ -127,7 +129,10 @@ public final class RangeFetcher {
 
     long decided;
 
-    /** Whether it gets one request at a time, because its empty answers were ambiguous. */
+    /**
+     * Whether this peer gets one request at a time, because its empty answers could not be matched
+     * to requests.
+     */
     boolean isAskedSingly;
 
     /**
@@ -282,7 +287,7 @@ public final class RangeFetcher {
     return answer;
   }
 
-  /** Moves a supplier back in the order, as if one of its requests had timed out. */
+  /** Makes a peer less preferred for further requests, as if one of its requests had timed out. */
   public synchronized void demote(PeerId peer) {
     supplier(peer).spentNanos += timeoutNanos;
   }

@@ -41,7 +41,10 @@ public final class RangeSearch {
   private static final long NANOS_PER_BYTE = 1_000_000_000L / (32 << 10);
   private static final int BLOCK_BYTES = 1 << 10;
 
-  /** The time charged for a denial, so that a faulty supplier cannot trickle out single blocks. */
+  /**
+   * The extra time charged to a peer's time budget for a request that brings no blocks, so that a
+   * faulty peer cannot trickle out single blocks.
+   */
   private static final long FAILURE_NANOS = 500_000_000L;
 
   private final RangeFetcher fetcher;
@@ -74,15 +77,18 @@ public final class RangeSearch {
   }
 
   /**
-   * Records which heights one supplier has denied, and whether it is still worth asking. Logs have
-   * no gaps, so a denial covers more than one height.
+   * Records which heights one peer has answered that it lacks, and whether it is still worth
+   * asking. Logs have no gaps, so one such answer covers more than one height.
    */
   private static final class Account {
     long prunedUpTo;
     long lacksFrom = Long.MAX_VALUE;
     long decided;
 
-    /** The time that its requests have taken beyond what its blocks justify. */
+    /**
+     * The time that requests to this peer have taken, minus a transfer allowance for the blocks
+     * that it supplied. Above a limit, it is no longer asked.
+     */
     long excessNanos;
 
     boolean isSilent;
@@ -110,13 +116,13 @@ public final class RangeSearch {
    * Adds the range that begins at a height.
    *
    * @param until the first height that the requester does not need from it
-   * @param patienceNanos how long the first round lasts
+   * @param patienceNanos how long to wait at first before more peers are asked
    */
   public void want(long from, long until, long patienceNanos) {
     wanted.putIfAbsent(from, new Wanted(from, until, patienceNanos));
   }
 
-  /** Returns the {@code until} of each wanted range, by its first height. */
+  /** Returns the wanted block ranges, as a map from first height to exclusive end height. */
   public NavigableMap<Long, Long> wanted() {
     NavigableMap<Long, Long> ranges = new TreeMap<>();
     wanted.forEach((from, range) -> ranges.put(from, range.until));
@@ -232,17 +238,22 @@ public final class RangeSearch {
     return range == null ? Set.of() : Collections.unmodifiableSet(range.supplied);
   }
 
-  /** Returns whether a supplier has not denied a height. */
+  /**
+   * Returns whether a peer may have the block at a height: none of its answers has ruled that out.
+   */
   public boolean mayHave(PeerId peer, long height) {
     return !hasPruned(peer, height) && height < account(peer).lacksFrom;
   }
 
-  /** Returns whether a supplier has denied a height that it has decided. */
+  /** Returns whether a peer has answered that it lacks a height that it has already decided. */
   public boolean hasPruned(PeerId peer, long height) {
     return height <= account(peer).prunedUpTo;
   }
 
-  /** Returns the decided height that a supplier has reported with its last denial, or 0. */
+  /**
+   * Returns the decided height that a supplier has reported when it last answered that it lacks a
+   * range, or 0.
+   */
   public long decidedBy(PeerId peer) {
     return account(peer).decided;
   }
@@ -257,7 +268,7 @@ public final class RangeSearch {
     account(peer).isFalse = true;
   }
 
-  /** Lets the suppliers that have denied a range be asked for it again. */
+  /** Lets the suppliers that have answered that they lack a range be asked for it again. */
   public void forgetDenials() {
     for (Account account : accounts.values()) {
       account.prunedUpTo = 0;

@@ -52,7 +52,10 @@ public record BlockRecord(
     evidence = List.copyOf(evidence);
   }
 
-  /** A block without evidence. */
+  /**
+   * Creates a record without evidence, the shares that would prove that no payload matches the
+   * header.
+   */
   public BlockRecord(
       Block block,
       Optional<QuorumCertificate> justify,

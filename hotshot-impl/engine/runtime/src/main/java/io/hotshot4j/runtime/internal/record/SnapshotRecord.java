@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param block the block
  * @param proof a commit proof whose subject is this block
  * @param content the block's payload, then the application's state or, if that is streamed, its
- *     attachment
+ *     attachment (extra application data)
  * @param chunks the file with the state, if it is streamed
  */
 public record SnapshotRecord(
@@ -37,8 +37,8 @@ public record SnapshotRecord(
   }
 
   /**
-   * Returns a copy of this streamed snapshot with an attachment. This snapshot must not have one
-   * yet.
+   * Returns a copy of this streamed snapshot with an attachment: extra application data that is
+   * sent along with the state. This snapshot must not have one yet.
    */
   public SnapshotRecord with(Bytes attachment) {
     return attachment.isEmpty()
@@ -53,7 +53,10 @@ public record SnapshotRecord(
             chunks);
   }
 
-  /** Returns the attachment of a streamed snapshot, which is usually empty. */
+  /**
+   * Returns the extra application data that is sent along with a streamed snapshot's state. It is
+   * usually empty.
+   */
   public Bytes attachment() {
     int from = LENGTH_BYTES + block.header().payloadLength();
     return chunks.isEmpty() ? Bytes.EMPTY : content.slice(from, content.length() - from);
