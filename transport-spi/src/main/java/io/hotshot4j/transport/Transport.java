@@ -71,10 +71,10 @@ public interface Transport extends AutoCloseable {
   default void onEpochEnd(ByteBuffer end) {}
 
   /**
-   * Provides the members of a change that is due, which must be able to connect before their epoch
-   * begins. The set replaces the previous one, and is empty once no change is due. Does not block.
-   * A transport that wraps another must pass this call on. It may add keys that need to connect for
-   * a similar reason, such as those of a stake table.
+   * Provides the members of the next committee while a membership change is due. They must be able
+   * to connect before their epoch begins. The set replaces the previous one, and is empty once no
+   * change is due. Does not block. A transport that wraps another must pass this call on. It may
+   * add keys that need to connect for a similar reason, such as those of a stake table.
    */
   default void onMembersNamed(Set<PeerId> members) {}
 
@@ -118,9 +118,10 @@ public interface Transport extends AutoCloseable {
 
   /**
    * Returns why this transport could not carry a member's frames, while {@link #onMembersNamed}
-   * names its node: for example, a broker denies it. The node does not announce that it is ready
-   * for the change until the result is empty, which is the default. Any thread may call this. It
-   * does not block. A transport that wraps another must pass this call on.
+   * lists this node as an upcoming member: for example, a message broker denies it a member's
+   * permissions. The node does not announce that it is ready for the change until the result is
+   * empty, which is the default. Any thread may call this. It does not block. A transport that
+   * wraps another must pass this call on.
    */
   default Optional<String> membershipProblem() {
     return Optional.empty();

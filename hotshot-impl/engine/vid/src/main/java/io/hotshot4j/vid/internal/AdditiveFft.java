@@ -58,7 +58,10 @@ final class AdditiveFft {
     forward(rows, base + half, k - 1, from, to);
   }
 
-  /** Values to coefficients, of the block of 2^k points at base. */
+  /**
+   * Transforms a polynomial's values to its coefficients, in place, in the block of 2^k points at
+   * {@code base}.
+   */
   void inverse(BitPlanes rows, int base, int k) {
     if (k == 0) {
       return;
@@ -79,7 +82,8 @@ final class AdditiveFft {
     inverse(rows, base, k, values, true);
   }
 
-  // Rows that are not values are coefficients already, and stay unchanged.
+  // Transforms the block's first "values" rows from polynomial values to coefficients. The later
+  // rows are coefficients already, and stay unchanged; zeroTail says that they are zero.
   private void inverse(BitPlanes rows, int base, int k, int values, boolean zeroTail) {
     if (values == 0) {
       return;

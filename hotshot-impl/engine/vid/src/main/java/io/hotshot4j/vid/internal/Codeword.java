@@ -22,8 +22,8 @@ public final class Codeword {
   }
 
   /**
-   * Returns {@code count} consecutive shares. They are copied only if they start within the
-   * payload's whole shares and extend beyond them.
+   * Returns {@code count} consecutive shares. They are copied only if they start within the shares
+   * that consist only of payload bytes, and extend beyond them.
    */
   public Bytes shares(int first, int count) {
     int length = count * shareLength;
@@ -40,7 +40,10 @@ public final class Codeword {
     return Bytes.wrap(joined);
   }
 
-  /** Returns the array with the shares that follow the payload's whole shares. */
+  /**
+   * Returns the array with the shares that are not slices of the payload: the zero-padded data
+   * shares and the parity shares.
+   */
   byte[] rest() {
     return rest;
   }

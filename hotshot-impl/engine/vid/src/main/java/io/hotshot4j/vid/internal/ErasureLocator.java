@@ -21,7 +21,8 @@ final class ErasureLocator {
     transform(missing);
     transform(logarithms);
     for (int i = 0; i < size; i++) {
-      // At most 2^14 times 2^14 * 2^16: no overflow, and the sum below stays exact.
+      // Multiply the two transforms pointwise. A product is at most 2^14 times 2^14 * 2^16, so it
+      // fits a long. Reducing modulo order * size keeps the division by size below exact.
       missing[i] = missing[i] * logarithms[i] % ((long) order * size);
     }
     transform(missing);

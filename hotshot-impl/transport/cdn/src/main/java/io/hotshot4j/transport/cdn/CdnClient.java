@@ -35,8 +35,8 @@ public final class CdnClient implements AutoCloseable {
 
   /**
    * Connects a node, blocks until the start signal, and suggests the server's timing to the node. A
-   * new network starts once all members are connected; a member that has run does not wait for the
-   * others.
+   * new network starts once all members are connected; a member that restarts with stored state
+   * does not wait for the others.
    *
    * <p>If the server belongs to another network, the node's start fails with a {@link
    * CdnRefusedException}. That is the cause of a {@code HotShotException} if the server appears
@@ -51,9 +51,10 @@ public final class CdnClient implements AutoCloseable {
   }
 
   /**
-   * Like {@link #connect(LocalNode, String)}, for a node that also has a mesh. A node that has run
-   * before starts without the server after 2 to 10 s, with its stored timing. It leaves the network
-   * for as long as the server reports that another process is using its key.
+   * Like {@link #connect(LocalNode, String)}, for a node that also has a mesh (direct connections
+   * to its peers). A node that has state from an earlier run starts without the server after 2 to
+   * 10 s, with its stored timing. It leaves the network for as long as the server reports that
+   * another process is using its key.
    *
    * @param withMesh opens the mesh, and combines it with the server's transport
    */
@@ -111,8 +112,9 @@ public final class CdnClient implements AutoCloseable {
   /**
    * Returns the transport; start it once {@link #network} has completed. It survives reconnects:
    * while disconnected, it reports all peers as absent and all sends as unreachable. Closing it
-   * closes this client. A node that has run and has a second transport may start it without waiting
-   * for the server; from then on, no rejection is permanent.
+   * closes this client. A node with state from an earlier run and a second transport may start it
+   * without waiting for the server; from then on, the client keeps reconnecting even if the server
+   * rejects the node.
    */
   public Transport transport() {
     return relay.transport();

@@ -41,7 +41,10 @@ public record CdnConnectionLimits(int total, int perAddress, int handshakes) {
     return new CdnConnectionLimits(2 * nodes + handshakes + DEFAULT_OTHERS, perAddress, handshakes);
   }
 
-  /** Returns the limits for a committee that started with {@code nodes} members. */
+  /**
+   * Returns these limits, raised for a committee whose size has grown from {@code nodes} to {@code
+   * members}. They are unchanged if it has not grown.
+   */
   CdnConnectionLimits grown(int nodes, int members) {
     if (members <= nodes) {
       return this;

@@ -47,13 +47,19 @@ final class CdnConnectionMonitor implements CdnClientListener {
   private final LongSupplier nanoClock;
   private final long beganNanos;
 
-  /** Completes on admission, or when an attempt has failed and the key is not in use. */
+  /**
+   * Completes when the CDN server admits this node, or when a connection attempt has failed and no
+   * other process is known to use the node's key.
+   */
   final CompletableFuture<Void> cleared = new CompletableFuture<>();
 
   /** Completes with the start signal, or empty for a start without the server. */
   private final CompletableFuture<Optional<NetworkConfig>> start = new CompletableFuture<>();
 
-  /** After a start without the server: completes with its signal, or fails with its refusal. */
+  /**
+   * Completes when the CDN server's start signal arrives, or fails if the server rejects the node.
+   * Used only if the node has started without the server.
+   */
   private final CompletableFuture<Void> answered = new CompletableFuture<>();
 
   // Guarded by this.
@@ -75,8 +81,9 @@ final class CdnConnectionMonitor implements CdnClientListener {
   /** Waits until the node may start, and returns its transport. */
   Transport open(CompletionStage<NetworkConfig> signal, Transport relay)
       throws ExecutionException, InterruptedException {
-    // With a mesh, also wait until the key is known not to be in use: a server may let a non-member
-    // resume before it reports that.
+    // With direct peer connections (a mesh), the start signal is not enough: also wait for the
+    // server's check that no other process uses this key. A server may let a non-member start
+    // before it reports such a duplicate.
     (startup.hasMesh() ? signal.thenCompose(network -> cleared.thenApply(any -> network)) : signal)
         .thenAccept(network -> start.complete(Optional.of(network)))
         .whenComplete(
@@ -99,8 +106,8 @@ final class CdnConnectionMonitor implements CdnClientListener {
               "starting without the CDN server at {}, with the {} timing",
               options.address(),
               stored.isPresent() ? "stored" : "default");
-      // Pass the timing of a late signal to the node for its next start. Use a new thread, not the
-      // client's, because the node writes a file.
+      // If the server's start signal arrives later, have the node store its timing parameters for
+      // the next start. Use a new thread, not the client's, because the node writes a file.
       signal.thenAcceptAsync(
           late -> node.suggestTiming(late.timing()),
           task -> new Thread(task, "hotshot-cdn-signal").start());
@@ -116,9 +123,9 @@ final class CdnConnectionMonitor implements CdnClientListener {
 
   /**
    * Wraps a transport so that its start completes only after the server's start signal. A node that
-   * knows no peers receives nothing without the server. A member that is a quorum by itself, or a
-   * forced rejoin, must not mistake that silence for the network's answer, and both wait for the
-   * transport's start.
+   * knows no peers receives nothing without the server. It must not conclude from that silence that
+   * no peer is ahead of it. That matters for a member that is a quorum by itself, and for one that
+   * the operator forces to rejoin; both wait for the transport's start.
    */
   private Transport startingAfter(CompletionStage<?> signal, Transport transport) {
     signal.whenComplete(
@@ -147,7 +154,7 @@ final class CdnConnectionMonitor implements CdnClientListener {
     try {
       event.get(time.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      // The start continues without the event.
+      // Ignore the timeout: the node's startup continues without the awaited event.
     }
   }
 
@@ -206,7 +213,8 @@ final class CdnConnectionMonitor implements CdnClientListener {
     String text = describe(cause, reason);
     boolean isDown = cause == Notice.UNREACHABLE;
     if (isDown && nanoClock.getAsLong() - beganNanos < LongWaitLogger.AT_START.toNanos()) {
-      // The server may start after the node. The client repeats the notice if it does not.
+      // Log without a warning during startup, because the server may start after the node. If it
+      // stays unreachable, the client reports that again later.
       LOG.get().info("waiting for the CDN server at {}: {}", options.address(), text);
     } else {
       LOG.get()
@@ -228,8 +236,8 @@ final class CdnConnectionMonitor implements CdnClientListener {
     if (isIndependent && cause == Notice.KEY_IN_USE) {
       node.displace("waiting for the CDN server at " + options.address() + ": " + text);
     } else if (isIndependent && cause == Notice.REPLACED) {
-      // Fail the node: reconnecting would displace the other process, and the two would sign
-      // alternately.
+      // Fail the node: the server has replaced it with another process that has the same key.
+      // Reconnecting would displace that process, and the two would sign alternately.
       refuse(text);
     } else if (!keyInUse) {
       cleared.complete(null);

@@ -69,8 +69,9 @@ public final class CdnServer implements AutoCloseable {
     }
 
     /**
-     * Follows only a chain in which this block ended an epoch, so that the committees up to that
-     * epoch cannot name other members.
+     * Sets a trusted checkpoint: the hash of an epoch's last block. The server accepts only a
+     * history of epochs that contains this block, so the keys of committees up to that epoch cannot
+     * forge one with other members.
      *
      * @throws IllegalStateException if the options have no genesis
      */

@@ -8,7 +8,10 @@ import io.hotshot4j.transport.Transport;
  * CdnClient#connect(io.hotshot4j.api.LocalNode, CdnClientOptions, CdnStartup)}.
  */
 public interface CdnStartup extends CdnClientListener {
-  /** Returns the node's transport, once it may start. Closing it must close the relay. */
+  /**
+   * Returns the node's transport; called once the node may start. Closing the result must close
+   * {@code relay}, the transport through the CDN server.
+   */
   Transport open(Genesis genesis, Transport relay);
 
   /**
@@ -16,7 +19,10 @@ public interface CdnStartup extends CdnClientListener {
    */
   boolean hasMesh();
 
-  /** Returns whether the mesh knows peers even if the node has no stored timing. */
+  /**
+   * Returns whether the node has peer addresses for direct connections even if it has never stored
+   * a CDN server's timing parameters. A node that has stored them is assumed to know peers.
+   */
   default boolean knowsPeers() {
     return false;
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One peer's transport: the sending side and the lifecycle; {@link InboundDeliveryQueue} is the
- * other half.
+ * receiving side.
  */
 final class MemoryEndpoint implements Transport {
   private final MemoryNetwork network;

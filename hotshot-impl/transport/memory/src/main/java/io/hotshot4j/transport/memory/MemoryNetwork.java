@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryNetwork {
   /**
-   * The maximum frame length in bytes: the largest block that a genesis can allow, plus its
-   * envelope.
+   * The maximum frame length in bytes: the largest block that a genesis can allow, plus 64 KiB for
+   * its header and certificates.
    */
   public static final int MAX_FRAME_BYTES = (16 << 20) + (64 << 10);
 

@@ -6,8 +6,8 @@ import io.hotshot4j.transport.nats.internal.NatsTransportClient;
 import java.util.List;
 
 /**
- * A transport over a NATS cluster. Members reach every node; two observers meet only when one sends
- * to the other.
+ * A transport over a NATS cluster. Members reach every node; two observers (non-members) discover
+ * each other only when one sends to the other.
  *
  * <p>The stage of {@link #start} waits while no server can be reached. It fails if every server
  * refuses the credentials, the TLS settings or a subscription. After that stage has completed, the

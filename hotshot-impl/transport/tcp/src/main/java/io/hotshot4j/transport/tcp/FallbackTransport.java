@@ -202,7 +202,10 @@ public final class FallbackTransport implements ReportingTransport {
     second.onEpochEnd(end.duplicate());
   }
 
-  /** Returns the problem of either transport, since a member may come to depend on each. */
+  /**
+   * Returns why either of the two transports could not carry this node's frames once it is a
+   * member, if so. A member may come to depend on each.
+   */
   @Override
   public Optional<String> membershipProblem() {
     return first.membershipProblem().or(second::membershipProblem);

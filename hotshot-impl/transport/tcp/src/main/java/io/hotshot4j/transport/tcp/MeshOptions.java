@@ -16,7 +16,10 @@ import java.util.function.Consumer;
 
 /** The settings of a {@link MeshTransport}. Immutable: each {@code with} method returns a copy. */
 public final class MeshOptions {
-  /** The default of {@link #withPiecesFrom}: 1 MiB. */
+  /**
+   * The default threshold for sending a broadcast in erasure-coded pieces: 1 MiB. See {@link
+   * #withPiecesFrom}.
+   */
   public static final long DEFAULT_PIECES_FROM = 1 << 20;
 
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(MeshOptions.class);
@@ -65,7 +68,10 @@ public final class MeshOptions {
     return new MeshOptions(genesis, crypto, new Values());
   }
 
-  /** Returns the defaults for a node, with the address file {@code peers} if it has a home. */
+  /**
+   * Returns the defaults for a node. If it has a home directory, peer addresses are stored there in
+   * the file {@code peers}.
+   */
   public static MeshOptions of(LocalNode node) {
     MeshOptions options = of(node.genesis(), node.crypto());
     return node.home().map(home -> options.withAddressFile(Path.of(home, "peers"))).orElse(options);
@@ -136,9 +142,9 @@ public final class MeshOptions {
   }
 
   /**
-   * Sends a broadcast in pieces that the members pass on, if its length times (recipients - 3) is
-   * at least so many bytes. Lower it for slow uplinks; {@link Long#MAX_VALUE} always sends whole
-   * frames.
+   * Sets the threshold for splitting a broadcast into erasure-coded pieces that the members forward
+   * to each other. A frame is split if its length times (recipients - 3) is at least {@code bytes}.
+   * Lower it for slow uplinks; {@link Long#MAX_VALUE} always sends whole frames.
    */
   public MeshOptions withPiecesFrom(long bytes) {
     require(bytes >= 0, "the threshold for pieces must not be negative, but is " + bytes);
@@ -152,8 +158,8 @@ public final class MeshOptions {
   }
 
   /**
-   * Returns the settings. Observers have two connections each, and get at most half of the mesh's
-   * files.
+   * Converts these options to the internal settings. Caps the number of observers so that, at two
+   * connections each, they use at most half of the mesh's file descriptor budget.
    */
   MeshTransportSettings settings(FileDescriptorBudget files) {
     int observers = Math.min(values.observers, files.forHandshakes() / 4);

@@ -35,7 +35,10 @@ final class BetterServerSearch {
     selection = new ServerSelectionPolicy(self, new Random());
   }
 
-  /** Takes a message from the node's own connection. Any thread. */
+  /**
+   * Passes a message that the node's current server delivered on subject {@code on} to the running
+   * survey of servers, if it is a member's heartbeat. Any thread.
+   */
   void receive(String on, byte[] message) {
     ServerHeartbeatSurvey running = survey;
     if (running != null && on.equals(subject)) {
@@ -56,8 +59,8 @@ final class BetterServerSearch {
       next.start(link.isClustered());
     } else if (running != null && running.isDone()) {
       survey = null;
-      // Read the other servers' results before this one's, so that a member that has just started
-      // does not appear only elsewhere.
+      // Read which members were heard on the other servers before those heard on this node's
+      // server, so that a member that has just started does not seem reachable only elsewhere.
       Map<ServerInstance, Set<PeerId>> elsewhere = running.elsewhere();
       selection
           .choose(peers.committee(), running.here(), elsewhere)

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The servers to try: those that are configured, then those that the cluster has announced. Their
- * order is random to spread the load, and the same for both lanes. Any thread.
+ * order is random to spread the load, and the same for the node's control and bulk connections. Any
+ * thread.
  */
 final class ClusterServerList {
   private static final int MAX_ANNOUNCED = 64;
@@ -40,8 +41,8 @@ final class ClusterServerList {
   /**
    * Records the server addresses that a server's INFO announces. As in NATS' Go client, a server
    * that is announced by an IP address needs a certificate for the name of the server that
-   * announced it. A list that has only shrunk is ignored, because a partitioned server withdraws
-   * the healthy ones.
+   * announced it. A list that has only shrunk is ignored, because a partitioned server stops
+   * announcing the healthy servers that it cannot reach.
    */
   synchronized void announce(Target by, List<String> addresses) {
     List<Target> targets = new ArrayList<>();

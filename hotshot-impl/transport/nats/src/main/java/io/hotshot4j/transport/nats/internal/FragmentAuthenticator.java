@@ -12,7 +12,7 @@ final class FragmentAuthenticator {
    */
   private static final int MAX_MESSAGE = 256 << 10;
 
-  /** A message for the server. */
+  /** An authenticated message, ready to publish on its NATS subject. */
   record Sealed(String subject, NatsEnvelope envelope) {}
 
   private final LocalSessionKeys localSessionKeys;
@@ -40,8 +40,9 @@ final class FragmentAuthenticator {
   }
 
   /**
-   * Returns the next fragment, as a message of at most {@code maxPayload} bytes. It also fits the
-   * peers' servers, since a server closes a leaf connection that brings a larger one.
+   * Returns the next fragment, as a message of at most {@code maxPayload} bytes. The message also
+   * respects the size limits of the peers' NATS servers, since a server closes a leaf node
+   * connection that delivers an oversized message.
    */
   Sealed next(OutgoingItem item, long maxPayload) {
     PeerSessionTable.Audience audience =

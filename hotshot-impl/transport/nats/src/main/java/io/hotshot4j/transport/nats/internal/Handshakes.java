@@ -68,7 +68,10 @@ final class Handshakes {
     this.onWork = onWork;
   }
 
-  /** Takes a handshake message, or the heartbeat of a process that has no session. */
+  /**
+   * Handles a handshake message, or a heartbeat from a peer process that has no session with this
+   * node yet, which may start a handshake.
+   */
   void receive(String subject, Subjects.Route route, NatsEnvelope envelope) throws DecodeException {
     HandshakePayload greeting = HandshakePayload.decode(envelope.payload());
     SessionCertificate certificate = greeting.certificate();
@@ -107,7 +110,10 @@ final class Handshakes {
     return peers.isMember(peer) ? memberContacts : observerContacts;
   }
 
-  /** Verifies one waiting certificate, and returns false if there was none whose turn it is. */
+  /**
+   * Verifies one queued session certificate and continues its handshake. Returns false if none is
+   * queued, or the queued ones must still wait.
+   */
   boolean verifyNext() {
     Arrival arrival = next();
     if (arrival == null) {
@@ -162,7 +168,8 @@ final class Handshakes {
     } else if (contact.hasTagged(envelope, envelope.digest(arrival.subject()))) {
       HandshakePayload greeting = arrival.greeting();
       boolean opens = !isOpen && peers.isFresh(contact.peer(), greeting.echo());
-      // The answer goes first, so that the peer has its session before frames arrive.
+      // Answer the peer's challenge before opening the session here, so that the peer has opened
+      // its side before this node's frames arrive.
       if (contact.mayAnswer(greeting.ask(), peers.now())) {
         greet(contact, isOpen || opens ? 0 : peers.stamp(), greeting.ask());
       }

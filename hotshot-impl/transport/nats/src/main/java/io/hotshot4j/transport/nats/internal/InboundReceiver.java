@@ -98,8 +98,8 @@ final class InboundReceiver {
     if (!route.isBroadcast() || !envelope.header().signed()) {
       return false;
     }
-    // Rate-limit signature checks, which cost a hundred times as much as a tag. Exempt a member's
-    // broadcasts if this node may get no tag on them.
+    // Rate-limit signature checks, which cost a hundred times as much as a MAC check. Exempt a
+    // member's broadcasts if they may carry no MAC for this node, as in a large committee.
     boolean isNeeded =
         route.fromMember() && peers.isMember(sender.peer()) && !peers.isAlwaysTagged(self);
     return (isNeeded || signatures.incrementAndGet() <= SIGNATURES_PER_TICK)

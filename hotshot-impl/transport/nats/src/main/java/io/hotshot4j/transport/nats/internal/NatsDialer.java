@@ -100,7 +100,10 @@ final class NatsDialer {
     notifyAll();
   }
 
-  /** Waits for the tasks, after {@link #stop}. */
+  /**
+   * Waits until the deadline for the threads that {@code spawn} has started to end. Call this after
+   * {@link #stop}.
+   */
   void join(long deadline) {
     List<Thread> running;
     synchronized (this) {

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
 /**
- * One NATS message: a header, a payload, a tag for each of some receivers, and optionally a
+ * One NATS message: a header, a payload, a MAC tag for each of some receivers, and optionally a
  * signature for the others. Tags and signature cover the subject, the header and the payload.
  */
 final class NatsEnvelope {
@@ -23,7 +23,7 @@ final class NatsEnvelope {
 
   /**
    * The smallest NATS {@code max_payload} that fits a fragment of {@code MIN_FRAGMENT} bytes with
-   * all tags.
+   * the maximum number of per-receiver MAC tags.
    */
   static final int MIN_MAX_PAYLOAD = 4_096;
 
@@ -55,9 +55,10 @@ final class NatsEnvelope {
       int total,
       int offset) {
     /**
-     * Returns the {@code max_payload} of the sender's NATS server, which messages other than frames
-     * encode as {@code frame - sequence}. Earlier releases send the sequence number as {@code
-     * frame}, which gives 0, and ignore that field.
+     * Returns the {@code max_payload} of the sender's NATS server, or 0 if the sender does not
+     * state it. Heartbeats and handshake messages have no other use for the {@code frame} field,
+     * and set it to {@code sequence} plus that limit. A peer without this feature sets it to {@code
+     * sequence}, and ignores it on receipt.
      */
     long maxPayload() {
       return frame - sequence;
@@ -78,7 +79,7 @@ final class NatsEnvelope {
     return tags * TAG_LENGTH + (signed ? SIGNATURE_LENGTH : 0);
   }
 
-  /** Returns a message whose tags and signature are still zero. */
+  /** Returns a message whose MAC tags and signature are still zero. */
   static NatsEnvelope of(Header header, Bytes payload) {
     byte[] message =
         new byte[HEADER_LENGTH + payload.length() + trailer(header.tags(), header.signed())];
@@ -141,7 +142,10 @@ final class NatsEnvelope {
     return Bytes.wrap(message, HEADER_LENGTH, payloadEnd - HEADER_LENGTH);
   }
 
-  /** Returns what tags and signature are computed over. */
+  /**
+   * Returns the hash of the subject, header and payload, over which the MAC tags and the signature
+   * are computed.
+   */
   byte[] digest(String subject) {
     MessageDigest digest = Sha256.digest();
     digest.update(subject.getBytes(StandardCharsets.US_ASCII));
@@ -154,7 +158,7 @@ final class NatsEnvelope {
     System.arraycopy(tag, 0, message, payloadEnd + index * TAG_LENGTH, TAG_LENGTH);
   }
 
-  /** Returns whether one of the tags is this one, in a time that does not depend on their bytes. */
+  /** Returns whether the message carries this MAC tag, comparing in constant time. */
   boolean hasTag(byte[] tag) {
     ByteBuffer wanted = ByteBuffer.wrap(tag);
     ByteBuffer all = ByteBuffer.wrap(message);

@@ -4,7 +4,10 @@ package io.hotshot4j.transport.nats.internal;
 enum NatsTrafficLane {
   /** Handshakes, presence and frames of up to {@link #MAX_CONTROL_FRAME} bytes. */
   CONTROL("control"),
-  /** Larger frames, and small frames of data that exceed the budget of the other lane. */
+  /**
+   * The connection for frames too large for the control connection, and for small data frames (as
+   * opposed to consensus messages) that exceed their rate limit there.
+   */
   BULK("bulk");
 
   static final int MAX_CONTROL_FRAME = 16 << 10;

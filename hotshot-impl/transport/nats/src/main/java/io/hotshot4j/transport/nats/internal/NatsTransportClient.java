@@ -31,8 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the protocol over two channels. Its own thread obtains the session keys, verifies
- * certificates, sends heartbeats, reports presence and problems, and finally stops everything else.
+ * Implements the NATS transport over two connections, for control and for bulk traffic. Its own
+ * thread obtains the session keys, verifies certificates, sends heartbeats, reports presence and
+ * problems, and finally stops everything else.
  */
 public final class NatsTransportClient implements ReportingTransport {
   private static final Logger LOG = LoggerFactory.getLogger(NatsTransportClient.class);

@@ -3,7 +3,10 @@ package io.hotshot4j.transport.nats.internal;
 import io.hotshot4j.api.types.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** A frame or signal on its way out. Only the thread that publishes on its lane changes it. */
+/**
+ * A frame, heartbeat or handshake message that is queued for sending. Only the thread that
+ * publishes on its connection changes it.
+ */
 final class OutgoingItem {
   final NatsEnvelope.Kind kind;
   final String destination;
@@ -11,13 +14,16 @@ final class OutgoingItem {
   /** The only receiver, or null for all present peers. */
   final @Nullable VerifiedPeer to;
 
-  /** Whether it is meant for a member; broadcasts are. */
+  /**
+   * Whether this item counts as traffic to members rather than to non-members. Broadcasts always
+   * do.
+   */
   final boolean forMember;
 
   final Bytes payload;
   private final NatsTrafficLane lane;
 
-  /** The sequence number of the first fragment, or -1 before that is sealed. */
+  /** The sequence number of the first fragment, or -1 until that fragment is built. */
   long frame = -1;
 
   int offset;

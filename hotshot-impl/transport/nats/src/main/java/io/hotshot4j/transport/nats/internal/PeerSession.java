@@ -18,7 +18,10 @@ final class PeerSession {
   /** Whether the peer takes itself for a member, and so exchanges heartbeats with everybody. */
   volatile boolean claimsMembership;
 
-  /** The largest message that reaches the peer. */
+  /**
+   * The maximum size in bytes of a message to this peer, from its NATS server's {@code
+   * max_payload}.
+   */
   volatile long maxMessage = Long.MAX_VALUE;
 
   private final ReplayWindow[] windows;

@@ -45,7 +45,10 @@ final class PeerSessionTable {
 
   private static final int STAMP_BITS = 24;
 
-  /** The receivers that get a tag on a broadcast, and whether others need a signature. */
+  /**
+   * The receivers for which a broadcast carries an individual MAC tag, and whether it also needs a
+   * signature for the remaining receivers.
+   */
   record Audience(List<VerifiedPeer> tagged, boolean signed) {
     boolean isEmpty() {
       return tagged.isEmpty() && !signed;
@@ -56,8 +59,8 @@ final class PeerSessionTable {
   record Change(PeerId peer, boolean present) {}
 
   /**
-   * The session state of one peer. The entry outlives its session for as long as the echo that
-   * opened the session could be replayed.
+   * The session state of one peer. The entry outlives its session for as long as the challenge
+   * response that opened the session could be replayed.
    */
   private static final class Entry {
     volatile @Nullable PeerSession session;
@@ -128,7 +131,10 @@ final class PeerSessionTable {
     return members.contains(peer);
   }
 
-  /** Returns whether every other member tags its broadcasts for this peer. */
+  /**
+   * Returns whether every other member's broadcasts carry a MAC tag for this peer: it is a member,
+   * and the committee is small enough for one tag each.
+   */
   boolean isAlwaysTagged(PeerId peer) {
     return isMember(peer) && members.size() <= NatsEnvelope.MAX_TAGS;
   }
@@ -170,15 +176,18 @@ final class PeerSessionTable {
   }
 
   /**
-   * Returns whether the contact's session was replaced by that of another process with the same
-   * key, which is still open.
+   * Returns whether this remote process's session was replaced by another process with the same
+   * node key, and a session for that key is still open.
    */
   synchronized boolean isReplaced(VerifiedPeer contact) {
     Entry entry = entries.get(contact.peer());
     return entry != null && entry.session != null && contact.session().equals(entry.replaced);
   }
 
-  /** Returns whether an echo answers a recent stamp, made after the peer's last session opened. */
+  /**
+   * Returns whether {@code echo}, the handshake challenge that a peer has sent back, was issued
+   * recently and after the peer's last session opened. Otherwise it may be a replay.
+   */
   synchronized boolean isFresh(PeerId peer, long echo) {
     Entry entry = entries.get(peer);
     return echo > (entry == null ? 0 : entry.openedAt) && echo <= stamp && isRecent(echo);

@@ -41,15 +41,19 @@ final class PermissionProbe {
   }
 
   /**
-   * Returns the latest denial, or else the reason why this server has not been checked. Without a
-   * server, only a denial is returned: the node may have another transport and must not be held up.
+   * Returns the latest denial of a NATS permission, or else why this server has not been checked;
+   * empty if the check passed. With a null server (no connection), only a denial is returned: the
+   * node may have another transport, and must not be kept from becoming a member.
    */
   synchronized Optional<String> problem(@Nullable ServerInstance server) {
     return denial.or(
         () -> server == null || server.equals(checkedAt) ? Optional.empty() : Optional.of(unknown));
   }
 
-  /** Forgets the result, which says nothing about a later change of members. */
+  /**
+   * Discards the result of the permission check, because it may be out of date by the next change
+   * of members.
+   */
   synchronized void reset() {
     triedAt = null;
     checkedAt = null;
@@ -72,7 +76,8 @@ final class PermissionProbe {
       dialer.dial(link, "permissions", NatsTrafficLane.CONTROL, (subject, message) -> {});
       link.subscribe(subscribed);
       published.forEach(subject -> link.publish(subject, PROBE));
-      // The server answers in order, so its complaints come before the end of the flush.
+      // Flush to collect any permission errors: the server answers in order, so they arrive before
+      // the flush completes.
       link.flush(TIMEOUT);
       link.check();
       onAnswer(server, link.denial());

@@ -26,7 +26,10 @@ final class ProtocolStateMachine {
 
     Admission deliver(PeerId from, ByteBuffer frame);
 
-    /** Asks for calls of {@link ProtocolStateMachine#verifyNext}. */
+    /**
+     * Signals that session certificates await verification, so that the transport's thread calls
+     * {@link ProtocolStateMachine#verifyNext}.
+     */
     void wake();
 
     long nanos();
@@ -113,7 +116,10 @@ final class ProtocolStateMachine {
     }
   }
 
-  /** Returns whether a message claims to be from this process or a present one. */
+  /**
+   * Returns whether a message claims to be from this process or from a peer process with an open
+   * session.
+   */
   boolean isFromKnownProcess(byte[] message) {
     try {
       SessionId sender =
@@ -129,7 +135,10 @@ final class ProtocolStateMachine {
     return handshakes.verifyNext();
   }
 
-  /** Lets one tick pass. */
+  /**
+   * Advances the protocol's clock by one tick, which expires silent peers and renews the rate
+   * limits.
+   */
   void tick() {
     peers.tick();
     handshakes.tick();

@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One lane's queue, and the thread that keeps a connection to some server and publishes on it. The
- * bulk lane stays on the server of the control lane, so it reaches the same peers.
+ * The send queue for one kind of traffic (lane), control or bulk, and the thread that keeps a
+ * connection to some server and publishes on it. The bulk lane stays on the server of the control
+ * lane, so it reaches the same peers.
  */
 final class PublishingChannel {
   private static final Logger LOG = LoggerFactory.getLogger(PublishingChannel.class);
@@ -44,8 +45,9 @@ final class PublishingChannel {
   private static final long OVERLAP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * A bulk connection on another server than the control lane's is replaced after this long without
-   * a heartbeat from a known process.
+   * The bulk connection is replaced after this long without a heartbeat from this node or a
+   * connected peer. Applies only while it is on a different NATS server than the control
+   * connection.
    */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
@@ -72,7 +74,10 @@ final class PublishingChannel {
     /** Returns the subject of the members' heartbeats. */
     String heartbeats();
 
-    /** Returns whether a heartbeat names this process, or one that the control lane reaches. */
+    /**
+     * Returns whether a heartbeat claims to come from this process, or from a peer process with an
+     * open session.
+     */
     boolean isKnown(byte[] heartbeat);
 
     /** Says that {@link PublishingChannel#state} has changed. */
@@ -117,12 +122,15 @@ final class PublishingChannel {
   private long nextFollow;
 
   /**
-   * Whether the bulk lane failed to move to the control lane's server, and therefore subscribes to
-   * heartbeats itself.
+   * Whether this bulk connection failed to move to the control connection's NATS server. It then
+   * subscribes to heartbeats, to check that its own server still reaches the peers.
    */
   private boolean isApart;
 
-  /** Creates a channel; the follower is asked to move wherever this one connects. */
+  /**
+   * Creates a channel. Whenever it connects to a NATS server, it asks the {@code follower} channel,
+   * if any, to move to the same server.
+   */
   PublishingChannel(
       NatsTrafficLane lane,
       NatsDialer dialer,
@@ -154,7 +162,10 @@ final class PublishingChannel {
     return link;
   }
 
-  /** Asks for a move to a server, or for none. The old connection is used until it succeeds. */
+  /**
+   * Asks the channel to reconnect to this NATS server; null cancels the request. The old connection
+   * is used until the new one is open.
+   */
   void moveTo(@Nullable ServerInstance serverInstance) {
     wanted.set(serverInstance);
     wake();
@@ -173,8 +184,9 @@ final class PublishingChannel {
     if (!outbox.add(item)) {
       return SendResult.BACK_PRESSURED;
     }
-    // Sealing a small item takes less time than waking a thread. jnats drops what an interrupted
-    // thread publishes.
+    // Publish control messages on the caller's thread: authenticating a small message takes less
+    // time than waking a thread. Skip this if the caller is interrupted, because jnats would drop
+    // the message.
     if (lane == NatsTrafficLane.CONTROL
         && !Thread.currentThread().isInterrupted()
         && publishing.tryLock()) {
@@ -290,7 +302,10 @@ final class PublishingChannel {
     }
   }
 
-  /** Moves to the wanted server if that is due, and returns whether it has. */
+  /**
+   * Reconnects to the server requested with {@code moveTo}, unless already there or backing off
+   * after a failure. Returns whether the connection was replaced.
+   */
   private boolean follow(ServerLink current) {
     ServerInstance serverInstance =
         lane == NatsTrafficLane.BULK ? wanted.get() : wanted.getAndSet(null);

@@ -39,7 +39,10 @@ final class Reassembly {
   private final Semaphore sharedRoom;
   private boolean closed;
 
-  /** Creates a reassembly; a non-member's bytes count against the room that all of them share. */
+  /**
+   * Creates a reassembly buffer for one sender. {@code sharedRoom} is the memory budget, in bytes,
+   * for the incomplete frames of all non-members.
+   */
   Reassembly(int maxFrame, Semaphore sharedRoom) {
     this.maxFrame = maxFrame;
     this.sharedRoom = sharedRoom;
@@ -59,8 +62,8 @@ final class Reassembly {
       drop(header.frame());
       return null;
     }
-    // Copy the payload if the message's overhead is large: a slice would keep the tags in memory,
-    // uncounted.
+    // Copy the payload if the message's overhead is large: a slice would keep the whole message
+    // with its MAC tags in memory, while only the payload counts against the limit.
     boolean isPadded = fragment.message().length - part.length() > part.length() / 8;
     frame.parts.put(header.offset(), isPadded ? Bytes.wrap(part.toByteArray()) : part);
     frame.bytes += part.length();

@@ -10,7 +10,7 @@ final class ReplayWindow {
   private final long floor;
   private long highest;
 
-  /** Creates a window that accepts nothing below the floor. */
+  /** Creates a window that rejects all sequence numbers below {@code floor}. */
   ReplayWindow(long floor) {
     this.floor = floor;
     this.highest = floor;

@@ -32,8 +32,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to one server. It never reconnects: jnats would keep messages that were cut for
- * the old server's {@code max_payload}, and gives up after two refused logins.
+ * One connection to one server. It never reconnects: jnats would keep messages that were fragmented
+ * for the old server's {@code max_payload}, and gives up after two refused logins.
  */
 final class ServerLink {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -206,7 +206,8 @@ final class ServerLink {
       for (String subject : subjects) {
         if (!subscriptions.containsKey(subject)) {
           Subscription subscription = connection().subscribe(subject);
-          // The read listener takes the messages. Nobody reads this queue, so it must not grow.
+          // Limit the subscription's queue to one message: nobody reads it, because messages are
+          // received through the jnats read listener.
           subscription.setPendingLimits(1, 0);
           subscriptions.put(subject, subscription);
         }
@@ -243,7 +244,7 @@ final class ServerLink {
 
   /** Hands a message to the thread that writes the socket. */
   void publish(String subject, byte[] message) {
-    // PUB <subject> <length>\r\n<message>\r\n
+    // Count the bytes on the wire: PUB <subject> <length>\r\n<message>\r\n
     long bytes = 9L + subject.length() + Integer.toString(message.length).length() + message.length;
     unwritten.addAndGet(bytes);
     try {
@@ -255,7 +256,7 @@ final class ServerLink {
 
   /** Closes the connection, which can take seconds if its threads are stuck. */
   void close() {
-    // jnats gives up closing on a thread that is interrupted.
+    // Clear the interrupt flag for now: jnats abandons closing on an interrupted thread.
     boolean wasInterrupted = Thread.interrupted();
     try {
       Socket socket = underTls;
@@ -316,8 +317,8 @@ final class ServerLink {
   }
 
   /**
-   * Counts the bytes that jnats has written. Its own methods report them only under the writer's
-   * lock.
+   * Counts the bytes that jnats has written. The accessors of jnats are not used, because they need
+   * its writer's lock.
    */
   private final class Writes extends NatsStatistics {
     @Override

@@ -19,19 +19,23 @@ import java.util.random.RandomGenerator;
  */
 final class ServerSelectionPolicy {
   /**
-   * The ticks after which a member that stays in a lower-ranked group is considered unable to move.
+   * The ticks to wait for a member that is heard only on other NATS servers to join this node's
+   * side of a split cluster. After that, it is considered unable to switch servers.
    */
   static final int WAIT_TICKS = 5;
 
-  /** Conclusions about which peers can move expire after this time, as they may be wrong. */
+  /**
+   * The ticks after which this node forgets which members seemed unable to switch NATS servers,
+   * since that guess may be wrong.
+   */
   static final int MEMORY_TICKS = 120;
 
   private static final int SHORTEST_PAUSE = 2;
   private static final int LONGEST_PAUSE = 12;
 
   /**
-   * The rank of a group of members: by the stake that cannot move, then total stake, then lowest
-   * member index. Nodes move to the highest-ranked group.
+   * The rank of the members heard on one NATS server: by the stake of those that cannot switch
+   * servers, then total stake, then lowest member index. Nodes move to the highest-ranked server.
    */
   private record Rank(long fixedStake, long stake, int firstMember) {
     static final Comparator<Rank> ORDER =
@@ -75,10 +79,11 @@ final class ServerSelectionPolicy {
   }
 
   /**
-   * Takes the result of a survey, and returns the server to move to, if any.
+   * Compares the peers heard on each NATS server, and returns a better server to move to, if any.
    *
    * @param heardHere the peers whose member heartbeats arrived on the node's own connection
-   * @param elsewhere the peers heard on each other server, over a period that is no longer
+   * @param elsewhere the peers heard on each other server, listening no longer than for {@code
+   *     heardHere}
    */
   <S> Optional<S> choose(
       Committee committee, Set<PeerId> heardHere, Map<S, Set<PeerId>> elsewhere) {
@@ -90,8 +95,8 @@ final class ServerSelectionPolicy {
     Comparator<Set<PeerId>> byRank =
         Comparator.comparing(group -> rank(committee, group), Rank.ORDER);
     boolean hearsOtherMembers = !rank(committee, all).equals(rank(committee, here));
-    // If no known member is heard elsewhere, compare groups by size: this node's committee may be
-    // out of date.
+    // If no further member is heard on other servers, rank the servers by the number of peers heard
+    // instead of by stake: this node's committee may be out of date.
     Comparator<Set<PeerId>> order = hearsOtherMembers ? byRank : ServerSelectionPolicy.bySize(self);
     Optional<Map.Entry<S, Set<PeerId>>> best =
         elsewhere.entrySet().stream()
@@ -113,9 +118,9 @@ final class ServerSelectionPolicy {
   }
 
   /**
-   * Updates the set of members that are considered unable to move, such as those that run an
-   * earlier release or reach only one server. Their group then outranks the others, provided that
-   * joining it could lead to a quorum.
+   * Updates the set of members that seem unable to switch NATS servers, because they lack that
+   * feature or reach only one server. Their server is then preferred, provided that moving there
+   * could lead to a quorum.
    */
   private void learnWhoIsFixed(Committee committee, Set<PeerId> here, Set<PeerId> all) {
     fixed.removeIf(peer -> joined.contains(peer) && !here.contains(peer));

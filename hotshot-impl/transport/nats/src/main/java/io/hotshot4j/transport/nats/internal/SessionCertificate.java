@@ -16,7 +16,8 @@ import io.hotshot4j.transport.PeerId;
  * does not show that the process still runs.
  *
  * @param exchangeKey the X25519 key from which pairwise keys are derived
- * @param broadcastKey the Ed25519 key that signs broadcasts for receivers without a tag
+ * @param broadcastKey the Ed25519 key that signs broadcasts for receivers that get no individual
+ *     MAC tag
  */
 record SessionCertificate(
     PublicKey key, Bytes exchangeKey, Bytes broadcastKey, Signature signature) {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** The subjects of one network: {@code PREFIX.NETWORK.ROLE.LANE.DESTINATION}. */
 final class Subjects {
-  /** The destination of heartbeats. */
+  /** The last token of the NATS subjects for heartbeats, which address all nodes. */
   static final String ALL = "all";
 
   /**
@@ -32,16 +32,16 @@ final class Subjects {
   }
 
   /**
-   * Returns the destination for a peer, made from the first 8 bytes of its id. Peers that share
-   * these bytes receive each other's messages, and drop them.
+   * Returns the last token of the NATS subjects that address a peer, made from the first 8 bytes of
+   * its id. Peers that share these bytes receive each other's messages, and drop them.
    */
   static String of(PeerId peer) {
     return "peer." + abbreviated(peer.toByteArray());
   }
 
   /**
-   * Returns the destination for a topic. Dots become underscores, because a topic may have them
-   * where a subject must not.
+   * Returns the last token of a topic's NATS subjects. Dots become underscores, because a topic may
+   * have them where a subject must not.
    */
   static String of(Topic topic) {
     return "topic." + topic.name().replace('.', '_');

@@ -70,28 +70,28 @@ final class VerifiedPeer {
     return destination;
   }
 
-  /** Returns the MAC tag of a message to this contact. */
+  /** Returns the MAC tag of a message to this peer. */
   byte[] tag(byte[] digest) {
     synchronized (outgoing) {
       return outgoing.doFinal(digest);
     }
   }
 
-  /** Returns whether the message carries this contact's valid MAC tag for this process. */
+  /** Returns whether the message carries this peer's valid MAC tag for this process. */
   boolean hasTagged(NatsEnvelope envelope, byte[] digest) {
     synchronized (incoming) {
       return envelope.hasTag(incoming.doFinal(digest));
     }
   }
 
-  /** Returns whether the signature of a signed message is this contact's. */
+  /** Returns whether the signature of a signed message is this peer's. */
   boolean hasSigned(NatsEnvelope envelope, byte[] digest) {
     return Ed25519.verify(
         envelope.message(), envelope.signatureAt(), broadcastKey, 0, digest, 0, digest.length);
   }
 
   /**
-   * Returns whether to start a handshake with this contact: at most once per tick, so that replayed
+   * Returns whether to start a handshake with this peer: at most once per tick, so that replayed
    * heartbeats cause no flood of handshakes.
    */
   boolean mayAsk(long tick) {

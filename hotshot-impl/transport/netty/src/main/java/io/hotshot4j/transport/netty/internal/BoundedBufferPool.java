@@ -29,8 +29,8 @@ public final class BoundedBufferPool extends AbstractByteBufAllocator {
   /** Creates a pool for this many threads, with a limit for frames in bytes. */
   public BoundedBufferPool(long limit, int threads) {
     super(true);
-    // Threads share arenas where memory is scarce: each arena may hold a chunk that is hardly used,
-    // and take one too many at the same moment.
+    // Use fewer Netty arenas than threads if the limit is low: each arena may hold a nearly empty
+    // chunk, and concurrent allocations may exceed the limit by one chunk per arena.
     int arenas = (int) Math.max(1, Math.min(threads, limit / CHUNK_BYTES / 8));
     // Disable the thread caches: cached memory would be neither in use nor free.
     this.pool =

@@ -40,7 +40,10 @@ public final class ConnectionLimiter {
     limits = others;
   }
 
-  /** Lets a connection in, perhaps in the place of an older one, or turns it away. */
+  /**
+   * Admits a new connection, or rejects it at a connection limit. At a handshake limit, the oldest
+   * unfinished handshake is closed instead.
+   */
   public void arrive(Connection connection, InetAddress from) {
     ByteBuffer address = network(from);
     Connection turnedAway = null;

@@ -17,7 +17,10 @@ final class DirectWriteSocket extends NioSocketChannel implements SendQueue.Dire
   private final int longestFrame;
   private final ReentrantLock writing = new ReentrantLock();
 
-  /** The unwritten part of a sender's frame. Allocated once: a sender must not wait for memory. */
+  /**
+   * The unsent remainder of a frame that a sending thread wrote directly, bypassing the event loop.
+   * Allocated once, because such a thread must not wait for memory.
+   */
   private ByteBuf rest = Unpooled.EMPTY_BUFFER; // Guarded by the lock.
 
   private boolean loopIsWriting; // Guarded by the lock.

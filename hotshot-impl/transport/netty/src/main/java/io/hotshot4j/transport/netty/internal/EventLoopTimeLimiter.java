@@ -1,14 +1,15 @@
 package io.hotshot4j.transport.netty.internal;
 
 /**
- * Limits the share of the threads' time that a group of connections uses. It counts time, because
- * keys are free to create and a tiny frame takes as long to relay as one of a thousand bytes. A
- * paused connection loses nothing, because its frames stay in its socket.
+ * Limits the share of the threads' time that a group of connections uses. The limit is for the
+ * whole group, because anyone can connect under many keys. It counts time and not bytes, because a
+ * tiny frame takes as long to relay as one of a thousand bytes. A paused connection loses nothing,
+ * because its frames stay in its socket.
  *
  * <p>Threads: any.
  */
 public final class EventLoopTimeLimiter {
-  /** The maximum credit that accumulates while the connections are idle. */
+  /** The maximum unused processing time that idle connections can save up for a burst. */
   static final long SAVED_NANOS = 2_000_000L;
 
   private final double share;
@@ -30,7 +31,7 @@ public final class EventLoopTimeLimiter {
     return new EventLoopTimeLimiter(Double.POSITIVE_INFINITY, 0);
   }
 
-  /** Whether any time is left now. */
+  /** Returns whether the connections have any of their processing time budget left. */
   synchronized boolean isLeft(long now) {
     if (now - at > 0) {
       left = Math.min(SAVED_NANOS, left + share * (now - at));

@@ -10,12 +10,18 @@ import io.netty.util.UncheckedBooleanSupplier;
  * but few frames. Otherwise votes would wait behind thousands of tiny frames from one client.
  */
 public final class FairReadLimiter extends AdaptiveRecvByteBufAllocator {
-  /** The most that one read gives, unless the frames are long. */
+  /**
+   * The maximum bytes per socket read while a connection carries short frames. Long frames allow
+   * larger reads.
+   */
   static final int SMALL = 16 << 10;
 
   static final int LARGE = 256 << 10;
 
-  /** After so many frames nothing more is read in this turn. */
+  /**
+   * The number of frames after which the event loop stops reading one connection and serves the
+   * others.
+   */
   static final int FRAMES = 32;
 
   private static final int READS = 16;

@@ -40,7 +40,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   private boolean discarding;
   private @Nullable ChannelHandlerContext context;
 
-  // The frame under way.
+  // The following fields describe the partially received frame.
   private int headerBytes;
   private int length;
   private final List<ByteBuf> parts = new ArrayList<>();
@@ -146,9 +146,9 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Returns the memory that the frame under way already has for its next bytes, except for its last
-   * byte. The handler in front may write there instead of passing a buffer on, which saves a copy,
-   * and then calls {@link #filled}.
+   * Returns the allocated but unfilled space of the partially received frame, excluding the frame's
+   * last byte. The preceding pipeline handler may write there instead of passing a buffer on, which
+   * saves a copy, and then calls {@link #filled}.
    */
   public ByteBuffer rest() {
     if (parts.isEmpty() || !waiting.isEmpty()) {
@@ -158,7 +158,10 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
     return part.nioBuffer(part.writerIndex(), Math.min(part.writableBytes(), missing - 1)).slice();
   }
 
-  /** Takes what has been written to the buffer that {@link #rest} has just returned. */
+  /**
+   * Adds to the current frame the bytes that the caller has written into the buffer that {@link
+   * #rest} has just returned.
+   */
   public void filled(ByteBuffer rest) {
     if (rest.position() > 0 && !parts.isEmpty()) {
       ByteBuf part = parts.get(parts.size() - 1);

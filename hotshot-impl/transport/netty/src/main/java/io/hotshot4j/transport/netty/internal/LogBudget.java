@@ -4,7 +4,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the log lines per second that untrusted clients cause. Counters cover the rest.
+ * Limits the log lines per second that untrusted clients cause. Events beyond the limit show only
+ * in the transport's counters.
  *
  * <p>Threads: any.
  */

@@ -21,7 +21,7 @@ public final class PartialFrameLimiter {
   private long limit; // Guarded by this.
   private final long timeoutNanos;
 
-  // Guarded by this; in order of beginning.
+  // The bytes reserved for each partial frame, oldest frame first. Guarded by this.
   private final LinkedHashMap<Holder, Long> held = new LinkedHashMap<>();
   private long total;
   private @Nullable Holder waitedFor;

@@ -169,7 +169,10 @@ public final class SendQueue {
     return queuedBytes.get() + Math.max(0, ahead);
   }
 
-  /** Writes what the channel takes now; to be called again when it takes more. Event loop only. */
+  /**
+   * Writes queued frames while the channel is writable. Call this again when it becomes writable
+   * again. Event loop only.
+   */
   public void drain() {
     scheduled.set(false);
     if (!channel.isWritable()) {

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  * Thread-safe.
  */
 public interface PeerDiscovery {
-  /** The directory of a transport that finds its peers by itself. */
+  /** A no-op discovery, for a transport that finds its peers by itself. */
   PeerDiscovery NONE = new PeerDiscovery() {};
 
   /** Returns what others need in order to reach this node, or nothing if they should not try. */
@@ -19,10 +19,16 @@ public interface PeerDiscovery {
     return Bytes.EMPTY;
   }
 
-  /** Takes a peer's announcement, which anybody may have forged. */
+  /**
+   * Handles the addresses that a peer has announced over the other transport. Anybody may have
+   * forged them.
+   */
   default void learn(PeerId from, Bytes announcement) {}
 
-  /** Returns a number that changes when announcements that were ignored so far may be of use. */
+  /**
+   * Returns a number that changes when the peers should be asked for their addresses again, because
+   * announcements that were ignored so far may now be of use.
+   */
   default long generation() {
     return 0;
   }

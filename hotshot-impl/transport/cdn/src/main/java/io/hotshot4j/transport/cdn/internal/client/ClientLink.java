@@ -189,8 +189,9 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Sends the requested epoch ends. Throws if the previous answer is still unsent, because a server
-   * that asked without reading would make the answers pile up.
+   * Sends the epoch ends (proofs of each epoch's last block) that the server has requested. Throws
+   * if the previous answer is still unsent, because a server that asked without reading would make
+   * the answers pile up.
    */
   void send(EpochMessages.Ends ends) throws DecodeException {
     if (lastAnswer != null && !lastAnswer.isDone()) {

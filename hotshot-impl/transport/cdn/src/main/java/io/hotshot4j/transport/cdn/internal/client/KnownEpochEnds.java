@@ -11,18 +11,21 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The ends of epochs that the node has given to its transport. Touched by the event loop only. */
+/**
+ * Keeps the epoch ends (each epoch's last block with its commit proof) that the node has given to
+ * its transport, for the CDN server to request. Event loop only.
+ */
 final class KnownEpochEnds {
   /**
-   * The size up to which further ends are added to an answer. It is small because the server
-   * verifies a whole answer without yielding.
+   * The size up to which further epoch ends are added to one answer to the CDN server. It is small
+   * because verifying an answer blocks the server's event loop.
    */
   private static final int BATCH_BYTES = 64 << 10;
 
   private final List<Bytes> encoded = new ArrayList<>();
   private @Nullable EpochEnd last;
 
-  /** Adds the end of the latest epoch; returns false for any other. */
+  /** Stores an epoch end if it is the next in sequence, and returns whether it was. */
   boolean add(EpochEnd end, Bytes bytes) {
     if (end.epoch().value() != Epoch.FIRST.value() + encoded.size()) {
       return false;

@@ -192,7 +192,8 @@ public final class RelayClient implements AutoCloseable {
       subscribed = wanted;
       link.send(CdnWireFormat.SUBSCRIBE, wanted.encoded());
     } else if (!subscribed.topics().containsAll(wanted.topics())) {
-      // A server of version 1 takes only the first subscription of a connection.
+      // Reconnect to change the topics: a server of protocol version 1 accepts only the first
+      // subscription of a connection.
       link.close(
           new Refusal(
               CloseReason.SHUTDOWN, "reconnecting to change topics, because the server is older"));
@@ -310,13 +311,16 @@ public final class RelayClient implements AutoCloseable {
     }
   }
 
-  /** Sizes frames and the bulk queue for the network, as far as it is known. */
+  /**
+   * Sets the maximum frame length and the capacity of the queue for large frames, from the link's
+   * protocol version and the genesis, if that is known.
+   */
   private void carry(ClientLink link) {
     transport.carry(CdnWireFormat.maxPayload(link.version(), genesis));
     int blockBytes = CdnWireFormat.blockBytes(genesis);
     if (bulk != null && blockBytes > Genesis.DEFAULT_MAX_BLOCK_BYTES) {
       // Make the queue hold as many blocks as it does with the default block size: a leader may
-      // queue a payload and all its shares at once.
+      // queue a payload and all its erasure-coded shares at once.
       bulk.queue().growTo(8 * blockBytes);
     }
   }
@@ -324,7 +328,8 @@ public final class RelayClient implements AutoCloseable {
   private void deliver(ClientLink link, ByteBuf frame) throws DecodeException {
     RelayHeader header = RelayHeader.of(frame, transport.maxFrameLength());
     Admission admission = transport.deliver(frame, header);
-    // A pause delays every sender, so a non-member must not be able to cause one.
+    // If the engine is overloaded, pause reading the bulk connection, but only for a member's
+    // frame: a pause delays every sender, so a non-member must not be able to cause one.
     if (admission == Admission.OVERLOADED
         && link.lane() == CdnTrafficLane.BULK
         && isMember(header.sender(frame))) {

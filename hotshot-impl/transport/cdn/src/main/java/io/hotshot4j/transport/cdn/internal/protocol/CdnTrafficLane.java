@@ -5,7 +5,8 @@ public enum CdnTrafficLane {
   /** Handshakes, presence and frames up to {@link CdnWireFormat#MAX_CONTROL_PAYLOAD}. */
   CONTROL,
   /**
-   * Carries frames too large for the control lane, and small data frames that exceed its budget.
+   * The connection for frames too large for the control connection, and for small data frames (as
+   * opposed to consensus messages) that exceed their rate limit there.
    */
   BULK;
 

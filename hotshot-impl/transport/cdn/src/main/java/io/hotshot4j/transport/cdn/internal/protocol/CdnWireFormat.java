@@ -25,7 +25,10 @@ public final class CdnWireFormat {
   /** Lowest version that is still spoken. */
   public static final int MIN_VERSION = 1;
 
-  /** Longest payload unless a network needs more: a block and its envelope. */
+  /**
+   * The default maximum payload length: a 4 MiB block plus 64 KiB for its header and certificates.
+   * Larger blocks or committees raise the limit.
+   */
   public static final int MAX_PAYLOAD = (4 << 20) + (64 << 10);
 
   /** The maximum value of a frame's length field before authentication. */
@@ -66,7 +69,7 @@ public final class CdnWireFormat {
    * Returns the maximum payload length for a block size and a committee size. Certificates travel
    * with a block and grow with the committee: from 159 members on, a full block needs more than
    * {@link #MAX_PAYLOAD}. This is the engine's limit for 64-byte signatures: the block, four
-   * certificates, the groups of a timeout certificate and an application's header.
+   * certificates, the signer groups of a timeout certificate and an application's header.
    */
   public static int maxPayload(int blockBytes, int members) {
     int certificates = 4 * (64 * members + 128) + members * (members / 8 + 32);
@@ -80,9 +83,9 @@ public final class CdnWireFormat {
   }
 
   /**
-   * Longest payload on a connection of this version. Version 1 knows only the genesis. From version
-   * 2 on it covers every committee, because a node must be able to carry the frames of the next one
-   * before it agrees to the change.
+   * Returns the maximum payload length on a connection of this protocol version. Version 1 sizes it
+   * for the genesis committee. Later versions size it for the largest possible committee, because a
+   * node must be able to carry the next committee's frames before it agrees to a change of members.
    */
   public static int maxPayload(int version, Optional<Genesis> genesis) {
     if (version >= EPOCHS_VERSION) {

@@ -135,7 +135,11 @@ public final class ControlMessages {
     }
   }
 
-  /** Identifies the client in this network; {@code hasRun} if it holds state of that genesis. */
+  /**
+   * A client's request to join the network. {@code instance} is a random value that tells a
+   * reconnect from a restart; {@code hasRun} says that the node has stored state for {@code
+   * genesis}.
+   */
   public record Register(Hash instance, boolean hasRun, Optional<Genesis> genesis) {
     public Bytes encoded() {
       CanonicalWriter writer = new CanonicalWriter(256).hash(instance).u8(hasRun ? 1 : 0);
@@ -194,7 +198,10 @@ public final class ControlMessages {
     }
   }
 
-  /** The topics that the client wants. The first one also says that its transport has started. */
+  /**
+   * The topics that the client wants. A client's first such message also says that its transport
+   * has started.
+   */
   public record Subscribe(List<Topic> topics) {
     public Bytes encoded() {
       CanonicalWriter writer = new CanonicalWriter(64).i32(topics.size());

@@ -13,13 +13,20 @@ import java.util.List;
 
 /** The messages with which a client gives the server the ends of epochs, from version 2 on. */
 public final class EpochMessages {
-  /** The most bytes of ends in one message. The end of an epoch of 4,096 members fits. */
+  /**
+   * The maximum bytes of encoded epoch ends (proofs of an epoch's last block) in one message. One
+   * for a committee of 4,096 members fits.
+   */
   public static final int MAX_PIECE_BYTES = 1 << 20;
 
-  /** The most ends in one message. */
+  /** The maximum number of epoch ends (proofs of an epoch's last block) in one message. */
   public static final int MAX_PIECES = 64;
 
-  /** The longest end that the server accepts: more than 180,000 closing leaves. */
+  /**
+   * The maximum encoded size of an epoch end (the proof of an epoch's last block) that the server
+   * accepts. It allows for more than 180,000 of the empty blocks that are certified to make that
+   * block final.
+   */
   public static final int MAX_END_BYTES = 16 << 20;
 
   private EpochMessages() {}
@@ -99,7 +106,10 @@ public final class EpochMessages {
     }
   }
 
-  /** Lets a node that has already run start again before the server knows the present members. */
+  /**
+   * The server's permission for a node with stored state to start before the server knows the
+   * current committee.
+   */
   public record Resume(Timing timing) {
     public Bytes encoded() {
       return ControlMessages.write(timing, new CanonicalWriter(64)).toBytes();

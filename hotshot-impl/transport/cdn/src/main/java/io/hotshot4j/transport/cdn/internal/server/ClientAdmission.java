@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Decides whether to admit a client. Members are always admitted. Anyone can generate other keys,
  * so their number is limited, and that capacity is shared fairly among addresses.
  *
- * <p>Threads: guarded by the hub's lock.
+ * <p>Threads: guarded by the lock of {@code SharedServerState}.
  */
 final class ClientAdmission {
   private static final long MAX_PRESENTED_BYTES = 16L << 20;
@@ -28,7 +28,10 @@ final class ClientAdmission {
   private final NetworkBootstrap bootstrap;
   private final Map<PublicKey, ClientSession> sessions;
 
-  /** Reads the hub's sessions, which are in order of registration. */
+  /**
+   * Creates the admission check. {@code sessions} is the server's live map of clients, in order of
+   * registration, and is only read.
+   */
   ClientAdmission(
       ServerSettings options, NetworkBootstrap bootstrap, Map<PublicKey, ClientSession> sessions) {
     this.options = options;
@@ -99,7 +102,10 @@ final class ClientAdmission {
         .collect(Collectors.groupingBy(one -> one.control().network()));
   }
 
-  /** Limits the size of the geneses that clients present, which are kept until one is adopted. */
+  /**
+   * Returns a refusal if this client's genesis would exceed the memory limit for all geneses that
+   * clients have presented. The server keeps those until it has chosen the network's.
+   */
   private Optional<Refusal> objectionToWeight(Registrant registrant) {
     if (bootstrap.genesis().isPresent() || registrant.presented().isEmpty()) {
       return Optional.empty();

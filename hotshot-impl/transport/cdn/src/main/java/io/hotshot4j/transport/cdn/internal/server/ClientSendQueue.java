@@ -92,8 +92,8 @@ final class ClientSendQueue {
   /**
    * Returns whether the client should be disconnected because its queue has stayed full, or nearly
    * full without progress, for too long. The timeout grows with the block size. On a slow link a
-   * block takes seconds to send, so a queue too short to drop members' frames never counts as
-   * stuck.
+   * block takes seconds to send, so a queue never counts as stuck until it is so full that members'
+   * frames are dropped.
    */
   boolean isStuck(int blockBytes) {
     long now = System.nanoTime();

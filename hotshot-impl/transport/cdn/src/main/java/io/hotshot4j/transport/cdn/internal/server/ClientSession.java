@@ -53,7 +53,7 @@ final class ClientSession {
 
   /**
    * Records that another process claims this key, and returns whether that is the first time. Call
-   * this under the hub's lock.
+   * this under the lock of {@code SharedServerState}.
    */
   boolean contest() {
     boolean first = !contested;

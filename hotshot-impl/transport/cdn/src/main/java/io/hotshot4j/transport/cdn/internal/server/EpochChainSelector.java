@@ -11,14 +11,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the chain of ends that the server follows, and logs the epochs.
+ * Chooses the chain of epoch ends (proofs of each epoch's last block, which names the next
+ * committee) that the server follows, and logs the epochs.
  *
  * <p>Two thirds of a former committee can sign a second end of their epoch, and without a
  * checkpoint the server cannot tell it from the real one. It prefers the chain that it saw first,
  * and follows a second one only while no member of the first is connected. So a running network
  * cannot be displaced, and a forged chain does not outlast the connections of its members.
  *
- * <p>Threads: guarded by the hub's lock.
+ * <p>Threads: guarded by the lock of {@code SharedServerState}.
  */
 final class EpochChainSelector {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(EpochChainSelector.class);
@@ -36,21 +37,28 @@ final class EpochChainSelector {
     this.lines = lines;
   }
 
-  /** Returns whether a client that announces this epoch has nothing new to prove. */
+  /**
+   * Returns whether the server has already verified the epoch that a client announces, so that no
+   * proofs need to be downloaded.
+   */
   boolean knows(EpochMessages.Latest latest) {
     return Stream.of(first, second)
         .anyMatch(chain -> chain != null && chain.contains(latest.epoch(), latest.root()));
   }
 
-  /** Returns whether the preferred chain names this key, even if it is not followed now. */
+  /**
+   * Returns whether this key is in the latest committee of the epoch history that the server saw
+   * first, even if the server now follows a conflicting history.
+   */
   boolean names(PublicKey key) {
     return first != null && first.isMember(key);
   }
 
   /**
-   * Considers a verified chain.
+   * Records a client's verified chain of epochs as a candidate for the server to follow, if it fits
+   * the genesis and the checkpoint.
    *
-   * @param isComplete whether the client has no further ends
+   * @param isComplete whether the client knows no later epoch
    */
   void offer(EpochChainSummary offered, boolean isComplete, PublicKey from) {
     Optional<Genesis> genesis = bootstrap.genesis();
@@ -100,7 +108,10 @@ final class EpochChainSelector {
     }
   }
 
-  /** Returns the chain to follow, if it is not the one that is followed. */
+  /**
+   * Returns the chain of epochs that the server should switch to, or empty if it should keep its
+   * current one.
+   */
   Optional<EpochChainSummary> change() {
     boolean isSecond =
         first != null

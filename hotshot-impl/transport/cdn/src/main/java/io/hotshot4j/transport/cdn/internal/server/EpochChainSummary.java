@@ -13,12 +13,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Summarizes a verified chain of epoch ends: the latest epoch, and the hashes of the earlier
- * epochs' roots. The ends themselves are not kept, because anyone can make up a genesis with any
- * number of them. Immutable.
+ * Summarizes a verified chain of epoch ends: the latest epoch, and the hashes of the blocks on
+ * which the epochs build (their roots). The ends themselves are not kept, because anyone can make
+ * up a genesis with any number of them. Immutable.
  */
 final class EpochChainSummary {
-  /** The last epoch that the server follows, which limits the hashes to about 20 MB. */
+  /**
+   * The highest epoch number that the server follows. It keeps one block hash per epoch, so this
+   * limits their memory to about 20 MB.
+   */
   static final long MAX_EPOCH = 250_000;
 
   private static final int ROOT_BYTES = 80;
@@ -43,7 +46,10 @@ final class EpochChainSummary {
   private final Membership latest;
   private final Root roots;
 
-  /** The checkpoint, until this chain has passed it. */
+  /**
+   * The operator's trusted block hash (checkpoint) that this chain has yet to reach; empty if it
+   * has, or if there is none.
+   */
   private final Optional<Hash> awaited;
 
   private EpochChainSummary(
@@ -62,10 +68,11 @@ final class EpochChainSummary {
   }
 
   /**
-   * Returns this chain with one more end.
+   * Returns this chain extended by one epoch, after verifying {@code end}, the proof of the latest
+   * epoch's last block.
    *
    * @param verified a chain whose ends need not be verified again
-   * @throws DecodeException if it is not a valid end of the latest epoch
+   * @throws DecodeException if {@code end} is not a valid end of the latest epoch
    */
   EpochChainSummary next(EpochEnd end, @Nullable EpochChainSummary verified)
       throws DecodeException {
@@ -120,7 +127,10 @@ final class EpochChainSummary {
     return genesis().equals(other.genesis()) && contains(other.epoch(), other.root());
   }
 
-  /** Returns whether an epoch of this chain has this root. */
+  /**
+   * Returns whether this chain has the given epoch, and that epoch builds on the block with hash
+   * {@code root}.
+   */
   boolean contains(Epoch epoch, Hash root) {
     long steps = epoch().value() - epoch.value();
     Root at = roots;

@@ -14,9 +14,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Downloads from one client the epoch ends that the server lacks, one request at a time, and offers
- * the resulting chain to the hub. A client whose ends are not valid keeps its connection: it may
- * run a later release. Confined to the connection's event loop, except for {@link #letGo}.
+ * Downloads from one client the epoch ends (proofs of each epoch's last block) that the server
+ * lacks, one request at a time, and passes the verified chain to {@code SharedServerState}. A
+ * client whose ends are not valid keeps its connection: it may run a later release. Confined to the
+ * connection's event loop, except for {@link #letGo}.
  */
 final class EpochEndsDownload implements PartialFrameLimiter.Holder {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(EpochEndsDownload.class);
@@ -44,7 +45,10 @@ final class EpochEndsDownload implements PartialFrameLimiter.Holder {
   private boolean asked;
   private boolean paused;
 
-  /** The client's chain as far as it is verified, and the pieces of the end that follows. */
+  /**
+   * The client's chain of epochs as far as it is verified, or null while no download is in
+   * progress.
+   */
   private @Nullable EpochChainSummary chain;
 
   private final List<Bytes> pieces = new ArrayList<>();
@@ -90,10 +94,15 @@ final class EpochEndsDownload implements PartialFrameLimiter.Holder {
         new EpochMessages.EndsRequest(from.epoch(), offset()).encoded());
   }
 
-  /** Returns the chain whose next end is wanted, or null if none is. */
+  /**
+   * Returns the verified chain of epochs that the next request to the client should extend, or null
+   * if there is nothing to download.
+   */
   private @Nullable EpochChainSummary startingPoint() {
     EpochMessages.Latest latest = claimed;
-    // Read before hub.knows: the hub's chain may reach the claimed epoch at any moment.
+    // Read the server's chain before hub.knows checks the client's claimed epoch. Another thread
+    // may extend the chain to that epoch in between, which in the other order would look like a
+    // fork.
     EpochChainSummary servers = hub.chain();
     if (latest == null || latest.epoch().value() <= settled || hub.knows(latest)) {
       return null;
@@ -116,7 +125,10 @@ final class EpochEndsDownload implements PartialFrameLimiter.Holder {
     return pieces.stream().mapToInt(Bytes::length).sum();
   }
 
-  /** Counts the memory that only this connection keeps; returns whether there is room for it. */
+  /**
+   * Reserves memory for this download from the limit that all downloads share, and returns whether
+   * it fits. {@code from} counts unless it is the server's own chain.
+   */
   private boolean hold(EpochChainSummary from) {
     int bytes = offset() + (from == hub.chain() ? 0 : from.weight());
     if (bytes <= Math.max(FREE_BYTES, held)) {
@@ -147,7 +159,10 @@ final class EpochEndsDownload implements PartialFrameLimiter.Holder {
     connection.later(0, this::forget);
   }
 
-  /** Frees the memory. An answer that is on its way is ignored. */
+  /**
+   * Discards the download's progress and frees its memory. The client's answer to a pending request
+   * will be ignored.
+   */
   void forget() {
     chain = null;
     pieces.clear();
@@ -189,8 +204,8 @@ final class EpochEndsDownload implements PartialFrameLimiter.Holder {
         }
       }
     } finally {
-      // Offer the valid ends even if a later one fails: they may be the last that this release can
-      // read.
+      // Give the server the epochs verified so far even if a later proof fails: that one may just
+      // use a protocol version that this release cannot read.
       if (reached != before) {
         offer(reached);
       }

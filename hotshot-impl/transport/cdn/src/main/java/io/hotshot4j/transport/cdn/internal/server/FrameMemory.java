@@ -18,12 +18,12 @@ import java.util.function.ToLongFunction;
  * not summed over the queues.
  */
 public final class FrameMemory {
-  /** The bytes that each member adds to the members' share. */
+  /** The bytes that each member adds to the size of the memory pool for members' frames. */
   public static final long BYTES_PER_MEMBER = 2L << 20;
 
   /**
-   * The number of full blocks that direct memory should hold. With less, the members' share is too
-   * small.
+   * The number of full blocks that direct memory should hold. With less, the pool for members'
+   * frames is too small.
    */
   private static final long MIN_BLOCKS = 8;
 
@@ -95,7 +95,10 @@ public final class FrameMemory {
         threads);
   }
 
-  /** Sizes the members' share for a committee that has so many more members than at the start. */
+  /**
+   * Resizes the memory pool for members' frames. {@code members} is the number by which the
+   * committee has grown since the server started.
+   */
   void growBy(int members) {
     long bytes =
         Math.min(maxMemberBytes, firstMemberBytes + Math.max(0, members) * BYTES_PER_MEMBER);
@@ -114,10 +117,10 @@ public final class FrameMemory {
   }
 
   /**
-   * If memory is short, disconnects clients with full queues: non-members, or a few members if it
-   * would be short even without the others. So a non-member never costs a member its connection.
-   * Members wait for direct memory, so it may be short for a moment. Call this again soon, because
-   * freed memory shows only later.
+   * If memory is short, disconnects clients with long send queues: non-members, or a few members if
+   * the non-members' queues do not explain the shortage. So a non-member never costs a member its
+   * connection. A brief shortage of direct memory disconnects no member, because members can wait
+   * for it. Call this again soon, because freed memory shows only later.
    */
   void relieve(List<ClientSession> sessions, long now) {
     List<ClientSession> members = sessions.stream().filter(ClientSession::isMember).toList();
@@ -127,7 +130,8 @@ public final class FrameMemory {
       shortSince = now;
     }
     boolean isCrowded = sum(sessions, ClientSession::queuedFrames) > maxQueued;
-    // Queued bytes count double: a frame's last buffer may be twice as large as its content.
+    // Decide whether the non-members' queues explain the shortage. Queued bytes count double: a
+    // frame's last buffer may be twice as large as its content.
     boolean isTheirs =
         excess > 0 && 2 * sum(others, ClientSession::queuedBytes) >= excess
             || isCrowded && sum(others, ClientSession::queuedFrames) >= maxQueued / 8;

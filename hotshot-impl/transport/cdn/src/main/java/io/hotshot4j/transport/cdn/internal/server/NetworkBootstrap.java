@@ -76,8 +76,8 @@ final class NetworkBootstrap {
 
   /**
    * Returns whether the genesis that this client presents becomes the network's when the client
-   * joins. A genesis with another committee size is adopted only with verified epoch ends that
-   * {@linkplain #fits fit}.
+   * joins. A genesis whose committee size is not the configured one is adopted only once the client
+   * proves that its latest committee {@linkplain #fits has that size}.
    */
   boolean wouldAdopt(Registrant registrant) {
     return chain == null
@@ -85,9 +85,9 @@ final class NetworkBootstrap {
   }
 
   /**
-   * Returns whether this client may start without the start signal. Such a client has run before
-   * and may be a member of a later epoch, but a node passes its stored epoch ends to its transport
-   * only when it starts.
+   * Returns whether this client may start without the start signal: it has stored state, but is not
+   * known as a member. It may be a member of a later epoch, and can prove that only after it has
+   * started, because only then does a node give its transport the proofs of past epochs.
    */
   boolean mayResume(Registrant registrant) {
     return registrant.hasRun()
@@ -184,7 +184,10 @@ final class NetworkBootstrap {
         : Map.of();
   }
 
-  /** Follows these epochs from now on. Returns the clients of other networks, which must go. */
+  /**
+   * Makes this chain of epochs the server's. If that first determines the genesis, returns the
+   * clients of other networks, which the caller must disconnect.
+   */
   Map<PublicKey, Refusal> follow(EpochChainSummary followed) {
     boolean knew = chain != null;
     chain = followed;
@@ -205,7 +208,10 @@ final class NetworkBootstrap {
     present.remove(key);
   }
 
-  /** Starts the network if it is time; says whether it did. */
+  /**
+   * Marks the network as started if a member has state from an earlier run, an epoch has ended, or
+   * the start delay is over and all members are connected. Returns whether this call started it.
+   */
   boolean start(boolean delayOver) {
     if (started) {
       return false;

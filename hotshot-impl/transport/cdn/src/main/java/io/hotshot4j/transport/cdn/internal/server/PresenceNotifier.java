@@ -15,7 +15,7 @@ import java.util.Set;
  * Notifies clients of connected peers. Changes are batched: when thousands of members connect at
  * once, a separate notice for each pair would take the server minutes.
  *
- * <p>Threads: guarded by the hub's lock.
+ * <p>Threads: guarded by the lock of {@code SharedServerState}.
  */
 final class PresenceNotifier {
   private final Set<ClientSession> newcomers = new LinkedHashSet<>();

@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** The listening side: sockets and threads around a {@link SharedServerState}. */
+/**
+ * The CDN server's listening socket and threads, whose connections share a {@link
+ * SharedServerState}.
+ */
 public final class RelayServer implements AutoCloseable {
 
   private static final long ROUND_MILLIS = 100;

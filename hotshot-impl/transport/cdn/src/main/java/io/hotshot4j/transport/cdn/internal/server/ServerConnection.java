@@ -45,8 +45,8 @@ final class ServerConnection extends ChannelInboundHandlerAdapter
     HELLO,
     REGISTER,
     /**
-     * Registration is pending: the client is admitted only if the epoch ends that it is sending
-     * qualify it.
+     * Registration is pending while the client sends proofs of past epochs, which may show that it
+     * is a member.
      */
     PROVING,
     READY,
@@ -226,15 +226,16 @@ final class ServerConnection extends ChannelInboundHandlerAdapter
     session = owner;
     state = State.READY;
     hub.admissions().registered(this);
-    // Not posted, because a frame that is relayed to this connection now would overtake it.
+    // Write the acceptance directly. post() would defer it, and a frame that is relayed to this
+    // connection now would overtake it.
     Bytes accepted = new ControlMessages.Accepted(claim.session()).encoded();
     channel.writeAndFlush(
         CdnWireFormat.frame(CdnWireFormat.ACCEPTED, accepted), channel.voidPromise());
   }
 
   /**
-   * Stores the member data that a ping carries before registration. Older servers ignore a ping's
-   * body, so this needs no new protocol version.
+   * Stores the client's input to the application's genesis data, which a ping carries before
+   * registration. Older servers ignore a ping's body, so this needs no new protocol version.
    */
   private void noteData(ByteBuf frame) throws DecodeException {
     if (frame.readableBytes() > CdnWireFormat.MAX_MEMBER_DATA + CdnWireFormat.LENGTH_BYTES + 1) {
@@ -293,7 +294,10 @@ final class ServerConnection extends ChannelInboundHandlerAdapter
     return hub.maxPayload(version);
   }
 
-  /** Returns the client's address as the connection limits count it. */
+  /**
+   * Returns the key for the per-address connection limits: the client's IPv4 address or IPv6 /64
+   * network.
+   */
   ByteBuffer network() {
     return network;
   }
@@ -362,7 +366,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter
     return remote.getAddress().getHostAddress() + ":" + remote.getPort();
   }
 
-  /** Closes unless the client says anything within this time, from any thread. */
+  /** Closes the connection unless the client sends something within the timeout. Thread-safe. */
   void question(Duration timeout) {
     onLoop(
         () -> {
@@ -387,7 +391,8 @@ final class ServerConnection extends ChannelInboundHandlerAdapter
     if (refusal.reason() != CloseReason.BUSY && hub.strangers().allowsLine()) {
       LOG.get().info("closing {}: {} ({})", this, refusal.text(), refusal.reason());
     } else {
-      // A client that is refused for lack of capacity retries every two seconds.
+      // Log only at debug level, to avoid a flood: a client that is refused for lack of capacity
+      // retries every two seconds.
       LOG.get().debug("closing {}: {} ({})", this, refusal.text(), refusal.reason());
     }
     leave();
@@ -464,7 +469,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter
       LOG.get().debug("{}: {}", this, cause.getMessage());
       close();
     } else {
-      // A defect in this class: it costs the connection, not the server.
+      // The exception is a bug in this class. Log it and close only this connection.
       LOG.get()
           .error(
               "closing {} after an unexpected failure; the client reconnects. Please report"

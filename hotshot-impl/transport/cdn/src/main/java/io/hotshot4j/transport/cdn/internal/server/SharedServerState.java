@@ -44,8 +44,8 @@ final class SharedServerState {
   private static final int FEW = 100;
 
   /**
-   * The memory limit for all downloads of epoch ends together. At the limit, the oldest download is
-   * discarded after {@code HANDOVER_TIMEOUT}.
+   * The memory limit for all downloads of epoch ends (proofs of an epoch's last block) from clients
+   * together. At the limit, the oldest download is discarded after {@code HANDOVER_TIMEOUT}.
    */
   private static final long HANDOVER_BYTES = 16L << 20;
 
@@ -78,7 +78,10 @@ final class SharedServerState {
   private boolean rerouted;
   private boolean delayOver;
 
-  /** Creates a hub. The executor completes the start signal's future outside the lock. */
+  /**
+   * Creates the state of one server. The executor completes the start signal's future outside the
+   * lock.
+   */
   SharedServerState(
       ServerSettings options, ClientVerifiers verifiers, FrameMemory memory, Executor executor) {
     this.options = options;
@@ -367,8 +370,8 @@ final class SharedServerState {
   }
 
   /**
-   * Sends the start signal to a client. The frame is encoded once for the founders and once for all
-   * others, because a genesis can be large.
+   * Sends the start signal to a client. The frame is encoded once for the members that bootstrapped
+   * the network and once for all others, because a genesis can be large.
    */
   private void sendStart(ClientSession session) {
     ByteBuf signal =

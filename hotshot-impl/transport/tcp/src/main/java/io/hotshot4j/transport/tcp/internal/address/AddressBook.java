@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The latest record of each member, and which records have changed since when. One thread. */
+/**
+ * Holds each member's latest signed address record, with a revision number to find the records that
+ * have changed. Not thread-safe.
+ */
 public final class AddressBook {
   private record Entry(AddressRecord record, long revision) {}
 
@@ -19,7 +22,10 @@ public final class AddressBook {
     this.isSigned = isSigned;
   }
 
-  /** Stores a record if it is newer than the known one and validly signed, and says whether. */
+  /**
+   * Stores a record if it is newer than the known one and validly signed, and returns whether it
+   * was stored.
+   */
   public boolean add(AddressRecord record) {
     if (!isNewer(record) || !isSigned.test(record)) {
       return false;

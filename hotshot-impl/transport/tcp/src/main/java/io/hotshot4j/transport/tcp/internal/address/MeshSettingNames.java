@@ -2,7 +2,10 @@ package io.hotshot4j.transport.tcp.internal.address;
 
 import io.hotshot4j.support.internal.text.Setting;
 
-/** The settings that the mesh's messages recommend. */
+/**
+ * The names of the configuration options that the mesh's log and error messages tell the operator
+ * to check or change.
+ */
 public final class MeshSettingNames {
   public static final Setting GENESIS = new Setting("GENESIS", "the genesis");
   public static final Setting KEY = new Setting("KEY", "the key");

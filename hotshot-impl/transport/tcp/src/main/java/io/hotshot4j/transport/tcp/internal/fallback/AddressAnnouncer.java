@@ -12,18 +12,21 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Broadcasts this node's addresses over the second transport. The topic is one that only fallback
- * transports subscribe to, so neither older nodes nor the relay have to know about it.
+ * Broadcasts this node's addresses over the backup transport, such as the CDN. The topic is one
+ * that only fallback transports subscribe to, so neither other nodes nor the relay server have to
+ * know about it.
  */
 final class AddressAnnouncer {
   static final Topic TOPIC = new Topic("hotshot-peers");
 
-  /** The minimum time between a node's greetings, however many peers ask for one. */
+  /**
+   * The minimum time between broadcasts of this node's addresses, however many peers ask for them.
+   */
   private static final long MIN_PAUSE_NANOS = 500_000_000L;
 
   /**
-   * The maximum interval between greetings. They may be lost, so they are repeated at intervals
-   * that double up to this.
+   * The maximum interval between broadcasts of this node's addresses. They may be lost, so they are
+   * repeated at intervals that double up to this.
    */
   private static final long LONGEST_PAUSE_NANOS = 32_000_000_000L;
 
@@ -48,16 +51,16 @@ final class AddressAnnouncer {
   }
 
   /**
-   * Makes the next greeting request the peers' greetings, which this node may have missed before
-   * the second transport connected. Thread-safe.
+   * Makes the next address broadcast also request the peers' addresses, which this node may have
+   * missed before the backup transport connected. Thread-safe.
    */
   void onConnected() {
     mustAsk.set(true);
   }
 
   /**
-   * Passes a peer's announcement to the directory, and notes whether the peer requests a greeting.
-   * Thread-safe.
+   * Passes the addresses that a peer has broadcast to peer discovery, and notes whether the peer
+   * requests this node's addresses. Thread-safe.
    */
   void onGreeting(PeerId from, ByteBuffer body) {
     if (body.hasRemaining() && body.remaining() <= LONGEST_ANNOUNCEMENT) {
@@ -69,9 +72,9 @@ final class AddressAnnouncer {
   }
 
   /**
-   * Broadcasts a greeting if one is due. A node with no announcement and no direct peers only
-   * requests greetings, and neither answers nor repeats, so that many observers cause little
-   * traffic.
+   * Broadcasts this node's addresses if that is due. A node with no addresses to announce and no
+   * direct peers only requests the others' addresses, and neither answers nor repeats, so that many
+   * observers cause little traffic.
    */
   void tick(long now, boolean hasDirectPeers) {
     if (now - sentNanos < MIN_PAUSE_NANOS) {

@@ -10,10 +10,16 @@ final class FallbackEnvelope {
   /** A frame of the engine that happens to start with the magic number. */
   static final byte ESCAPED = 0;
 
-  /** The body is a flag that asks others to greet too, followed by an announcement. */
+  /**
+   * The frame kind that announces a node's addresses. The body is a flag that asks the receivers to
+   * announce theirs too, followed by the sender's addresses.
+   */
   static final byte GREETING = 1;
 
-  /** The body is the sender's clock, which the answer repeats. */
+  /**
+   * The frame kind that measures a round trip. The body is the sender's clock reading, which the
+   * answer echoes.
+   */
   static final byte PROBE = 2;
 
   static final byte ANSWER = 3;

@@ -65,7 +65,7 @@ final class RoundTripMonitor {
 
   /**
    * Records the answer to a probe and updates the round-trip estimate. Only an answer within the
-   * timeout clears the doubt, not one that was delayed by an outage.
+   * timeout marks the path as healthy again, not one that was delayed by an outage.
    */
   synchronized void onAnswer(long sentAt, long now) {
     long sample = now - sentAt;

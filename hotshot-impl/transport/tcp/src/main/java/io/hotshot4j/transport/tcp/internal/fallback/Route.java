@@ -25,12 +25,16 @@ final class Route {
   volatile boolean hasFirst;
   volatile boolean hasSecond;
 
-  /** Whether the peer has a fallback transport too. Any other would not understand a probe. */
+  /**
+   * Whether the peer is known to run a {@code FallbackTransport} too. Other peers would not
+   * understand a round-trip probe.
+   */
   volatile boolean hasGreeted;
 
   /**
-   * Whether the peer has sent a fallback frame, such as a probe, over the first transport. A
-   * greeting alone proves nothing, because a relay can forge it.
+   * Whether the peer has sent one of {@code FallbackTransport}'s own frames, such as a round-trip
+   * probe, over the primary transport. Its address announcement over the backup transport proves
+   * nothing, because a relay server can forge it.
    */
   volatile boolean answersProbes;
 
@@ -49,17 +53,26 @@ final class Route {
     this.periodNanos = now;
   }
 
-  /** Returns whether this peer needs a copy over the second transport. */
+  /**
+   * Returns whether frames for this peer must take the backup transport: that reaches the peer, and
+   * the primary one is disconnected or slow to answer.
+   */
   boolean needsSecond() {
     return hasSecond && (!hasFirst || roundTrips.isInDoubt());
   }
 
-  /** Returns whether the first transport is known to fail, whatever the second one claims. */
+  /**
+   * Returns whether the primary transport to this peer is known to be disconnected or unresponsive.
+   * Nothing that arrives over the backup transport affects the answer.
+   */
   boolean reliesOnSecond() {
     return !hasFirst || answersProbes && roundTrips.isInDoubt();
   }
 
-  /** Returns whether to hand a frame to the engine. */
+  /**
+   * Returns whether to deliver a received frame. False for a duplicate from the other transport,
+   * and for a frame over the backup transport's rate limit while the primary one works.
+   */
   boolean admits(boolean isFirst, ByteBuffer frame, long now) {
     if (!isFirst) {
       secondNanos = now;

@@ -66,7 +66,10 @@ public final class Router {
     this.announcer = new AddressAnnouncer(discovery, second, nanoTime.getAsLong());
   }
 
-  /** Returns the topics that the second transport needs. */
+  /**
+   * Returns these topics plus the one for address announcements, for the backup transport to
+   * subscribe to.
+   */
   public static Set<Topic> withOwn(Set<Topic> topics) {
     Set<Topic> all = new HashSet<>(topics);
     all.add(AddressAnnouncer.TOPIC);
@@ -178,8 +181,8 @@ public final class Router {
   }
 
   /**
-   * Handles a greeting, a probe or a probe's answer. Unknown kinds are ignored, because they may
-   * come from a later release.
+   * Handles an address announcement, a round-trip probe or a probe's answer. Unknown kinds are
+   * ignored, because they may come from a later release.
    */
   private void onOwnFrame(boolean isFirst, PeerId from, byte kind, ByteBuffer body) {
     long now = nanoTime.getAsLong();
@@ -204,8 +207,8 @@ public final class Router {
   }
 
   /**
-   * Sends the greetings and probes that are due, and expires remembered frames. Must not be called
-   * concurrently.
+   * Sends the address announcements and round-trip probes that are due, and expires the frames kept
+   * for duplicate detection. Must not be called concurrently.
    */
   public void tick() {
     long now = nanoTime.getAsLong();

@@ -30,12 +30,18 @@ final class AddressGossipLimiter {
     return true;
   }
 
-  /** The peer wants all records again, which it gets at most once in a period. */
+  /**
+   * Notes the peer's request to be sent all address records again. It is granted at most once per
+   * second.
+   */
   void onRequest() {
     isAsked = true;
   }
 
-  /** Returns whether to ask the peer for its records again. */
+  /**
+   * Renews the limits once per second. Returns whether to ask the peer to resend its address
+   * records, because some were skipped at the verification limit.
+   */
   boolean tick(long now) {
     boolean asks = false;
     if (now - periodNanos >= PERIOD_NANOS) {

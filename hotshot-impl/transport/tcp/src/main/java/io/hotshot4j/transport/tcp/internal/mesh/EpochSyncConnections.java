@@ -13,14 +13,15 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Tracks visits: connections that are about to be refused, between nodes that know different
- * epochs. Either node may be out of date, so the engines first exchange epoch ends, which carry
- * their own proofs. No other frame passes, and the engine never sees the peer as present. Event
- * loop only, except for {@link #send}.
+ * epochs. Either node may be out of date, so the engines first exchange epoch ends: each epoch's
+ * last block with its commit proof. No other frame passes, and the engine never sees the peer as
+ * present. Event loop only, except for {@link #send}.
  */
 final class EpochSyncConnections {
   private static final long LONGEST_MILLIS = 3_000;
 
-  // The engine's frames about ends keep this format in every version (doc/spec/epochs.md).
+  // The engine's frames that request or carry proofs of epoch changes keep this format in every
+  // version (doc/spec/epochs.md).
   private static final int FRAME_VERSION = 1;
   private static final int ENDS_REQUEST = 20;
   private static final int ENDS = 21;
@@ -29,14 +30,18 @@ final class EpochSyncConnections {
 
   private final Map<PeerId, SyncConnection> epochSyncs = new ConcurrentHashMap<>();
 
-  /** Begins a visit, and asks the peer for its ends if it claims to know more of them. */
+  /**
+   * Keeps a link that will be refused open for a few seconds, to exchange proofs of epoch changes.
+   * Requests the peer's proofs if it claims a later epoch.
+   */
   void begin(MeshLink link, long peersEpoch, long ownEpoch, String whyRefused) {
     SyncConnection earlier =
         epochSyncs.put(link.peer(), new SyncConnection(link, peersEpoch, peersEpoch > ownEpoch));
     if (earlier != null) {
       earlier.link().close("a newer connection has replaced it");
     }
-    // The end that refuses closes first, so that the other learns the reason.
+    // The dialing side waits twice as long, so that the refusing side closes first and the dialer
+    // learns the reason.
     long millis = link.purpose.isEmpty() ? LONGEST_MILLIS : 2 * LONGEST_MILLIS;
     link.refuseAfter(millis, whyRefused);
     if (peersEpoch > ownEpoch) {
@@ -46,8 +51,8 @@ final class EpochSyncConnections {
   }
 
   /**
-   * Closes the visits of peers that were ahead, once this node has caught up with them. The next
-   * connection attempt may be admitted.
+   * Closes the sync connections to peers that knew a later epoch, once this node has caught up with
+   * them. The next connection attempt may be admitted.
    */
   void onEpoch(long ownEpoch) {
     for (SyncConnection syncConnection : epochSyncs.values()) {
@@ -57,7 +62,10 @@ final class EpochSyncConnections {
     }
   }
 
-  /** Passes a visitor's frame to the engine if it is about ends. */
+  /**
+   * Passes a frame from a peer that is not admitted to the engine, but only if it requests or
+   * carries proofs of epoch changes.
+   */
   void onFrame(MeshLink link, int type, ByteBuffer body, InboundHandler engine) {
     if (isVisit(link)
         && type == MeshWireFormat.DATA
@@ -67,7 +75,10 @@ final class EpochSyncConnections {
     }
   }
 
-  /** Forgets a link, and returns whether it was a visit. */
+  /**
+   * Removes a closed link, and returns whether it was open only to exchange proofs of epoch
+   * changes.
+   */
   boolean onClosed(MeshLink link) {
     return link.isIdentified() && isVisit(link) && epochSyncs.remove(link.peer()) != null;
   }

@@ -164,7 +164,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
     try {
       thread.execute(task);
     } catch (RejectedExecutionException e) {
-      // The transport is closed.
+      // Drop the task: the executor rejects it only when the transport is closed.
     }
   }
 

@@ -87,8 +87,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
     long epoch();
 
     /**
-     * Reports the epoch that a peer which is not admitted claims to know, or 0 if its release
-     * states none.
+     * Reports the epoch that a peer which is not admitted claims to know, or 0 if it states none.
      */
     void onUnadmitted(long epoch);
 
@@ -129,8 +128,8 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
   private boolean isRefused;
 
   /**
-   * The state of a link whose peer is identified. Relayed pieces have their own queue, so that they
-   * never displace this node's frames.
+   * The state of a link whose peer is identified. Pieces of other members' broadcasts that this
+   * node forwards have their own queue, so that they never displace this node's frames.
    */
   private record Identified(
       PeerId peer, int version, MeshTrafficLane lane, SendQueue own, SendQueue relayed) {}
@@ -380,7 +379,10 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
     socket.flush();
   }
 
-  /** Writes a frame past the queues, and runs a task later, once it is written or lost. */
+  /**
+   * Writes a frame to the socket, bypassing the send queues, and runs {@code then} later, once the
+   * write has succeeded or failed.
+   */
   void write(OutgoingFrame frame, Runnable then) {
     ByteBuf header = Unpooled.buffer(frame.headerBytes());
     frame.writeHeader(header);
@@ -461,7 +463,8 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (!(cause instanceof RefusedException || cause instanceof IOException)) {
-      // A defect here or in the engine's handler costs this connection, and a new one is made.
+      // The exception is a bug here or in the engine's handler. Close only this connection; a new
+      // one is made.
       LOG.get()
           .error(
               "closing the connection with {} after an unexpected failure; the peer"

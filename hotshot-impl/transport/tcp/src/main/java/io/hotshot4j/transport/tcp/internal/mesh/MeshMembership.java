@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
  * @param epoch the number of the latest epoch
  * @param committee the committee of the latest epoch
  * @param current the members of that committee
- * @param named the members of a pending membership change, and the seats of a stake table
+ * @param named the members of a pending membership change, and any keys that a stake table selects
+ *     as validators
  * @param previous the members of the previous epoch, or from before the last removal, which may
  *     still have data to hand over
  * @param denied the keys that may not connect, even if they are members
@@ -32,8 +33,9 @@ record MeshMembership(
   }
 
   /**
-   * Returns the roster of the next epoch. If payloads are handed over and no member leaves, {@code
-   * previous} is kept: a handover may outlast an epoch while stakes keep changing.
+   * Returns the membership of the next epoch. If former members must transfer block payloads to
+   * their successors ({@code handsOverPayloads}) and no member leaves now, the set of former
+   * members stays unchanged: their transfer may outlast an epoch while stakes keep changing.
    */
   MeshMembership followedBy(Committee next, boolean handsOverPayloads) {
     boolean keeps = handsOverPayloads && peers(next).containsAll(current);
@@ -53,7 +55,10 @@ record MeshMembership(
     return (current.contains(peer) || named.contains(peer)) && !denied.contains(peer);
   }
 
-  /** Returns whether a peer may connect to members that admit no observers. */
+  /**
+   * Returns whether a peer is a current, upcoming or recently removed member, and so may connect
+   * even to members that admit no observers.
+   */
   boolean isKnown(PeerId peer) {
     return isMember(peer) || previous.contains(peer);
   }

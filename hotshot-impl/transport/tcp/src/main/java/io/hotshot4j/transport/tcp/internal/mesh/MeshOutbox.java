@@ -69,7 +69,10 @@ final class MeshOutbox {
             present.stream().filter(peer -> !peer.isMember).toList());
   }
 
-  /** Replaces the paths, and returns the earlier ones. Event loop only. */
+  /**
+   * Sets the relay path for each member that is reached through another member, and returns the
+   * previous paths. Event loop only.
+   */
   Map<PeerId, RelayPath> setPaths(Map<PeerId, RelayPath> next) {
     Map<PeerId, RelayPath> before = recipients.paths();
     publish(next);
@@ -153,7 +156,7 @@ final class MeshOutbox {
 
   /**
    * Broadcasts to the members that are reached through a relay. They get whole frames, and take no
-   * part in the exchange of pieces.
+   * part in the exchange of erasure-coded pieces.
    */
   private void sendOnPaths(Map<PeerId, RelayPath> paths, Topic topic, OutgoingFrame frame) {
     Bytes payload = Bytes.wrap(frame.payload());

@@ -67,7 +67,7 @@ final class MeshRelayAdapter implements DirectPeerAccess, RelayQueues.Links {
 
   /**
    * Forwards an envelope to its target if both ends may use this node as a relay. Otherwise drops
-   * it without blame, because members may disagree about the membership.
+   * it without penalizing the sender, because members may disagree about the membership.
    */
   void onRelay(Peer origin, MeshTrafficLane lane, RelayFrameBody frame) throws DecodeException {
     if (isRelay(origin.id) && isSettled(frame.peer()) && !frame.peer().equals(origin.id)) {

@@ -30,16 +30,22 @@ final class Peer {
   volatile boolean maySubmit;
   volatile @Nullable Set<Topic> topics;
 
-  /** The value of {@link #maySubmit} that was sent since the links last changed. */
+  /**
+   * The permission to submit transactions ({@link #maySubmit}) that was last sent to the peer, or
+   * null if none was sent since its connections changed.
+   */
   private @Nullable Boolean toldMaySubmit;
 
-  /** Whether the peer has said that this node may not submit. */
+  /** Whether the peer has said that this node may not submit transactions to it. */
   boolean refusesTransactions;
 
   /** Whether this peer's admission as a non-member has been logged. */
   boolean isLogged;
 
-  /** Whether a ping was overdue at the last tick, on a connection that frames take. */
+  /**
+   * Whether, at the last tick, the peer's ping was overdue on a connection that is used for sending
+   * to it.
+   */
   boolean isSilent;
 
   private int presentTicks;
@@ -59,7 +65,10 @@ final class Peer {
     return lane == MeshTrafficLane.CONTROL ? control : bulk;
   }
 
-  /** Returns a copy, because closing a link removes it. */
+  /**
+   * Returns the connections to this peer. The list is a copy, because closing a link removes it
+   * from the original.
+   */
   List<MeshLink> links() {
     return List.copyOf(links);
   }
@@ -96,8 +105,8 @@ final class Peer {
   }
 
   /**
-   * Sends {@link #maySubmit} to the peer if it has changed. It travels in the body of a ping, which
-   * earlier releases ignore.
+   * Tells the peer whether it may submit transactions, if that has changed. The flag travels in the
+   * body of a ping, which peers without this feature ignore.
    */
   void tellRights() {
     MeshLink link = control;
@@ -134,7 +143,7 @@ final class Peer {
     return presentTicks == SETTLED_TICKS;
   }
 
-  /** Returns whether the peer speaks a version with relays. */
+  /** Returns whether the peer's protocol version supports relaying frames between members. */
   boolean relays() {
     MeshLink link = control;
     return link != null && link.version() >= MeshWireFormat.RELAY_VERSION;

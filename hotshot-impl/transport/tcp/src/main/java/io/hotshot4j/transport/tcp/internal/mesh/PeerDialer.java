@@ -68,7 +68,10 @@ final class PeerDialer {
 
     List<Endpoint> endpoints = List.of();
 
-    /** The member, or the peer that last answered at a configured address. */
+    /**
+     * The key of the member to dial or, for a configured address, of the peer that last answered
+     * there.
+     */
     @Nullable PeerId key;
 
     /**
@@ -160,7 +163,7 @@ final class PeerDialer {
     return others.isEmpty() ? announced : others;
   }
 
-  /** Dials what is missing and due. */
+  /** Starts a connection attempt for each missing connection whose backoff has expired. */
   void run() {
     long now = System.nanoTime();
     members.values().forEach(target -> run(target, now));
@@ -218,7 +221,7 @@ final class PeerDialer {
     try {
       loop.execute(next);
     } catch (RejectedExecutionException e) {
-      // The transport has been closed meanwhile.
+      // Drop the result of the name lookup: the transport has been closed meanwhile.
     }
   }
 

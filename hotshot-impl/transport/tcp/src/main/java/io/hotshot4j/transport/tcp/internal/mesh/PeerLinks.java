@@ -72,13 +72,19 @@ final class PeerLinks implements MeshLink.Owner, MeshRelayAdapter.Owner {
 
   private long claimedEpoch;
 
-  /** Whether all known addresses have answered, and no refused peer may be ahead. Any thread. */
+  /**
+   * Whether all known addresses have answered, and no refused peer may know a later epoch than this
+   * node. Any thread.
+   */
   volatile boolean hasReachedAll;
 
   /** Why connections fail. Any thread. */
   volatile List<String> failures = List.of();
 
-  /** Present if all members that were last connected refuse transactions. Any thread. */
+  /**
+   * Why this node cannot submit transactions: present if all members that were last connected
+   * refuse them. Any thread.
+   */
   volatile Optional<String> submissionProblem = Optional.empty();
 
   PeerLinks(
@@ -186,8 +192,8 @@ final class PeerLinks implements MeshLink.Owner, MeshRelayAdapter.Owner {
   }
 
   /**
-   * Applies a new roster. Also asks the peers for their address records again, because those of new
-   * members were ignored until now.
+   * Applies a change of members. Also asks the peers for their address records again, because those
+   * of new members were ignored until now.
    */
   void setRoster(MeshMembership next) {
     meshMembers = next;
@@ -307,7 +313,8 @@ final class PeerLinks implements MeshLink.Owner, MeshRelayAdapter.Owner {
           : Optional.of("another process uses the same key");
     }
     if (peer != null && !peer.process.equals(link.process())) {
-      // The process that came first keeps its place for as long as it is alive.
+      // Refuse the second process with this key, and check that the first is alive. If the first
+      // stays silent, its links close, and the second is admitted when it retries.
       peer.links().forEach(MeshLink::question);
       return Optional.of("another process with the same key is connected");
     }
@@ -320,8 +327,8 @@ final class PeerLinks implements MeshLink.Owner, MeshRelayAdapter.Owner {
   }
 
   /**
-   * Records the highest epoch that a rejected peer claims. A node of release 3 states no epoch, so
-   * it is assumed to be one epoch ahead.
+   * Records the highest epoch that a rejected peer claims. A peer that states no epoch (0) is
+   * assumed to be one epoch ahead.
    */
   @Override
   public void onUnadmitted(long epoch) {
@@ -330,8 +337,8 @@ final class PeerLinks implements MeshLink.Owner, MeshRelayAdapter.Owner {
   }
 
   /**
-   * Starts an exchange of epoch ends with a peer that is not admitted. The link still counts as a
-   * handshake, which limits the number of such visits.
+   * Starts an exchange of proofs of epoch changes with a peer that is not admitted. The link still
+   * counts as a handshake, which limits the number of such links.
    */
   @Override
   public void onVisit(MeshLink link, long epoch, String whyRefused) {
@@ -355,7 +362,8 @@ final class PeerLinks implements MeshLink.Owner, MeshRelayAdapter.Owner {
     assignRole(peer);
     peerDialer.onIdentified(link);
     if (link.purpose.isPresent()) {
-      // The peer that previously answered at this configured address may now count as an observer.
+      // Enforce the observer limit again: a peer is exempt while it is the last to have answered at
+      // a configured address, and this link may have taken that place.
       dropExcessObservers("there are too many observers");
     }
     assignRights(); // Before the topics, so that a peer knows its rights once this node is present.
@@ -536,7 +544,7 @@ final class PeerLinks implements MeshLink.Owner, MeshRelayAdapter.Owner {
     }
   }
 
-  /** Delivers a frame that was restored from pieces. */
+  /** Delivers a frame that was restored from the erasure-coded pieces of a broadcast. */
   void deliver(PeerId origin, ByteBuffer frame) {
     Peer peer = peers.get(origin);
     MeshLink link = peer == null ? null : peer.link(MeshTrafficLane.BULK);
@@ -548,8 +556,8 @@ final class PeerLinks implements MeshLink.Owner, MeshRelayAdapter.Owner {
   private void deliver(Peer peer, MeshLink link, ByteBuffer frame) {
     Admission admission = handler.onFrame(peer.id, frame);
     if (admission == Admission.OVERLOADED && peer.isMember) {
-      // Pause only members: the decoder already throttles non-members, and the end of this pause
-      // would override that.
+      // Pause reading on overload only for members: the frame decoder already throttles
+      // non-members, and resuming after this pause would override that.
       link.pauseReading();
     } else if (admission == Admission.BANNED) {
       ban(peer.id);

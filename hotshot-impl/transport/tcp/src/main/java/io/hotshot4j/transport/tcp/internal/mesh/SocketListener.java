@@ -168,7 +168,10 @@ final class SocketListener {
     return new Endpoint(LocalAddresses.text(address), bound.getPort());
   }
 
-  /** Returns whether an address that a member has announced may lead to it. Event loop only. */
+  /**
+   * Returns whether an address that a member has announced is worth dialing: it is not this node's
+   * own socket, and could reach that member from this machine. Event loop only.
+   */
   boolean mayDial(InetAddress announced, int port) {
     InetAddress host = bound.getAddress();
     boolean isOwn =
@@ -232,7 +235,7 @@ final class SocketListener {
     try {
       loop.execute(() -> apply(localSourceAddresses, own, onNewAddresses));
     } catch (RejectedExecutionException e) {
-      // The transport has been closed meanwhile.
+      // Drop the result of the lookup: the transport has been closed meanwhile.
     }
   }
 

@@ -13,7 +13,8 @@ public final class AsyncErasureCoder {
   private final Executor thread;
   private final AtomicInteger waiting = new AtomicInteger();
 
-  // On that thread only. The number of recipients rarely changes.
+  // The last code used, cached because the number of recipients rarely changes. Accessed only on
+  // the coder's thread.
   private @Nullable ReedSolomon code;
   private int codeRecipients;
 

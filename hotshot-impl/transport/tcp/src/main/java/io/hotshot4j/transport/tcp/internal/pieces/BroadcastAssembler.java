@@ -22,19 +22,27 @@ import java.util.concurrent.Executor;
 
 /**
  * The recipients' side of a large broadcast: forwards this node's erasure-coded piece and restores
- * the frame. The manifest comes from the origin itself, so no other member can alter the frame. All
- * limits are per member, so none can use up another's capacity. Event loop only.
+ * the frame. The manifest (the list of the pieces' hashes) comes directly from the broadcasting
+ * member, so no other member can alter the frame. All limits are per member, so none can use up
+ * another's capacity. Event loop only.
  */
 public final class BroadcastAssembler {
-  /** So many broadcasts of an origin are remembered, so that late pieces are recognized. */
+  /**
+   * The number of recent broadcasts remembered per broadcasting member, so that erasure-coded
+   * pieces that arrive late are recognized.
+   */
   private static final int REMEMBERED = 16;
 
   /**
-   * The maximum number of pieces per sender that are kept while their manifests have not arrived.
+   * The maximum number of erasure-coded pieces kept per sender that arrive before their broadcast's
+   * manifest, which has the hashes to verify them.
    */
   private static final int EARLY = 4;
 
-  /** So many of an origin's pieces may wait to be passed on to one peer. */
+  /**
+   * The maximum number of one broadcasting member's erasure-coded pieces that may be queued for
+   * forwarding to one peer.
+   */
   private static final int RELAYING = 2;
 
   /** The least time without a new piece after which the origin is asked for the whole frame. */
@@ -54,7 +62,10 @@ public final class BroadcastAssembler {
     final Deque<Assembly> assemblies = new ArrayDeque<>();
     final Deque<Piece> early = new ArrayDeque<>();
 
-    /** This origin's pieces that were queued for each peer. A queue consumes what it writes. */
+    /**
+     * The pieces of this member's broadcasts that were queued for forwarding, by target peer. A
+     * buffer with no bytes remaining has left the send queue.
+     */
     final Map<PeerId, List<ByteBuffer>> relayed = new HashMap<>();
 
     long heardNanos;
@@ -108,7 +119,10 @@ public final class BroadcastAssembler {
     this.longestFrame = longestFrame;
   }
 
-  /** Asks for frames whose pieces have stopped coming, and forgets members that are silent. */
+  /**
+   * Requests the whole frame of each broadcast whose erasure-coded pieces have stopped arriving,
+   * and drops the state of members that have long sent none.
+   */
   public void tick(long nanos) {
     now = nanos;
     senders.values().removeIf(sender -> now - sender.heardNanos > LIFETIME_NANOS);
@@ -152,7 +166,10 @@ public final class BroadcastAssembler {
         });
   }
 
-  /** Asks for the whole frame, because this node does not know the origin as a member. */
+  /**
+   * Answers the announcement of an erasure-coded broadcast by requesting the whole frame instead.
+   * Used when this node does not know the sender as a member.
+   */
   public void decline(PeerId origin, Bytes body) throws DecodeException {
     askForWhole(origin, BroadcastManifest.decode(body, longestFrame));
   }
@@ -163,8 +180,8 @@ public final class BroadcastAssembler {
   }
 
   /**
-   * Adds an assembly, and stops collecting an origin's older frames once their total exceeds twice
-   * the longest frame.
+   * Adds a broadcast to those being reassembled from one sender. Stops collecting pieces for the
+   * older ones once the total length exceeds twice the maximum frame length.
    */
   private void add(Deque<Assembly> assemblies, Assembly newest) {
     assemblies.addFirst(newest);

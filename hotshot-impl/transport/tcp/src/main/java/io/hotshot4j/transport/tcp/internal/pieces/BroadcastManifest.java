@@ -60,7 +60,8 @@ record BroadcastManifest(long id, int length, List<PeerId> recipients, List<Hash
       hashes.add(reader.hash());
     }
     reader.end();
-    // Not a hash set: the origin chooses the keys, and could make them collide.
+    // Find duplicate recipients with a TreeSet: the sender chooses the keys, and could make them
+    // collide in a hash set.
     if (length <= MeshWireFormat.CONTROL_BYTES
         || new TreeSet<>(recipients).size() < recipients.size()) {
       throw new DecodeException("a manifest is for a small frame, or repeats a recipient");

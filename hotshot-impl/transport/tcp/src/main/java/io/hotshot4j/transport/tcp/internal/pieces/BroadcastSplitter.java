@@ -23,7 +23,10 @@ import java.util.concurrent.ThreadLocalRandom;
  * uploads as much. Thread-safe.
  */
 public final class BroadcastSplitter {
-  /** So many frames are kept for recipients that cannot reach enough of the others. */
+  /**
+   * The number of recent broadcast frames kept, to be sent whole to recipients that cannot collect
+   * enough erasure-coded pieces from the others.
+   */
   private static final int KEPT = 4;
 
   private final PeerId self;
@@ -88,7 +91,10 @@ public final class BroadcastSplitter {
     return nextId++;
   }
 
-  /** A recipient asks for a whole frame, which it gets once. */
+  /**
+   * Sends a broadcast frame whole to a recipient that requests it instead of its pieces, if the
+   * frame is still kept. Each recipient gets it at most once.
+   */
   public synchronized void onWholeRequest(PeerId from, Bytes body) throws DecodeException {
     long id = new CanonicalReader(body).i64();
     for (RetainedFrame each : retainedFrame) {

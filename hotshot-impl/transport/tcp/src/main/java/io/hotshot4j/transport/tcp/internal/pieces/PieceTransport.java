@@ -4,7 +4,10 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
 
-/** The mesh, as the exchange of pieces uses it. */
+/**
+ * The operations of the mesh transport that are needed to exchange the erasure-coded pieces of
+ * large broadcasts.
+ */
 public interface PieceTransport {
   /** Returns whether a peer is a member and connected. */
   boolean isConnected(PeerId peer);

@@ -6,7 +6,8 @@ import java.util.Map;
 
 /**
  * Rate-limits the verification of certificates. Relays are served round-robin, and so are the
- * members behind each, so neither a faulty relay nor a faulty member can starve another's greeting.
+ * members behind each, so neither a faulty relay nor a faulty member can starve another's
+ * handshake.
  */
 final class CertificateVerificationQueue {
   static final int PER_TICK = 4;
@@ -14,7 +15,10 @@ final class CertificateVerificationQueue {
   private final Map<PeerId, Map<PeerId, Runnable>> waiting = new LinkedHashMap<>();
   private int left = PER_TICK;
 
-  /** Runs a verification now or later. It replaces one that waits for the same path. */
+  /**
+   * Runs a certificate verification now, or queues it if the rate limit is reached. It replaces any
+   * queued one for the same relay and member.
+   */
   void add(PeerId relay, PeerId member, Runnable verification) {
     waiting.computeIfAbsent(relay, key -> new LinkedHashMap<>()).put(member, verification);
     run();

@@ -5,10 +5,10 @@ import io.hotshot4j.support.internal.transport.ControlLaneDataBudget;
 import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
 
 /**
- * Rate-limits the control envelopes of one origin through one relay, for all targets together,
- * because they share connections with the relay's own votes. Origin and relay each keep a budget:
- * the relay delays the excess, and the origin stays below that limit by using the bulk lane.
- * Guarded by its owner.
+ * Rate-limits the small, urgent (control) messages that one member, the origin, sends through a
+ * relaying member, for all targets together, because they share connections with the relay's own
+ * votes. Origin and relay each keep a budget: the relay delays the excess, and the origin stays
+ * below that limit by using the bulk lane. Guarded by its owner.
  */
 final class ControlRateLimiter {
   private static final int RELAY_BYTES_PER_TICK = 25 << 10;
@@ -16,7 +16,9 @@ final class ControlRateLimiter {
   private static final int ORIGIN_BYTES_PER_TICK = 20 << 10;
   private static final int ORIGIN_BURST_BYTES = 96 << 10;
 
-  /** Only consensus frames as short as a vote may use the last part of the origin's burst. */
+  /**
+   * The part of a sender's burst limit that is reserved for consensus frames as short as a vote.
+   */
   private static final int RESERVED_BYTES = 32 << 10;
 
   private static final int VOTE_BYTES = 1 << 10;
@@ -53,8 +55,8 @@ final class ControlRateLimiter {
   }
 
   /**
-   * Charges a frame to the budget. The debt is capped, because an origin sends its reports even
-   * when over budget.
+   * Charges a frame to the budget. The debt is capped, because an origin sends its delivery
+   * acknowledgements even when over budget.
    */
   void spend(OutgoingFrame frame) {
     int bytes = frame.headerBytes() + frame.payload().remaining() + OVERHEAD;

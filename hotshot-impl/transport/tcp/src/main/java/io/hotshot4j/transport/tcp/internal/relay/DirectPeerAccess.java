@@ -17,7 +17,7 @@ public interface DirectPeerAccess {
   /** Returns whether this node and another are both members, and the other is not banned. */
   boolean isMember(PeerId peer);
 
-  /** Returns whether a member is connected directly, and speaks a version with relays. */
+  /** Returns whether a member is connected directly, and its protocol version supports relaying. */
   boolean isRelay(PeerId peer);
 
   /** Returns the relays to try, in a stable order. */
@@ -34,6 +34,6 @@ public interface DirectPeerAccess {
   /** Hands an authenticated frame to the engine. */
   void deliver(PeerId origin, Bytes frame);
 
-  /** From now on, frames for these members take these paths. */
+  /** Sets the members that are reached through a relay from now on, and the path for each. */
   void onPaths(Map<PeerId, RelayPath> paths);
 }

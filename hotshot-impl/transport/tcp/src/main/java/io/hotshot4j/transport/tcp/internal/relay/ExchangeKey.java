@@ -39,8 +39,8 @@ public final class ExchangeKey {
       agreement.doPhase(KeyFactory.getInstance("EC").generatePublic(encoded), true);
       return Optional.of(Bytes.wrap(agreement.generateSecret()));
     } catch (GeneralSecurityException | RuntimeException e) {
-      // Catch unchecked exceptions too: providers also reject keys with them, which would close the
-      // relay's link.
+      // Treat unchecked exceptions as an invalid key too: some security providers reject keys that
+      // way. Uncaught, one would close the connection to the member that merely relayed the key.
       return Optional.empty();
     }
   }

@@ -34,12 +34,15 @@ final class PathSequenceTracker {
   private long highest;
   private long accepted;
 
-  /** Creates a flow whose deadlines allow at most {@code extraTicks} for transmission time. */
+  /** Creates a tracker whose deadlines allow at most {@code extraTicks} for transmission time. */
   PathSequenceTracker(int extraTicks) {
     this.mostQueuedBytes = (long) extraTicks * BYTES_PER_TICK;
   }
 
-  /** Returns the sequence number for a payload of this length. */
+  /**
+   * Assigns the next outgoing sequence number, and adds the payload's length to the backlog from
+   * which delivery deadlines are estimated.
+   */
   long next(int bytes) {
     queuedBytes = Math.min(mostQueuedBytes, queuedBytes + bytes);
     return ++sent;

@@ -14,7 +14,10 @@ import java.util.function.Predicate;
 final class PeerSecretCache {
   private final Map<PeerId, Map<PeerId, PeerSharedSecret>> byMember = new HashMap<>();
 
-  /** Returns the contact for a certificate that needs no verification, whichever relay sent it. */
+  /**
+   * Returns the cached shared secret if this member's certificate has already been verified,
+   * whichever relay delivered it.
+   */
   Optional<PeerSharedSecret> find(PeerId member, ExchangeKeyCertificate certificate) {
     return byMember.getOrDefault(member, Map.of()).values().stream()
         .filter(peerSecret -> peerSecret.certificate().equals(certificate))

@@ -17,9 +17,10 @@ public sealed interface RelayEnvelope {
   Bytes payload();
 
   /**
-   * Begins a path. It proves nothing, because a relay can replay it.
+   * The handshake message that opens a session between two members through a relay. It does not
+   * prove that its sender is alive, because a relay can replay it.
    *
-   * @param asks whether the receiver should greet too
+   * @param asks whether the receiver should answer with its own greeting
    */
   record Greeting(boolean asks, Hash nonce, ExchangeKeyCertificate certificate)
       implements RelayEnvelope {

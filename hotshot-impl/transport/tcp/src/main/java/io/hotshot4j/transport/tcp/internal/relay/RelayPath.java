@@ -20,13 +20,22 @@ import org.jspecify.annotations.Nullable;
  * the first accepted envelope. So no envelope is accepted twice, by any path or process.
  */
 public final class RelayPath {
-  /** A path ends unless a round trip has begun and ended within this time. */
+  /**
+   * The path expires this many ticks after this node sent the latest delivery report that the other
+   * end has echoed.
+   */
   private static final int LIFETIME_TICKS = 50;
 
-  /** A path that is not in use any more waits so long for its bulk frames to arrive. */
+  /**
+   * The maximum ticks for which a path that is no longer used keeps asking for acknowledgement of
+   * the bulk frames sent on it.
+   */
   private static final int LINGER_TICKS = 600;
 
-  /** Bulk frames may take at most so much longer than control frames. */
+  /**
+   * The maximum extra ticks, compared with control frames, before an unacknowledged bulk frame
+   * counts as overdue.
+   */
   private static final int EXTRA_BULK_TICKS = 35;
 
   private final HmacAuthenticator.End self;
@@ -103,7 +112,10 @@ public final class RelayPath {
         new Greeting(asks, self.nonce(), self.certificate()));
   }
 
-  /** Derives the keys for a greeting, and returns false if the path is open with other keys. */
+  /**
+   * Derives the path's MAC keys from the shared secret and the nonce in the other member's
+   * handshake message. Returns false if the path has already accepted a message under other keys.
+   */
   synchronized boolean meet(PeerSharedSecret contact, Hash nonce) {
     if (keys != null && keys.nonce().equals(nonce) && keys.contact().equals(contact)) {
       return true;
@@ -156,8 +168,8 @@ public final class RelayPath {
   }
 
   /**
-   * Applies the member's report. Only the tick that it echoes counts as proof that the member is
-   * alive, because a relay can delay reports.
+   * Applies the other member's acknowledgements and topics. The member counts as alive as of this
+   * node's tick that the report echoes, not as of its arrival, because a relay can delay reports.
    */
   synchronized void onReport(DeliveryReport report, long now) {
     echo = report.tick();
@@ -178,7 +190,10 @@ public final class RelayPath {
     return hasFailed;
   }
 
-  /** Returns whether the member has proved itself and sent its topics. */
+  /**
+   * Returns whether an authenticated report, with the other member's topics, has arrived on this
+   * path.
+   */
   boolean isUsable() {
     return topics != null;
   }

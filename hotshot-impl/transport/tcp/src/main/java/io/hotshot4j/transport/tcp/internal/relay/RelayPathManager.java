@@ -18,7 +18,9 @@ import java.util.Set;
  * answers those that other members open.
  */
 public final class RelayPathManager {
-  /** The interval at which the contacts of former members are removed. */
+  /**
+   * The interval at which the cached certificates and shared secrets of former members are removed.
+   */
   private static final int SWEEP_TICKS = 100;
 
   private final PeerId self;
@@ -33,7 +35,10 @@ public final class RelayPathManager {
   private Map<PeerId, RelayPath> inUse = Map.of();
   private long now;
 
-  /** The nonces come from {@code random}, which must be secure. */
+  /**
+   * Creates a manager. Handshake nonces come from {@code random}, which must be cryptographically
+   * secure.
+   */
   public RelayPathManager(
       PeerId self,
       ExchangeKey key,
@@ -85,7 +90,10 @@ public final class RelayPathManager {
         new HmacAuthenticator.End(self, certificate, Hash.of(nonce)), member, relay, queues, now);
   }
 
-  /** Takes an envelope that a relay ascribes to a member. Neither is blamed for a bad one. */
+  /**
+   * Handles a message that {@code relay} claims to forward from {@code member}. An invalid one is
+   * dropped without penalty, because either may have produced it.
+   */
   public void onEnvelope(PeerId relay, PeerId member, Bytes encoded) {
     if (!isAllowed(relay, member)) {
       return;
@@ -98,7 +106,8 @@ public final class RelayPathManager {
         detour(member).onSealed(relay, sealed, now);
       }
     } catch (DecodeException e) {
-      // Drop it without blame: either the relay or the member may have produced it.
+      // Drop the malformed message without penalty: either the relay or the member may have
+      // produced it.
     }
   }
 

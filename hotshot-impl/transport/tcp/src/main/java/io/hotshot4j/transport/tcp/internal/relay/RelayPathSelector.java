@@ -26,7 +26,10 @@ final class RelayPathSelector {
   /** How long a member's report that it needs a relay stays in effect. */
   private static final int NEED_TICKS = 15;
 
-  /** The search goes on for so long after the relay in use has failed. */
+  /**
+   * The ticks for which this node keeps looking for a better relay after the one in use has lost or
+   * delayed a message.
+   */
   private static final int DISTRUST_TICKS = 300;
 
   private static final int RELAYS_PER_ROUND = 4;
@@ -40,7 +43,8 @@ final class RelayPathSelector {
   private final Map<PeerId, RelayPath> paths = new LinkedHashMap<>();
   private final Map<PeerId, Long> failedAt = new HashMap<>();
 
-  // The relays whose greeting or report was answered in this tick.
+  // The relays through which a handshake message (greeted) or a delivery report (answered) was
+  // answered in this tick. Each relay gets at most one answer of each kind per tick.
   private final Set<PeerId> greeted = new HashSet<>();
   private final Set<PeerId> answered = new HashSet<>();
 
@@ -52,8 +56,8 @@ final class RelayPathSelector {
   private long nextRound;
 
   /**
-   * Creates a detour whose search for a relay begins at index {@code turn}, so that not all members
-   * choose the same relay.
+   * Creates a selector whose search for a relay begins at index {@code turn} of the list of relays,
+   * so that not all members choose the same relay.
    */
   RelayPathSelector(
       PeerId member, DirectPeerAccess mesh, Function<PeerId, RelayPath> newPath, int turn) {

@@ -20,9 +20,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues the envelopes that this node sends to relays, or passes on as one. They never displace a
- * connection's other frames. Each origin has memory of its own, and the paths that share a
- * connection take turns, so that no member can crowd out another.
+ * Queues the messages (envelopes) that this node sends through a relaying member, or relays for
+ * other members. They never displace a connection's other frames. Each origin has memory of its
+ * own, and the paths that share a connection take turns, so that no member can crowd out another.
  */
 public final class RelayQueues {
   /** A shorter frame counts as this long, which limits the number of frames. */
@@ -31,12 +31,15 @@ public final class RelayQueues {
   private static final int CONTROL_BYTES = 1 << 20;
   private static final int BULK_FRAMES = 2;
 
-  /** This node's own envelopes get so many times the memory of another origin. */
+  /**
+   * The queue memory for this node's own messages, as a multiple of that for each member whose
+   * messages it relays.
+   */
   private static final int OWN_SHARES = 4;
 
   /**
-   * No more envelopes are written to a connection while this many of their bytes are unsent, so
-   * that its own votes do not wait.
+   * No more relayed messages are written to a connection while this many of their bytes are unsent,
+   * so that the votes sent directly on it do not wait.
    */
   private static final int AHEAD_BYTES = 16 << 10;
 
@@ -87,11 +90,17 @@ public final class RelayQueues {
     }
   }
 
-  /** The envelopes that one origin has waiting on one lane. */
+  /**
+   * The queued messages of one originating member on one lane (control or bulk), and their memory
+   * use.
+   */
   private static final class Account {
     final Set<Backlog> backlogs = new HashSet<>();
 
-    /** Spent only on the control envelopes of other members. */
+    /**
+     * The rate limit for forwarding one member's control-lane messages. This node's own messages
+     * and bulk messages are not charged to it.
+     */
     final ControlRateLimiter budget = ControlRateLimiter.atRelay();
 
     long bytes;
@@ -111,8 +120,9 @@ public final class RelayQueues {
     }
 
     /**
-     * Returns the arrival number since which the connection has been stalled, or {@code
-     * Long.MAX_VALUE} if it can accept more, even if the event loop has yet to drain it.
+     * Returns since when this backlog's connection has been stalled, as a message's number in the
+     * order of arrival; lower means longer. Returns {@code Long.MAX_VALUE} if the connection can
+     * accept more, even if the event loop has yet to drain the backlog.
      */
     long waitingSince() {
       return exit.isFull() ? Math.min(exit.lastArrival, firstArrival()) : Long.MAX_VALUE;
@@ -146,8 +156,8 @@ public final class RelayQueues {
   private final Executor loop;
   private final int longestFrame;
 
-  // Guarded by this. An exit that uses up an origin's budget moves to the end, so that the next
-  // tick serves it last.
+  // The queue of each outgoing connection. One that exhausts a sender's rate limit moves to the
+  // end, so that the next tick serves it last. Guarded by this.
   private final Map<Hop, ConnectionQueue> exits = new LinkedHashMap<>();
   private final Map<Hop, Account> accounts = new HashMap<>();
   private final Map<PeerId, ControlRateLimiter> ownBudgets = new HashMap<>();
@@ -160,7 +170,10 @@ public final class RelayQueues {
     this.longestFrame = longestFrame;
   }
 
-  /** Returns whether a relay would pass a control frame on at once. Any thread. */
+  /**
+   * Returns whether this frame fits this node's rate limit for control traffic through the relay,
+   * so that the relay would forward it without delay. Any thread.
+   */
   synchronized boolean hasControlBudget(PeerId relay, Bytes frame) {
     return ownBudget(relay).maySend(frame);
   }

@@ -10,8 +10,9 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Makes the JVM optimize its AES-GCM before the load arrives. The JDK uses the processor's AES and
- * GHASH instructions only in optimized code, and is 40 times slower until then. It counts calls and
- * not bytes, so full records take seconds to get there, and single blocks milliseconds.
+ * GHASH instructions only in optimized code, and is 40 times slower until then. The JIT compiler
+ * counts calls and not bytes, so warming up takes seconds with full TLS records, but milliseconds
+ * with single AES blocks.
  */
 public final class CipherWarmUp {
   /**
@@ -44,8 +45,8 @@ public final class CipherWarmUp {
       for (int message = 0; message < MESSAGES; message++) {
         byte[] nonce = ByteBuffer.allocate(12).putInt(message).array();
         cipher.init(Cipher.ENCRYPT_MODE, key, new GCMParameterSpec(128, nonce));
-        // Exercise a header and every length of the last block: a branch that a real record takes
-        // first would deoptimize the code.
+        // Exercise a TLS record header and every length of the last AES block: a branch that the
+        // warm-up never took would deoptimize the code when real traffic takes it.
         cipher.updateAAD(input, 0, TlsReader.RECORD_HEADER_BYTES);
         for (int block = 0; block < BLOCKS; block++) {
           cipher.update(input, 0, BLOCK_BYTES, output);
@@ -53,7 +54,8 @@ public final class CipherWarmUp {
         cipher.doFinal(input, 0, message, output);
       }
     } catch (GeneralSecurityException e) {
-      // This JVM has another provider, which needs no warm-up.
+      // Ignore the failure: this JVM uses a security provider other than the JDK's, which needs no
+      // warm-up.
     }
   }
 }

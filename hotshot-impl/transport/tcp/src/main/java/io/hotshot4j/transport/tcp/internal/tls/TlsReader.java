@@ -184,7 +184,7 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
               context.executor().execute(() -> resume(context));
             }
           } catch (RejectedExecutionException e) {
-            // The transport is closing.
+            // Abandon the handshake: the transport is closing.
           } catch (SSLException | RuntimeException e) {
             // Failure policy: any exception that a peer's bytes cause in the TLS engine closes only
             // this connection.
@@ -222,8 +222,8 @@ public final class TlsReader extends ChannelInboundHandlerAdapter {
       ByteBuf plain = Unpooled.wrappedBuffer(decrypted).writerIndex(output.position());
       context.fireChannelRead(plain.retain());
       if (!plain.release()) {
-        // The decoder has retained the buffer. Shrinking it copies the bytes out of the shared
-        // array.
+        // The frame decoder has retained the buffer, whose array the next read overwrites.
+        // Shrinking the buffer makes Netty copy the bytes into an array of their own.
         plain.capacity(output.position());
       }
     }

@@ -50,7 +50,10 @@ public final class TlsSocket extends NioSocketChannel
    */
   private long encryptedBytes;
 
-  /** The failure of a sender's write. The event loop throws it, which closes the socket. */
+  /**
+   * The failure of a write that a sending thread made directly. The event loop throws it, which
+   * closes the socket.
+   */
   private @Nullable IOException failure;
 
   private boolean loopIsWriting;
