@@ -34,7 +34,8 @@ final class DecodedPublicKeyCache {
 
   private final ConcurrentHashMap<PublicKey, CachingKeyVerifier> keys = new ConcurrentHashMap<>();
 
-  // Guarded by this. Whether the table of a key is large, and how many of each size are in use.
+  // Guarded by this. Whether each key's precomputed table is of the large size, and how many tables
+  // of each size are in use.
   private final Map<Bytes, Boolean> owners = new HashMap<>();
   private int large;
   private int small;
@@ -52,9 +53,9 @@ final class DecodedPublicKeyCache {
   }
 
   /**
-   * Returns a cache that holds more keys in less memory, 35 MB at most: it remembers no signatures,
-   * its tables are small, and a key whose signatures come in batches is only in {@link
-   * ClientKeyCache}.
+   * Returns a cache for clients' keys, which holds more keys in less memory, 35 MB at most. It
+   * remembers no signatures, its precomputed tables are small, and a key whose signatures are
+   * batch-verified is kept only in {@link ClientKeyCache}.
    */
   static DecodedPublicKeyCache forClients() {
     return new DecodedPublicKeyCache(true);
@@ -74,8 +75,8 @@ final class DecodedPublicKeyCache {
       return null;
     }
     if (keys.size() >= CAPACITY) {
-      // Resets the table counts before the keys, so a table that another thread builds meanwhile is
-      // either counted or dropped.
+      // Resets the count of precomputed tables before clearing the keys, so a table that another
+      // thread builds meanwhile is either counted or dropped with its key.
       forgetTables();
       keys.clear();
     }
@@ -105,7 +106,7 @@ final class DecodedPublicKeyCache {
     return Optional.of(isLarge ? PrecomputedKeyTable.large(key) : PrecomputedKeyTable.small(key));
   }
 
-  /** Drops a key, which makes room for the table of another. */
+  /** Evicts a key, so that another key can get a precomputed table in its place. */
   synchronized void forget(PublicKey key) {
     keys.remove(key);
     Boolean isLarge = owners.remove(key.encoded());

@@ -77,8 +77,8 @@ final class Ed25519Verifier implements Verifier, SignatureList.Check {
    */
   BitSet valid(List<Ed25519VerificationBatch.Signed> all, boolean untilInvalid) {
     BitSet valid = new BitSet(all.size());
-    // Clients use the larger batches of BatchEquationVerifier, because most sign too rarely to have
-    // a table.
+    // Clients' signatures use the larger batches of BatchEquationVerifier, because most clients
+    // sign too rarely for their key to get a precomputed table.
     int size =
         keys.isForClients ? BatchEquationVerifier.MAX_SIGNATURES : Ed25519VerificationBatch.SIZE;
     for (int from = 0; from < all.size(); from += size) {

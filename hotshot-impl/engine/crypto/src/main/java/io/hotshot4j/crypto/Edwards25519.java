@@ -94,8 +94,8 @@ final class Edwards25519 {
     if (!below.setProduct(below, u).isSame(above)) {
       return false;
     }
-    // Avoids division by scaling X, e and the line by x. That adds a fourth power, which does not
-    // change the pairing.
+    // Avoids division by scaling X, e and the tangent line Y - SLOPE e by x. That multiplies by a
+    // fourth power, which does not change the Tate pairing that tests the order.
     FieldElement twoW = new FieldElement().setSum(w, w);
     FieldElement e = new FieldElement().setDifference(u, ONE);
     e.setSum(e, e).setProduct(e, point.x).setSum(e, new FieldElement().setProduct(SCALE, twoW));
@@ -108,7 +108,7 @@ final class Edwards25519 {
     return pairing.setSquare(pairing).setProduct(pairing, base).isSame(ONE);
   }
 
-  /** Returns -a, with its limbs in the range of a product. */
+  /** Returns -a, with its limbs reduced as after a field multiplication. */
   static FieldElement minus(FieldElement a) {
     FieldElement minus = new FieldElement().setDifference(new FieldElement(), a);
     return minus.setProduct(minus, ONE);
@@ -123,10 +123,11 @@ final class Edwards25519 {
   }
 
   /**
-   * Returns a square root of u/v if one exists. The limbs of u must be in the range of a product.
+   * Returns a square root of u/v if one exists. The limbs of u must be reduced as after a field
+   * multiplication.
    */
   private static FieldElement root(FieldElement u, FieldElement v) {
-    // u v^3 (u v^7)^((p - 5) / 8) is the root, or the root of -1 times it is.
+    // The square root of u/v is r = u v^3 (u v^7)^((p - 5) / 8), or else r * sqrt(-1).
     FieldElement v3 = new FieldElement().setSquare(v);
     v3.setProduct(v3, v);
     FieldElement power = new FieldElement().setSquare(v3);

@@ -238,8 +238,8 @@ final class FieldElement {
   }
 
   /**
-   * Returns whether both elements are equal modulo p. The limbs of both must be in the range of a
-   * product.
+   * Returns whether both elements are equal modulo p. The limbs of both must be reduced as after a
+   * multiplication.
    */
   boolean isSame(FieldElement other) {
     long[] words = new long[4];
@@ -251,7 +251,7 @@ final class FieldElement {
 
   /**
    * Writes the canonical value, below p, as 255 bits in four words, least significant first. The
-   * limbs must be in the range of a product.
+   * limbs must be reduced as after a multiplication.
    */
   void write(long[] words) {
     long t0 = l0 + TWO_P_0;

@@ -24,8 +24,9 @@ final class PointMultiplesTable {
   /**
    * Makes the table.
    *
-   * @param width w, at most 8
-   * @param spacing n: a larger one makes the table smaller and its use slower
+   * @param width the bits per digit of a scalar, at most 8
+   * @param spacing the distance between the digit positions that are stored; a larger one makes the
+   *     table smaller and its use slower
    */
   PointMultiplesTable(EdwardsSum point, int width, int spacing) {
     this.width = width;
@@ -47,7 +48,10 @@ final class PointMultiplesTable {
     return terms(columns, columns, perColumn);
   }
 
-  /** Returns the terms of P, P + S, P + 2S and so on, for each point P and its step S. */
+  /**
+   * Returns P, P + S, P + 2S and so on, for each point P of {@code columns} and its step S, in the
+   * precomputed form that {@code EdwardsSum.add} takes.
+   */
   static long[] terms(EdwardsSum[] columns, EdwardsSum[] steps, int perColumn) {
     long[] single = terms(steps);
     EdwardsSum[] all = new EdwardsSum[columns.length * perColumn];
@@ -83,8 +87,8 @@ final class PointMultiplesTable {
   }
 
   /**
-   * Adds {@code scalar} times the table's point to a sum. Unless the spacing is 1, the sum must be
-   * the neutral element.
+   * Adds {@code scalar} times the table's point to a sum. Unless the table stores every digit
+   * position (a spacing of 1), the sum must be the neutral element.
    *
    * @param scalar four words, least significant first
    */

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SingleKeyVerifier implements CachingKeyVerifier.Check {
   /**
-   * The number of valid signatures after which a key gets a table. Building one takes about as long
-   * as verifying this many without it.
+   * The number of valid signatures after which a key gets a precomputed table that speeds up
+   * verification. Building one takes about as long as verifying this many without it.
    */
   static final int TABLE_AFTER = 8;
 
@@ -46,7 +46,8 @@ final class SingleKeyVerifier implements CachingKeyVerifier.Check {
       return true;
     }
     boolean isValid = verify(message, signature);
-    // Counts only valid signatures, so only the key's holder can cause a table to be built.
+    // Counts only valid signatures, so only the key's holder can cause a precomputed table to be
+    // built.
     if (isValid && quick == null && valid.incrementAndGet() == TABLE_AFTER) {
       table = tables.apply(key).orElse(null);
     }

@@ -10,7 +10,7 @@ import io.hotshot4j.api.types.Hash;
  * so a verifier that has it no longer depends on the keys of earlier committees.
  *
  * <p>Other blocks cannot be checkpoints: a committee that former members have invented can certify
- * any real block, and only an ending block says who really follows.
+ * any real block, and only an epoch's last block names the real next committee.
  *
  * @param height the height of the block
  * @param leaf the commitment of its leaf

@@ -29,7 +29,7 @@ public final class EpochFollower {
     this.unconfirmed = unconfirmed;
   }
 
-  /** Returns the epoch whose end is needed next. */
+  /** Returns the next epoch for which this follower needs the proof of its last block. */
   public Epoch next() {
     return current().latest().epoch();
   }
@@ -38,14 +38,18 @@ public final class EpochFollower {
     return verifier.missingCheckpoint().isPresent() ? unconfirmed : accepted;
   }
 
-  /** Returns whether this release can verify the end that is needed next. */
+  /**
+   * Returns whether this library implements the protocol version needed to verify the next epoch
+   * end.
+   */
   public boolean canContinue() {
     Epochs epochs = current();
     return epochs.supports(epochs.latest());
   }
 
   /**
-   * Verifies and adds an end. One that is already known changes nothing.
+   * Verifies and adds the proof of an epoch's last block. One that is already known changes
+   * nothing.
    *
    * @return why the end was refused, or empty if it was not
    */
@@ -87,8 +91,8 @@ public final class EpochFollower {
   }
 
   /**
-   * Passes the ends that have reached the checkpoint to the verifier, unless another source has
-   * already done so.
+   * Passes the buffered epoch ends to the verifier, now that they lead to the trusted checkpoint,
+   * unless the follower of another source has already done so.
    */
   private void confirm() {
     synchronized (accepted) {

@@ -34,8 +34,8 @@ public final class FinalityVerifier {
 
   /**
    * Creates a verifier that trusts no committee up to a checkpoint. It accepts no block until it
-   * has a chain of ends that contains the checkpoint, and then accepts blocks below the checkpoint
-   * only as ancestors of a later one.
+   * has a chain of epoch ends (the last block of each epoch, with its proof) that contains the
+   * checkpoint, and then accepts blocks below the checkpoint only as ancestors of a later one.
    */
   public FinalityVerifier(Genesis genesis, QuorumScheme quorums, Checkpoint checkpoint) {
     this(genesis, quorums, Optional.of(checkpoint));
@@ -61,14 +61,18 @@ public final class FinalityVerifier {
     return epochs;
   }
 
-  /** Returns whether this verifier has the ends that it needs for the blocks of an epoch. */
+  /**
+   * Returns whether this verifier knows an epoch's committee, having verified the last block of
+   * each earlier epoch.
+   */
   public boolean knows(Epoch epoch) {
     return missingCheckpoint().isEmpty() && epochs.latest().epoch().compareTo(epoch) >= 0;
   }
 
   /**
-   * Returns the epoch of a block's child. Make a verifier {@linkplain #knows know} it before
-   * accepting the block, so that nobody can continue an epoch past an end that has been seen.
+   * Returns the epoch of a block's child: the next epoch if the block ends its own. Make a verifier
+   * {@linkplain #knows know} that epoch before accepting the block, so that it rejects blocks with
+   * which the old committee continues the ended epoch.
    */
   public static Epoch epochAfter(Block block) {
     Epoch epoch = block.leaf().epoch();
@@ -77,14 +81,17 @@ public final class FinalityVerifier {
         : epoch;
   }
 
-  /** Returns the checkpoint, unless the accepted chain of ends contains it. */
+  /**
+   * Returns the trusted checkpoint, if there is one and the verified epoch ends do not include it
+   * yet.
+   */
   Optional<Checkpoint> missingCheckpoint() {
     return checkpoint.filter(wanted -> !wanted.names(root(wanted)));
   }
 
   /**
-   * Returns why an epoch end is invalid, if it differs from the known end of that epoch. {@link
-   * EpochFollower} compares only their blocks, so this verifies the rest.
+   * Verifies another proof of an already known epoch end, if it differs from the stored proof, and
+   * returns why it is invalid. {@link EpochFollower} compares only the blocks of the two.
    */
   Optional<String> objectionToCopy(EpochEnd end) {
     return epochs
@@ -94,7 +101,10 @@ public final class FinalityVerifier {
         .map(reason -> "the " + end + " is refused: " + reason);
   }
 
-  /** Returns the latest known epoch root at or below the checkpoint's height. */
+  /**
+   * Returns the latest known block from which an epoch starts (the genesis block or the previous
+   * epoch's last one) at or below the checkpoint's height.
+   */
   private Block root(Checkpoint wanted) {
     return epochs.at(wanted.height().next()).root();
   }
@@ -111,14 +121,18 @@ public final class FinalityVerifier {
         && epochs.end(leaf.epoch()).filter(end -> end.block().leaf().equals(leaf)).isPresent();
   }
 
-  /** Returns whether the leaf is below the checkpoint, where certificates do not count. */
+  /**
+   * Returns whether the leaf is below the trusted checkpoint. Certificates prove nothing there,
+   * because the committees of that time are no longer trusted.
+   */
   public boolean isBelowCheckpoint(Leaf leaf) {
     return checkpoint.filter(trusted -> trusted.height().isAfter(leaf.height())).isPresent();
   }
 
   /**
-   * Returns whether the proof, of either form, shows that the leaf is final. A caller that has the
-   * header should also check {@link CommitProof#fits}, or know the {@link #epochAfter} the block.
+   * Returns whether the proof, by a two-chain or by commit votes, shows that the leaf is final. A
+   * caller that has the header should also check {@link CommitProof#fits}, or know the {@link
+   * #epochAfter} the block.
    */
   public boolean isFinal(Leaf leaf, CommitProof proof) {
     return objectionTo(leaf, proof).isEmpty();
@@ -149,9 +163,9 @@ public final class FinalityVerifier {
   }
 
   /**
-   * Returns the ending block that the leaf must be an ancestor of, or empty if no such block is
-   * known. A former committee can still certify other blocks below the end of its epoch, but it
-   * cannot forge a {@link BlockProof} against this one.
+   * Returns the last block of an epoch that the leaf must be an ancestor of, or empty if no such
+   * block is known. A former committee can still certify other blocks below the end of its epoch,
+   * but it cannot forge a {@link BlockProof} against this one.
    */
   public Optional<Block> endAbove(Leaf leaf) {
     if (missingCheckpoint().isPresent()) {
@@ -161,7 +175,7 @@ public final class FinalityVerifier {
       return checkpoint.map(this::root);
     }
     // Looks the epoch up by height, because a forged leaf can name any epoch, and can have the
-    // height of an ending block.
+    // height of an epoch's last block.
     return epochs.ends(epochs.at(leaf.height()).epoch(), 2).stream()
         .map(EpochEnd::block)
         .filter(end -> end.height().isAfter(leaf.height()) && !isEnd(leaf))

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The namespace entries of a well-ordered payload, without its transactions. The table is enough to
- * create namespace proofs and small enough to store alongside the payload.
+ * The transaction count and Merkle root of each namespace in a payload that is sorted by namespace.
+ * The table is enough to create namespace proofs and small enough to store alongside the payload.
  *
  * @param entries the entries in ascending order of namespace
  */

@@ -31,7 +31,10 @@ public final class NamespaceTree {
     this.firsts = firsts;
   }
 
-  /** Returns a payload's tree. If it is not well-ordered, each run of a namespace is an entry. */
+  /**
+   * Returns a payload's tree. If the payload is not sorted by namespace, each sequence of adjacent
+   * transactions with the same namespace gets its own tree entry.
+   */
   public static NamespaceTree of(Payload payload) {
     List<Transaction> all = payload.transactions();
     Transaction.hashAll(all);
@@ -53,7 +56,8 @@ public final class NamespaceTree {
 
   /**
    * Returns whether the namespaces are nonzero and strictly ascending. That proves the payload
-   * well-ordered, because a transaction that is too short counts as namespace 0.
+   * well-ordered (sorted, with a namespace in every transaction), because a transaction that is too
+   * short counts as namespace 0.
    */
   private static boolean ascendAboveZero(List<NamespaceEntry> entries) {
     long previous = 0;
@@ -79,7 +83,10 @@ public final class NamespaceTree {
     return of(Payload.parse(bytes));
   }
 
-  /** Returns why a payload is not well-ordered, or an empty string if it is. */
+  /**
+   * Returns why a payload is not well-ordered (sorted by namespace, with a namespace in every
+   * transaction), or an empty string if it is.
+   */
   public static String orderError(Payload payload) {
     long previous = 0;
     for (Transaction transaction : payload.transactions()) {
@@ -99,7 +106,10 @@ public final class NamespaceTree {
     return "";
   }
 
-  /** Returns why this tree's payload is not well-ordered, or an empty string if it is. */
+  /**
+   * Returns why this tree's payload is not well-ordered (sorted by namespace, with a namespace in
+   * every transaction), or an empty string if it is.
+   */
   public String orderError() {
     return orderError;
   }
@@ -109,7 +119,10 @@ public final class NamespaceTree {
     return payload;
   }
 
-  /** Returns the entries, which ascend if the payload is well-ordered. */
+  /**
+   * Returns the tree's leaves, each a namespace with the count and root of its transactions, in
+   * payload order.
+   */
   public List<NamespaceEntry> entries() {
     return table.entries();
   }
@@ -122,7 +135,10 @@ public final class NamespaceTree {
         : new CanonicalWriter(1 + Hash.LENGTH).u8(2).hash(root).sha256();
   }
 
-  /** Returns a namespace's transactions in order; empty if the payload is not well-ordered. */
+  /**
+   * Returns a namespace's transactions in order; empty if the payload is not well-ordered (sorted
+   * by namespace, with a namespace in every transaction).
+   */
   public List<Transaction> transactions(long namespace) {
     int index = orderError.isEmpty() ? table.position(namespace) : -1;
     return index >= 0 ? transactionsOf(index) : List.of();

@@ -100,8 +100,9 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
   }
 
   /**
-   * Returns the epoch that a verifier must {@linkplain FinalityVerifier#knows know}: the latest
-   * that the range reaches, or that one of its blocks begins by ending the one before.
+   * Returns the epoch that a verifier must {@linkplain FinalityVerifier#knows know} to check this
+   * proof: the latest epoch of any leaf in it, or the next one if one of its blocks ends that
+   * epoch.
    */
   public Epoch epoch() {
     return Stream.concat(
@@ -161,11 +162,12 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
   }
 
   /**
-   * Verifies only the content, in a network with a DA committee. See also {@link
-   * #objectionToBlocks}.
+   * Verifies only the namespace's transactions, not finality, in a network with a DA committee. See
+   * also {@link #objectionToBlocks}.
    *
-   * @param tree from a verified certificate, if the response has one
-   * @param paths one for each of the {@link #settledForms}
+   * @param tree the Merkle tree of blocks by which the members certify which payloads are valid,
+   *     from a verified certificate, if the response has one
+   * @param paths one audit path in that tree for each of the {@link #settledForms}
    */
   public Optional<String> objectionToContent(
       long namespace, Optional<SettlementProof.Tree> tree, List<BlockProof> paths) {
@@ -220,7 +222,8 @@ public record RangeProof(List<Content> blocks, List<Leaf> above, Optional<Commit
     if (finality.get().commitCertificate().isPresent() && epoch().compareTo(subject.epoch()) > 0) {
       return Optional.of(unproven + ": commit votes cannot decide the end of an epoch");
     }
-    // With a single epoch, the reason adds nothing.
+    // Omits the verifier's detailed reason from the message if it knows only the first epoch, where
+    // the detail adds nothing.
     boolean isSingle = verifier.knows(subject.epoch()) && !verifier.knows(Epoch.FIRST.next());
     return verifier
         .objectionTo(subject, finality.get())

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Proves, in a network with a DA committee, that blocks are in the settlement tree: either a block
- * itself, or its {@linkplain PayloadVerifier#standIn stand-in} if it is void. This class does not
- * verify the certificate's signatures; {@code hotshot-client} does.
+ * Proves, in a network with a DA committee, that blocks are in the settlement tree: the Merkle tree
+ * of decided blocks that the members sign. In it, a block whose shares reconstruct no valid payload
+ * is replaced by an empty {@linkplain PayloadVerifier#standIn stand-in}. This class does not verify
+ * the certificate's signatures; {@code hotshot-client} does.
  *
  * @param certificate the members' encoded certificate on a state; empty if there are no paths
  * @param paths one audit path for each block; that of the state's own block is empty
@@ -28,21 +29,24 @@ public record SettlementProof(Bytes certificate, List<BlockProof> paths) {
   }
 
   /**
-   * The settlement tree that a verified certificate names.
+   * The Merkle tree of decided blocks that the members have signed in a verified certificate.
    *
-   * @param height the height of the state
-   * @param leaf the entry at that height
-   * @param blocks the root of the entries below it
+   * @param height the height of its latest block
+   * @param leaf the leaf commitment at that height
+   * @param blocks the root of the leaf commitments below it
    */
   public record Tree(long height, Hash leaf, Hash blocks) {
-    /** Returns whether a path shows that exactly this form of a block is in the tree. */
+    /**
+     * Returns whether an audit path shows that {@code form} is in the tree. That is either a
+     * decided block, or the empty block that replaces one without a valid payload.
+     */
     public boolean contains(Block form, BlockProof path) {
       return form.height().value() == height
           ? form.commitment().equals(leaf) && path.path().isEmpty()
           : path.verify(form.leaf(), height, blocks);
     }
 
-    /** Returns the root of the entries below a block, if the tree {@link #contains} it. */
+    /** Returns the Merkle root over all blocks below this one, if the tree {@link #contains} it. */
     public Optional<Hash> rootBelow(Block form, BlockProof path) {
       long index = form.height().value();
       if (!contains(form, path)) {

@@ -146,7 +146,8 @@ public final class NodeBuilder {
    *
    * <p>The limit applies when this member leads, so set it on all members. They may use different
    * values. It is capped at the maximum propose time and at a quarter of the view timeout. With
-   * zero, a node that has the timing of a CDN server uses that server's spacing.
+   * zero, a node that takes its timing settings from a CDN server (a relay) uses that server's
+   * spacing.
    *
    * @param interval from zero to {@link #LONGEST_BLOCK_SPACING}; the sequencer uses 55 ms
    */
@@ -202,9 +203,10 @@ public final class NodeBuilder {
   }
 
   /**
-   * Lets a member rejoin without reports if the other members are not a quorum, as in a network of
-   * one to three (default false). It needs {@link io.hotshot4j.api.StartMode#REJOINING}. The member
-   * moves the network to a view far above any that it has used.
+   * Lets a member that has lost its safety record sign again without first learning the highest
+   * views from a quorum of the others (default false). This applies if the other members are not a
+   * quorum, as in a network of one to three. It needs {@link io.hotshot4j.api.StartMode#REJOINING}.
+   * The member moves the network to a view far above any that it has used.
    *
    * <p>No decided block is lost if every quorum needs all members and one of them has its storage.
    * Otherwise the chain continues from the highest block that the members still have, and a node
@@ -238,11 +240,11 @@ public final class NodeBuilder {
    * Like {@link #recoverJointly}, if the members with intact records have less than a third of the
    * stake, as after the loss of all disks. The chain continues from the given block, which at least
    * one member must have, for example from a backup. <b>All later blocks are lost</b>, so stop
-   * every node that has one. Anyone who has a signed state of them can post it to a contract until
-   * that passes its height.
+   * every node that has one. Anyone who has the members' signatures on the state at a lost block
+   * can still post that state to an L1 contract, until the contract has passed its height.
    *
-   * <p>The member takes part only once its {@link #hold} has ended. Its clock must be correct.
-   * Remove the setting once it is ready.
+   * <p>The member takes part only once the condition set with {@link #hold} is met. Its clock must
+   * be correct. Remove the setting once it is ready.
    */
   public NodeBuilder recoverFromBackups(
       BlockHeight height, Hash leaf, Collection<PublicKey> absent) {

@@ -35,7 +35,7 @@ public final class StoredRecords {
    *
    * @param block the leaf and header
    * @param payload the encoded payload; absent if the node does not have it, and without bytes if
-   *     the record has {@linkplain #provesVoid evidence} instead
+   *     the record has {@linkplain #provesVoid evidence} that no valid payload exists
    * @param own the parts of the record to store for the same node; it omits the parent's
    *     certificate, which a decided block does not need
    * @param common the parts of the record to store for any node; it also omits this node's share,
@@ -92,7 +92,8 @@ public final class StoredRecords {
 
   /**
    * Returns whether a block is stored with valid evidence: shares which prove that no payload
-   * matches its header. Only epochs with a settlement tree have evidence.
+   * matches its header. Only epochs with a DA committee and protocol version 3 or later have such
+   * evidence.
    *
    * @param epoch the block's epoch
    * @param matches tests whether bytes are the payload that the header describes
@@ -170,7 +171,8 @@ public final class StoredRecords {
   /**
    * Returns the first write for a storage that is populated from a copy. It marks the safety record
    * as lost, since the node may have signed more after the copy was made. A member that starts on
-   * this storage rejoins: it signs nothing until a quorum of the other members has reported.
+   * this storage rejoins: it signs nothing until a quorum of the other members has reported their
+   * highest views to it.
    *
    * @param key the node's key, if known
    */

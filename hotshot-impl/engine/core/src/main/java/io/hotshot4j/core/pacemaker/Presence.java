@@ -59,14 +59,20 @@ public final class Presence {
     }
   }
 
-  /** Takes over how long a member has been offline from the previous epoch's tracker. */
+  /**
+   * Copies the time at which a member went offline from the previous epoch's tracker, in which its
+   * index was {@code before}. Does nothing if either tracker sees it online.
+   */
   public void inherit(int member, Presence previous, int before) {
     if (!isPresent(member) && !previous.isPresent(before)) {
       absentSince[member] = previous.absentSince[before];
     }
   }
 
-  /** Records a verified message. Its signer and view matter, not the peer that delivered it. */
+  /**
+   * Counts the signer of a verified consensus message as online, unless the message's view is too
+   * old. The peer that delivered the message does not matter.
+   */
   public void hear(Message message, LeaderSchedule leaders, View current) {
     if (message instanceof Proposal proposal) {
       hear(leaders.leader(proposal.view()), proposal.view(), current);

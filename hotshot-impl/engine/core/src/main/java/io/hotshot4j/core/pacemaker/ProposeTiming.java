@@ -39,7 +39,8 @@ public final class ProposeTiming {
   }
 
   /**
-   * Returns the time at which the round start delay ends, which may be in the past.
+   * Returns the time at which the round start delay, a configured extra wait before proposing,
+   * ends. The time may be in the past.
    *
    * @param enteredNanos the time at which the view was entered
    * @param nowNanos the time at which the proposal became due

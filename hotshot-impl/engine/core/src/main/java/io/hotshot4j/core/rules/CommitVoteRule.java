@@ -11,8 +11,8 @@ import java.util.function.Function;
 /**
  * Rule C1: a member casts a commit vote for the block of its lock, unless it may have timed out in
  * that view or a later one. Once a quorum has done so, the view can have no timeout certificate, so
- * every later block extends this one. The end of an epoch gets no commit votes, and is decided only
- * by the {@code chains} rule (E3).
+ * every later block extends this one. An epoch's last block, and the empty blocks that make it
+ * final, get no commit votes: the last block is decided only by the {@code chains} rule (E3).
  */
 record CommitVoteRule(CommitRule chains) implements CommitRule {
   @Override

@@ -18,7 +18,8 @@ public interface VoteRule {
 
   /**
    * V2: the member has neither voted nor timed out in this view or a later one, and the view is
-   * above its signing floor.
+   * above its signing floor (the highest view in which it may have signed before it lost a safety
+   * record).
    */
   VoteRule V2_FIRST_ACT =
       ballot -> {
@@ -66,7 +67,11 @@ public interface VoteRule {
             "V4: the justification is older than the previous view allows");
       };
 
-  /** V1 to V4, in order. V5 (validation by the application) and V6 (availability) are separate. */
+  /**
+   * The voting rules V1 to V4, in order: current view, no earlier vote or timeout, well-formed
+   * leaf, and safe justification. V5 (validation by the application) and V6 (availability) are
+   * separate.
+   */
   List<VoteRule> ALL =
       List.of(V1_CURRENT_VIEW, V2_FIRST_ACT, V3_WELL_FORMED, V4_SAFE_JUSTIFICATION);
 

@@ -34,8 +34,9 @@ public final class SafetyGuard {
   }
 
   /**
-   * Returns a guard for a member without a safety record. It allows only blank reports until {@link
-   * #objectionToReturn} succeeds.
+   * Returns a guard for a member without a safety record. Until {@link #objectionToReturn}
+   * succeeds, the member may sign only blank reports: replies to a peer which say that it has not
+   * seen the network start.
    */
   public static SafetyGuard withoutRecord(SafetyRecord initial) {
     SafetyGuard guard = new SafetyGuard(initial);
@@ -60,9 +61,10 @@ public final class SafetyGuard {
 
   /**
    * Begins an epoch with a record of nothing signed, unless the record is of that epoch or a later
-   * one already. Nothing can be signed in earlier epochs afterwards. The member is left without a
-   * record if its signing floor does not rule out that it has signed in later epochs before. The
-   * epoch's root and its proof must be durable.
+   * one already. Nothing can be signed in earlier epochs afterwards. The record counts as lost if
+   * the signing floor, the highest view that an earlier lost record may have covered, is so high
+   * that the member may have signed in later epochs already. The block that ended the previous
+   * epoch, and its proof, must be durable.
    *
    * @param ends gives the view of the block that ended an earlier epoch
    */
@@ -78,9 +80,10 @@ public final class SafetyGuard {
   }
 
   /**
-   * Returns the reason why these reports do not let a member without a safety record sign again.
-   * The reports must be verified replies to this start's nonce. If the result is empty, the member
-   * may sign above the floor of {@code next}, once that record is durable.
+   * Returns why a member without a safety record must not resume signing, given the other members'
+   * reports of their highest views. The reports must be verified replies to the nonce that it chose
+   * at startup. If the result is empty, the guard adopts {@code next}, and the member may sign in
+   * views above {@code next.floor()} once that record is durable.
    */
   public Optional<String> objectionToReturn(
       SafetyRecord next, Collection<Report> reports, Committee committee, int self) {
@@ -119,11 +122,13 @@ public final class SafetyGuard {
   }
 
   /**
-   * Returns the reason why a joint recovery must not store this record, or empty if it may. Apart
-   * from adding certificates, the recovery may only give a signing floor to a member without a
-   * record, or add a pause to an existing record. A recovery from backups may also replace the
-   * record with one that holds only a signing floor above the views of the old record, and a vote
-   * below that floor. If the result is empty, {@code next} becomes the guard's last record.
+   * Returns why this record must not be stored in a joint recovery (a coordinated restart after too
+   * many members have lost their safety records), or empty if it may. Apart from adding
+   * certificates, the recovery may only forbid signing up to some view: by a signing floor if the
+   * member has no record, and otherwise by {@code SafetyRecord.withPause}. A recovery from backups
+   * may also replace the record with one that holds only a signing floor above the views of the old
+   * record, and a vote below that floor. If the result is empty, {@code next} becomes the guard's
+   * last record.
    */
   public Optional<String> objectionToRecovery(SafetyRecord next) {
     SafetyRecord known = last.learning(next.highQc());
@@ -230,8 +235,9 @@ public final class SafetyGuard {
   }
 
   /**
-   * Rejects a record that adds more than the statement. The extra entry would later count as
-   * signed, and the guard allows a signed statement to be repeated.
+   * Returns a rejection reason if {@code next} records a new vote, timeout, proposal or DA vote
+   * other than the statement to be signed. That one would later count as already signed, and the
+   * guard always lets a signed statement be signed again.
    */
   private Optional<String> recordsMore(SafetyRecord next, Unsigned statement) {
     boolean voteKept = next.lastVote().equals(last.lastVote());

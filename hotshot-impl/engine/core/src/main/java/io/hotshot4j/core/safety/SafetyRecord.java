@@ -73,15 +73,18 @@ public record SafetyRecord(
   }
 
   /**
-   * Returns the record of a member that is known to have lost one. It implies that the network has
-   * started, whatever other members report.
+   * Returns the placeholder for a member that is known to have lost its safety record. Having had a
+   * record proves that the network has started, so the placeholder counts as evidence of that,
+   * whatever other members report.
    */
   public static SafetyRecord lost(QuorumCertificate genesis) {
     return initial(genesis).withFloor(FIRST);
   }
 
   /**
-   * Returns whether the floor shows that the member has signed nothing in any later epoch (E3).
+   * Returns whether the member cannot have signed in a later epoch before it lost an earlier
+   * record. That holds if its signing floor, the highest view that the lost record may have
+   * covered, is at most one view after the end of this epoch (rule E3).
    *
    * @param ended the view of the block that ended this record's epoch
    */
@@ -141,8 +144,9 @@ public record SafetyRecord(
   }
 
   /**
-   * Returns a copy that rules out new statements up to this view, for a joint recovery. The pause
-   * is stored as a timeout that names its own view as certified, which is never signed.
+   * Returns a copy that forbids new statements up to this view, for a coordinated restart after too
+   * many members have lost their records. This pause is stored as a sentinel: a last timeout whose
+   * certificate view equals its own view, which no real timeout has.
    */
   public SafetyRecord withPause(View view) {
     return new SafetyRecord(
@@ -156,7 +160,10 @@ public record SafetyRecord(
         floor);
   }
 
-  /** Returns the signing floor, or the view of a {@linkplain #withPause pause} above it. */
+  /**
+   * Returns the view up to which the member signs nothing new: its signing floor, or the view set
+   * by {@link #withPause} if that is higher.
+   */
   public View silentUpTo() {
     boolean isPaused =
         lastTimeout.isPresent() && lastTimeout.get().view().equals(lastTimeout.get().highQcView());
@@ -198,15 +205,16 @@ public record SafetyRecord(
         : this;
   }
 
-  /** Returns a copy with this signing floor. */
+  /** Returns a copy with this signing floor, the view at or below which nothing may be signed. */
   public SafetyRecord withFloor(View view) {
     return new SafetyRecord(
         epoch, lastVote, lastTimeout, lastProposal, lastDaVote, highQc, highTc, view);
   }
 
   /**
-   * Returns a copy with the signing floor of a member that joined before anything was certified.
-   * Only such a member has a recorded timeout at or below its floor, initially of the genesis view.
+   * Returns a copy with this signing floor (the view up to which signing is barred), for a member
+   * that joined before anything was certified. To mark that case, the copy records a timeout of the
+   * genesis view: no other member has a recorded timeout at or below its floor.
    */
   public SafetyRecord withFoundersFloor(View view) {
     return new SafetyRecord(
@@ -221,9 +229,10 @@ public record SafetyRecord(
   }
 
   /**
-   * Returns whether a timeout may be signed for this view although it is not above the floor.
-   * Nothing was certified when the member joined, so any timeout that it signed earlier for this
-   * view was identical: it named the genesis certificate.
+   * Returns whether a timeout may be signed for this view although it is at or below the signing
+   * floor, where signing is normally barred. That is allowed if nothing was certified when the
+   * member joined, because any timeout that it signed earlier for this view was identical: it named
+   * the genesis certificate.
    */
   public boolean isFoundersTimeout(View view) {
     return !view.isAfter(floor)

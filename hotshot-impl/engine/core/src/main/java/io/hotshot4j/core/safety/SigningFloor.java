@@ -21,8 +21,9 @@ public final class SigningFloor {
 
   /**
    * Returns whether the network had not started when a member without a record requested these
-   * reports. That holds if members with no evidence of a start form a quorum together with it,
-   * because one of them would have signed, and recorded, anything certified by then.
+   * reports of the other members' highest views. That holds if members with no evidence of a start
+   * form a quorum together with it, because one of them would have signed, and recorded, anything
+   * certified by then.
    */
   public static boolean isFounding(Committee committee, Collection<Report> reports, int self) {
     return self >= 0

@@ -86,12 +86,15 @@ public sealed interface Unsigned
   }
 
   /**
-   * A report, which belongs to no view.
+   * A reply that tells a peer without a safety record the highest views in this member's record.
+   * The reply itself belongs to no view.
    *
    * @param draft the report without its signature
    */
   record UnsignedReport(Report draft) implements Unsigned {
-    /** Returns the report of a member with this record. */
+    /**
+     * Returns a reply that tells the requester the highest views and certificates in this record.
+     */
     public static UnsignedReport of(SafetyRecord record, Hash nonce, int requester, int signer) {
       return new UnsignedReport(
           new Report(
@@ -106,7 +109,10 @@ public sealed interface Unsigned
               new Signature(Bytes.EMPTY)));
     }
 
-    /** Returns the report of a member, with or without a record, that has seen no network start. */
+    /**
+     * Returns a reply which says that this member has not seen the network start. Even a member
+     * without a safety record may sign it.
+     */
     public static UnsignedReport blank(SafetyRecord record, Hash nonce, int requester, int signer) {
       return new UnsignedReport(
           new Report(

@@ -30,7 +30,8 @@ public final class Entry {
   Entry(Block block, QuorumCertificate justify) {
     this.block = block;
     this.justify = justify;
-    // The application never validates a closing block; the voter checks its place in the chain.
+    // A closing block, an empty one that only makes an epoch's last block final, starts as
+    // accepted. The application never validates it; the voter checks its place in the chain.
     this.verdict = block.header().isClosing() ? Verdict.ACCEPTED : Verdict.UNKNOWN;
   }
 
@@ -86,7 +87,8 @@ public final class Entry {
   }
 
   /**
-   * Clears a rejection that the local clock may have caused. Called once the block is certified.
+   * Clears a rejection if the validation compared the block's timestamp with the local clock, which
+   * may be wrong. Called once the block is certified, so that it is validated again.
    */
   public void forgetClock() {
     if (verdict == Verdict.REJECTED && clockChecked) {

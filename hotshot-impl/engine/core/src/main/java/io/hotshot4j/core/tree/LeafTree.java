@@ -34,7 +34,8 @@ public final class LeafTree {
   /**
    * Creates a tree rooted at a decided block.
    *
-   * @param settled the view that {@link #decide} calls {@code directly}
+   * @param settled the view of the latest block that was decided by the commit rule itself, not as
+   *     an ancestor
    * @param capacity the maximum number of blocks kept without a known path to the decided one
    * @param kept the payload data that this node stores
    */
@@ -120,8 +121,9 @@ public final class LeafTree {
   }
 
   /**
-   * Returns a certified block that is later than the settled view but does not descend from the
-   * decided block. One can exist only if at least a third of the stake is Byzantine.
+   * Returns a certified block that proves a fork, if any: its view is after that of the latest
+   * block to satisfy the commit rule, yet it does not descend from the decided block. One can exist
+   * only if at least a third of the stake is Byzantine.
    */
   public Optional<Entry> conflict() {
     return conflict;
@@ -263,9 +265,9 @@ public final class LeafTree {
   /**
    * Makes a block the last decided one, and evicts all blocks that can no longer be decided.
    *
-   * @param directly the view of the block (this one or a descendant) that was decided directly.
-   *     Every certified block of a later view descends from it; blocks between the two views may be
-   *     certified and still be abandoned
+   * @param directly the view of the block (this one or a descendant) that satisfied the commit rule
+   *     itself. Every certified block of a later view descends from it; blocks between the two
+   *     views may be certified and still be abandoned
    */
   public void decide(Block block, View directly) {
     decided = block;

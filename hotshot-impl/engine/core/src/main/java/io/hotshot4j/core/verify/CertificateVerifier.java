@@ -124,9 +124,9 @@ public final class CertificateVerifier implements CertificateCheck {
   }
 
   /**
-   * Checks everything but the signatures: the groups are ascending, disjoint and together a quorum,
-   * and the quorum certificate is for exactly the highest signed view, below the view that timed
-   * out.
+   * Checks everything but the signatures: the groups of signers, one for each highest-QC view that
+   * was signed, are ascending, disjoint and together a quorum, and the quorum certificate is for
+   * exactly the highest signed view, below the view that timed out.
    */
   private boolean isSound(TimeoutCertificate tc) {
     SignerSet all = SignerSet.NONE;
@@ -150,8 +150,8 @@ public final class CertificateVerifier implements CertificateCheck {
   }
 
   /**
-   * Returns whether the certificate is for this epoch and a view after its root, and has at least
-   * one signer and only members as signers.
+   * Returns whether the certificate is for this epoch and a view after that of the block from which
+   * the epoch starts, and has at least one signer and only members as signers.
    */
   private boolean isOfMembers(Epoch epoch, View view, SignerSet signers) {
     return epoch.equals(root.epoch())

@@ -275,7 +275,8 @@ public final class MessageVerifier {
 
   /**
    * Returns whether a received payload is acceptable for this header. It must match the header,
-   * except that with dispersal it may be omitted. A closing block must have none.
+   * except that it may be omitted if payloads are dispersed as shares. A closing block, which only
+   * makes an epoch's last block final, must have none.
    */
   private boolean matches(BlockHeader header, Bytes payload) {
     if (header.isClosing()) {

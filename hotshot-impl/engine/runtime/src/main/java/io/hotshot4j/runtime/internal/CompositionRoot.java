@@ -157,7 +157,11 @@ final class CompositionRoot {
               () -> loop.dispatch(new LoopEvent.ForwardsRepeated()));
     }
 
-    /** Returns whether this node starts on a copy of a chain that may lack retained blocks. */
+    /**
+     * Returns whether this node starts on a restored copy of a pruned log: it has decided blocks,
+     * but neither a safety record nor block 1. The copy may lack blocks that this node should
+     * retain.
+     */
     boolean isRestoredPruned() {
       return !guard.hasRecord()
           && log.lastDecided().isAfter(BlockHeight.GENESIS)

@@ -47,10 +47,13 @@ record DispersalStrategy(
     SnapshotManager snapshots)
     implements PayloadRetrieval.Destination {
 
-  /** Makes the parts for an application that starts at a height; called once. */
+  /**
+   * Creates the components that disperse, retrieve and apply payloads, for an application that has
+   * applied the blocks up to this height. Called once.
+   */
   AvailabilityStrategy assemble(BlockHeight applied) {
-    // Dispersal has its own lane, because copying the shares of a large block would block the
-    // replica for too long.
+    // Dispersal has its own serial executor, because copying the shares of a large block would
+    // block the replica for too long.
     Lane lane = node.lane("disperse");
     BiConsumer<View, Payload> sender =
         (view, payload) -> {
@@ -72,8 +75,8 @@ record DispersalStrategy(
             node::fail);
     node.onClose(retrieval::close);
 
-    // Asks once about the genesis header before any validation, so an application can detect a
-    // wrapper that does not forward this call.
+    // Calls the application's needsPayload once, with the genesis header, before any validation. An
+    // application that misses this call can tell that a wrapper does not forward it.
     PayloadValidationPolicy needs =
         new PayloadValidationPolicy(application, node.epochs().history());
     needs.ask(node.components().genesis().block().header());
@@ -121,8 +124,9 @@ record DispersalStrategy(
   }
 
   /**
-   * Notifies the snapshots of an applied block, if they are enabled and the epoch has a settlement
-   * tree. It does not wait for the snapshot, which may itself wait for later blocks and payloads.
+   * Notifies the snapshot manager of an applied block, if snapshots are enabled and the epoch has
+   * protocol version 3 or later. It does not wait for the snapshot, which may itself wait for later
+   * blocks and payloads.
    */
   private void snapshot(FinalBlock applied, BlockHeight decided) {
     Block block = applied.block();
@@ -186,8 +190,9 @@ record DispersalStrategy(
     applicationLane.execute(
         () -> {
           List<BlockHeight> heights = application.missingPayloads(PayloadRetrieval.MAX_WAITING);
-          // Asks for more only if the log still has the highest of these blocks. If all are pruned,
-          // the application would return the same heights again.
+          // Requests the missing payloads. Asks the application for further heights afterwards only
+          // if the log still has the highest of these blocks: if all are pruned, it would return
+          // the same heights again.
           request(
               retrieval,
               heights,

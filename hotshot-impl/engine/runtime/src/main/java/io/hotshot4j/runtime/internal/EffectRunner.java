@@ -45,10 +45,16 @@ final class EffectRunner implements ReplicaLoop.Effects {
   private static final long FIRST_RETRY_NANOS = 1_000_000_000L;
   private static final long MAX_RETRY_NANOS = 32 * FIRST_RETRY_NANOS;
 
-  /** How long the decision of an empty block waits to share the sync of the next one. */
+  /**
+   * How long the decision of an empty block waits to be written, so that it shares one disk sync
+   * with the next decision.
+   */
   private static final long MAX_DEFERRAL_NANOS = 50_000_000L;
 
-  /** The minimum build time of a block that replaces a failed draft and extends an empty block. */
+  /**
+   * The minimum time from the start of a build to the proposal, if the application has failed to
+   * build a block and the parent is empty. It keeps failing leaders from racing through views.
+   */
   private static final long FAILED_DRAFT_NANOS = 250_000_000L;
 
   private final NodeContext node;
@@ -75,7 +81,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   private record Building(
       Effect.Build effect, PendingBuild work, long beganNanos, Timers.Timer timer) {}
 
-  /** The last dispersal that was delayed, until its view ends. */
+  /** The last payload whose sending this leader has delayed. It is kept until its view ends. */
   private @Nullable Held held;
 
   private record Held(View view, Timers.Timer timer) {}
@@ -139,9 +145,9 @@ final class EffectRunner implements ReplicaLoop.Effects {
   }
 
   /**
-   * Returns whether the decided height has reached the checkpoint, if there is one. Reports must
-   * not be requested before that: the members may be former ones, whose reports would give a false
-   * signing floor.
+   * Returns whether the decided height has reached the trusted checkpoint, if there is one. Until
+   * then, a node without a safety record must not ask the members for their highest views: they may
+   * be former members, who could mislead it about the views in which it may sign.
    */
   private boolean hasReachedCheckpoint() {
     BlockHeight decided = loop.status().decided().height();
@@ -227,8 +233,8 @@ final class EffectRunner implements ReplicaLoop.Effects {
       return;
     }
     abandonBuild();
-    // Delays the replacement of a failed draft. Its transactions are still pending, so the next
-    // view would otherwise follow at once.
+    // Delays the empty block that is proposed when the application's build has failed. The
+    // transactions are still pending, so the next view would otherwise follow at once.
     long due = current.beganNanos() + Math.min(FAILED_DRAFT_NANOS, effect.budgetNanos());
     if (current.work().hasFailed()
         && effect.parent().header().payloadLength() == 0
@@ -278,7 +284,8 @@ final class EffectRunner implements ReplicaLoop.Effects {
     Runnable giveUp = () -> loop.step(new Input.Validated(effect.block().commitment(), false));
     Runnable retry = () -> loop.after(pauses.next(), again);
     Runnable failed = () -> loop.execute(effect.checkClock() ? giveUp : retry);
-    // Looked up now, because a decision may evict the payload before the application runs.
+    // Looks up the payload now, because a decision may evict the payload before the application
+    // runs.
     logWriter
         .payload(effect.block())
         .or(() -> Optional.of(Payload.EMPTY).filter(none -> memory.assignment().isDispersed()))

@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Starts the {@link CompositionRoot} of a node, and connects the replica's loop to them. */
+/**
+ * Starts the components that {@link CompositionRoot} has created, and connects the replica's loop
+ * to them.
+ */
 final class Engine implements ReplicaLoop.Handler {
   private final NodeContext node;
   private final CompositionRoot.Base base;
@@ -144,7 +147,8 @@ final class Engine implements ReplicaLoop.Handler {
     BlockLogWriter logWriter = consensus.logWriter;
     if (consensus.repair.isOverdue()
         && logWriter.waitsAtOrBelow(loop.status().decided().height())) {
-      // The waiting blocks are held in memory.
+      // Stops taking messages, because decided blocks pile up in memory until a snapshot replaces
+      // an unreadable block below them.
       return Optional.of("decided blocks are waiting for a snapshot");
     }
     return Backpressure.objection(

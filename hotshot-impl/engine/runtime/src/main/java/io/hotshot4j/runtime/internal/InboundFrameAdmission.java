@@ -61,7 +61,10 @@ record InboundFrameAdmission(
     loop.wake();
   }
 
-  /** Routes the messages that bypass the replica: requests to the server, forwards to the pool. */
+  /**
+   * Routes the messages that bypass the replica: requests to the server, forwarded transactions to
+   * the pool.
+   */
   record Requests(
       RequestServer server,
       ForwardedTransactionLimiter admission,

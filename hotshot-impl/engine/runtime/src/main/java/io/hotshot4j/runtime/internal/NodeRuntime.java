@@ -101,8 +101,9 @@ public final class NodeRuntime implements HotShotNode {
     node.net().members().follow(channels::setMembers);
 
     watchdog = new StallWatchdog(node, callbacks);
-    // The pool gets the watched application only if one of these methods is overridden: it calls
-    // them for every transaction, and their defaults cannot block.
+    // The pool calls the application through the wrapper that detects hanging callbacks only if one
+    // of these methods is overridden: it calls them for every transaction, and their defaults
+    // cannot block.
     boolean filters =
         WatchedApplication.overrides(given.application(), "quotaKey", "sharer", "objectionTo");
     base = new CompositionRoot.Base(node, filters ? watched : given, receipts);
@@ -125,15 +126,17 @@ public final class NodeRuntime implements HotShotNode {
     return start(components, scheduling, Optional.empty());
   }
 
-  /** Starts a node that may have a signing hold. */
+  /**
+   * Starts a node. If {@code hold} is present, the node signs nothing until that condition is met.
+   */
   public static NodeRuntime start(
       NodeComponents components, Scheduling scheduling, Optional<SigningHold> hold) {
     return start(components, scheduling, hold, step -> {});
   }
 
   /**
-   * Starts a node that may have a signing hold, and reports to {@code onStep} what startup is
-   * waiting for.
+   * Starts a node, and reports to {@code onStep} what startup is waiting for. If {@code hold} is
+   * present, the node signs nothing until that condition is met.
    */
   public static NodeRuntime start(
       NodeComponents components,
@@ -332,8 +335,9 @@ public final class NodeRuntime implements HotShotNode {
       return Optional.empty();
     }
     Optional<DecidedBlock> block = base.log.decidedBlock(height);
-    // Retrieves the missing payload even if the application got it elsewhere, because it may have
-    // lost it, and settlement must know for every block whether its payload is valid.
+    // Retrieves the missing payload even if the application got it elsewhere, because the
+    // application may have lost it, and a member that signs states for L1 must know for every block
+    // whether its payload is valid.
     if (block.isEmpty() && lifecycle.isRunning() && node.components().options().retrieval()) {
       applying.mode.scanner().ifPresent(scanner -> scanner.complete(height));
     }
@@ -396,9 +400,9 @@ public final class NodeRuntime implements HotShotNode {
   }
 
   /**
-   * Requests a block once the application has nearly caught up with the decided height, and polls
-   * until then. Otherwise an application that requests a block after each one that it applies would
-   * never catch up.
+   * Asks the network to produce a block once the application has nearly caught up with the decided
+   * height, and polls until then. Otherwise an application that requests a block after each one
+   * that it applies would never catch up.
    */
   private void requestOnceApplied() {
     BlockHeight decided = base.log.lastDecided();
@@ -441,7 +445,7 @@ public final class NodeRuntime implements HotShotNode {
   @Override
   public void close() {
     if (lifecycle.stop()) {
-      // Never on the caller's thread, because a termination callback may call close again.
+      // Tears the node down on another thread, because a termination callback may call close again.
       node.scheduling().detach("close", node::tearDown);
     }
     if (!node.scheduling().isOwnThread()) {

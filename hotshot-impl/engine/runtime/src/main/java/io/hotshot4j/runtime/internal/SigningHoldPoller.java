@@ -12,7 +12,10 @@ import io.hotshot4j.runtime.internal.start.ForcedRejoin;
 import java.util.List;
 import java.util.Optional;
 
-/** Applies the host's {@link SigningHold} to the replica. */
+/**
+ * Keeps the replica from signing after startup, and polls the embedding program's {@link
+ * SigningHold} until that allows it.
+ */
 final class SigningHoldPoller {
   private static final long TICK_NANOS = 200_000_000L;
 
@@ -42,10 +45,12 @@ final class SigningHoldPoller {
   }
 
   /**
-   * Returns whether the member has not voted since a forced rejoin. This is read from the safety
-   * record itself, so no crash can lose it while keeping the signing floor. A member that is in
-   * every quorum gets no reports, and no block above its floor is certified until it votes. A floor
-   * from an earlier epoch is at most one view above the root, and so does not count.
+   * Returns whether the member has not voted since a forced rejoin, in which it replaced a lost
+   * safety record without asking a quorum and set a signing floor far above all used views. This is
+   * inferred from the record itself, so no crash can lose the fact while keeping the floor. A
+   * member that is in every quorum cannot get a floor from the others, and no block above its floor
+   * is certified until it votes. A floor from an earlier epoch is at most one view above this
+   * epoch's start, and so does not count.
    */
   private static boolean isForced(NodeContext node, SafetyGuard guard) {
     SafetyRecord record = guard.record();
@@ -58,7 +63,7 @@ final class SigningHoldPoller {
   }
 
   private void poll(SigningHold hold) {
-    // A recovery from backups gives up the undecided blocks.
+    // Passes no undecided blocks to the check after a recovery from backups, which abandons them.
     Optional<String> now = hold.reason(isFromBackups ? List.of() : loop.lockedBlocks());
     if (now.isPresent()) {
       loop.after(TICK_NANOS, () -> poll(hold));
@@ -68,7 +73,7 @@ final class SigningHoldPoller {
     reason = now;
   }
 
-  /** Returns why the node is held. Any thread. */
+  /** Returns why the node is still kept from signing, or empty if it is not. Any thread. */
   Optional<String> reason() {
     return reason;
   }

@@ -13,12 +13,13 @@ import java.util.function.Consumer;
  * The application and the parts that its callers need.
  *
  * @param application the replicated state machine
- * @param lane the lane on which the application is called
+ * @param lane the serial executor on which the application is called
  * @param pool the pending transactions
  * @param receipts the outstanding receipts
  * @param trouble receives non-fatal errors, on any thread
  * @param poolChanged called when transactions have left the pool or are proposable again
- * @param onSkipped receives each transaction that is skipped because it fails alone
+ * @param onSkipped receives each transaction that is skipped because the application fails on a
+ *     block with only that transaction
  * @param blockInterval how long leaders are configured to wait between blocks
  * @param takeProbe returns whether the validation of an empty block should be timed now
  */

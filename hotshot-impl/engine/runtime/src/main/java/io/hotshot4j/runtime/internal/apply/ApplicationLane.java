@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Calls the application, one call at a time, and turns its answers into inputs. */
+/** Calls the application, one call at a time, and turns its answers into inputs for the replica. */
 public final class ApplicationLane {
   private final ApplicationContext context;
   private final Lane lane;
@@ -97,7 +97,10 @@ public final class ApplicationLane {
             context, execution::validate, genesis, scheduling, memory, () -> time, epochs, reads);
   }
 
-  /** Returns the filter for a payload's effective transactions, which only dispersal needs. */
+  /**
+   * Returns a function that reduces a payload to the transactions that take effect. It is the
+   * identity unless payloads are dispersed, in which case invalid ones can be decided.
+   */
   public static UnaryOperator<Payload> effective(Application application) {
     return application instanceof DispersedApplication dispersed
         ? dispersed::effective
@@ -137,8 +140,8 @@ public final class ApplicationLane {
   }
 
   /**
-   * Returns the tracker of whether the application fails on drafts without transactions.
-   * Thread-safe.
+   * Returns the tracker of whether the application fails to build or validate even a block without
+   * transactions. Thread-safe.
    */
   public BuildOutage outage() {
     return builder.drafts.outage;
@@ -151,7 +154,8 @@ public final class ApplicationLane {
   }
 
   /**
-   * Rechecks the transactions that a proposer has left out, even without a decision. Any thread.
+   * Asks the application whether the pending transactions that leaders have left out of their
+   * blocks can still become valid, without waiting for the next decision. Any thread.
    */
   public void onForwardsRepeated() {
     if (pool.hasPassedOver()) {
@@ -337,7 +341,7 @@ public final class ApplicationLane {
         });
   }
 
-  /** Ends the suspension. Any thread. */
+  /** Lets builds, validations and pool rechecks run again after {@code suspend}. Any thread. */
   public void resume() {
     lane.execute(
         () -> {
@@ -349,8 +353,9 @@ public final class ApplicationLane {
   // ---------------------------------------------------------------- decide
 
   /**
-   * Records decided blocks in the states, the pool and the receipts. They take effect in the order
-   * of the calls, at the latest when the cursor is notified that they are durable. Thread-safe.
+   * Records decided blocks in the cache of application states, the pool and the submitters' pending
+   * receipts. They take effect in the order of the calls, at the latest when {@code ApplyCursor} is
+   * notified that they are durable. Thread-safe.
    */
   public void decided(List<FinalBlock> blocks) {
     time.decided(blocks.get(blocks.size() - 1).block().view());

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The states after undecided blocks and the last decided one, as the application named them. On the
- * application lane only.
+ * Holds the application's references to its states after the undecided blocks and after the last
+ * decided one. On the application lane only.
  */
 public final class ApplicationStatesByBlock {
   /**
@@ -31,7 +31,7 @@ public final class ApplicationStatesByBlock {
   /** Undecided blocks whose states a restore has invalidated, until they are validated again. */
   private final Map<Hash, Block> invalidated = new HashMap<>();
 
-  /** Calls whose state is not available yet. */
+  /** The callbacks that wait for the application's state after some block to become available. */
   private final List<Call> waiting = new ArrayList<>();
 
   /** The validated states of decided blocks that are not applied yet. */
@@ -124,7 +124,8 @@ public final class ApplicationStatesByBlock {
 
   void accepted(Block block, StateRef reference) {
     byLeaf.put(block.commitment(), new State(block, reference));
-    // Commit votes can decide a block while it is being validated, and its child then waits here.
+    // Commit votes can decide a block while it is being validated. The calls for its child are then
+    // waiting for this state, and must be run now.
     boolean overtaken =
         block.commitment().equals(decided.commitment()) && block.height().isAfter(applied);
     if (overtaken) {

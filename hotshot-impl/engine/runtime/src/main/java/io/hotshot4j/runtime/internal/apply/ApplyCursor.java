@@ -179,7 +179,7 @@ public final class ApplyCursor {
       return;
     }
     pending = true;
-    // A lane task for each block, so that builds and verdicts get their turn in between.
+    // Applies each block in a separate task, so that builds and validations can run in between.
     lane.execute(late.isEmpty() ? this::applyNext : this::applyLate);
   }
 

@@ -34,22 +34,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds this node's blocks: fixes the timestamp, makes the drafts that {@link DraftRequester} asks
- * for, and proposes an empty block if none succeeds in time.
+ * Builds this node's blocks: fixes the timestamp, gets from the application the drafts (candidate
+ * blocks) that {@link DraftRequester} asks for, and proposes an empty block if none succeeds in
+ * time.
  *
  * <p>That empty block and the draft of the default {@code build} repeat the parent's state
  * commitment, although the block may change the state. The builder corrects such a header with the
  * commitment that {@code validate} returns.
  *
- * <p>While {@link EmptyBlockFallback} or rule W1 allows no payload, a draft with transactions is
- * replaced by that empty block, with the end of the epoch if one is due. Nothing of the draft is
- * kept, because its state commitment and header may depend on its payload in ways that validation
- * cannot check.
+ * <p>While {@link EmptyBlockFallback} or rule W1 (an epoch's last block is empty) allows no
+ * payload, a draft with transactions is replaced by that empty block, with the end of the epoch if
+ * one is due. Nothing of the draft is kept, because its state commitment and header may depend on
+ * its payload in ways that validation cannot check.
  */
 final class BlockBuilder {
   /**
-   * The number of builds that prepare their empty fallback block first, after a build has blocked
-   * the lane past its deadline.
+   * For this many builds after one has blocked the application's thread past its deadline, the
+   * empty fallback block is prepared before {@code build} is called, so that it is ready in time.
    */
   static final int GUARDED_BUILDS = 64;
 
@@ -193,7 +194,10 @@ final class BlockBuilder {
       drafts.request(effect, block.maxTransactions, block.maxPayloadBytes, block);
     }
 
-    /** Makes the block's drafts, which share its timestamp and limits. On the lane. */
+    /**
+     * Has the application build candidates for one block, all with the same timestamp and size
+     * limits. On the application lane.
+     */
     private final class Drafting implements DraftRequester.Target {
       private final long dueNanos = scheduling.nanoTime() + effect.budgetNanos();
       private final ApplicationStatesByBlock.State parent;
@@ -227,8 +231,9 @@ final class BlockBuilder {
       }
 
       /**
-       * Returns whether the block must be empty, because it ends an epoch that has a settlement
-       * tree (W1).
+       * Returns whether the block must be empty because it ends an epoch with a DA committee and
+       * protocol version 3 or later (rule W1). A dispersed payload can prove invalid after the
+       * decision, which must not happen to an epoch's last block.
        */
       private boolean mustBeEmpty() {
         return end.isPresent() && membership.hasSettlementTree();
@@ -271,7 +276,8 @@ final class BlockBuilder {
                 next.accept(
                     new Failed(Cause.THROWN, "build", "failed: " + FailureText.describe(failure)));
               } else {
-                // Ignore the time of a trial, which may have waited for the proposal's validation.
+                // Record the build time, except for a test build of a suspect transaction after the
+                // proposal, which may have waited for the proposal's validation.
                 if (!isFinished || offer.all().isEmpty()) {
                   drafts.size.onBuilt(offer.all(), draft.payload(), nanos);
                 }
@@ -284,7 +290,11 @@ final class BlockBuilder {
         }
       }
 
-      /** Gives a draft its header, and validates the block if that is wanted or may correct it. */
+      /**
+       * Adds a header to what the application has built, and passes the outcome to {@code next}.
+       * Validates the block first if {@code validates} is set or its state commitment may need
+       * correction.
+       */
       private void complete(BlockDraft draft, boolean validates, Consumer<DraftOutcome> next) {
         Payload payload = draft.payload();
         Optional<String> excess = maker.excess(payload, end);
@@ -367,10 +377,11 @@ final class BlockBuilder {
       }
 
       /**
-       * Replaces a failed draft. If the block must be empty, proposes the empty block, with the end
-       * of the epoch if one is due, provided that the application accepts it. In all other cases,
-       * runs {@code otherwise}. A rejected block would never be decided, so this leader would never
-       * try a payload again.
+       * Handles the application's failure to build a usable block. If no transactions are allowed,
+       * proposes the empty block, with the end of the epoch if one is due, provided that the
+       * application accepts it. In all other cases, runs {@code otherwise}. Acceptance matters
+       * because this leader resumes proposing payloads only after an empty block of its own is
+       * decided.
        */
       private void replaceDraft(Runnable otherwise) {
         failed = true;

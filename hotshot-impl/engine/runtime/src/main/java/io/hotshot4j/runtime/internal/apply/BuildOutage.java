@@ -5,11 +5,15 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Records that the application fails even on a draft without transactions. Thread-safe. */
+/**
+ * Records that the application fails to build or validate even a block without transactions.
+ * Thread-safe.
+ */
 public final class BuildOutage {
   /**
-   * A failure expires after this time if other leaders have had transactions accepted, because in
-   * an idle network this member's next draft may be minutes away.
+   * The application's failure on an empty block stops being reported after this time if other
+   * leaders have had transactions accepted, because in an idle network this member's next build may
+   * be minutes away.
    */
   private static final long EXPIRY_NANOS = 10_000_000_000L;
 
@@ -37,16 +41,16 @@ public final class BuildOutage {
   }
 
   /**
-   * Ends the outage after a successful draft, unless {@code validate} caused the outage and this
-   * draft was not validated.
+   * Clears the recorded application failure after a successful build, unless it was {@code
+   * validate} that failed and the new block was not validated.
    */
   synchronized void onBuilt(DraftOutcome.Built draft) {
     failure = isOfValidation() && !draft.isValidated() ? failure : null;
   }
 
   /**
-   * Records that the application has accepted a block of any leader, which ends an outage caused by
-   * {@code validate}.
+   * Records that the application has accepted a block of any leader, which clears a recorded
+   * failure of {@code validate}.
    */
   synchronized void onAccepted(boolean hasTransactions) {
     failure = isOfValidation() ? null : failure;
@@ -58,9 +62,9 @@ public final class BuildOutage {
   }
 
   /**
-   * Returns the outage as a reason why the node is not ready, or empty if there is none. An
-   * application may reject empty blocks on purpose, so a rejection counts only if {@code
-   * isStalled}: pending work is not being decided.
+   * Returns the application's failure on an empty block as a reason why the node is not ready, or
+   * empty if there is none. An application may reject empty blocks on purpose, so a rejection
+   * counts only if {@code isStalled}: pending work is not being decided.
    */
   public synchronized Optional<String> reason(boolean isStalled) {
     if (failure == null

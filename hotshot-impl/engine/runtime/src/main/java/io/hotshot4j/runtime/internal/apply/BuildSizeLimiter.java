@@ -9,9 +9,9 @@ import java.util.HashSet;
 import java.util.List;
 
 /**
- * Limits a leader's offer to the transactions that the application can build and validate within a
- * view. It learns from this leader's builds and from the validation of every member's blocks. On
- * the application lane.
+ * Limits the number of transactions that a leader passes to {@code build} to what the application
+ * can build and validate within a view. It learns from this leader's builds and from the validation
+ * of every member's blocks. On the application lane.
  */
 final class BuildSizeLimiter {
   /**
@@ -20,7 +20,10 @@ final class BuildSizeLimiter {
    */
   private static final long TARGET_NANOS = 400_000_000L;
 
-  /** The cap on the offer after a failed view is at least this many transactions. */
+  /**
+   * After a failed view, the number of transactions passed to {@code build} is capped. This is the
+   * lowest value of that cap.
+   */
   private static final int AFTER_FAILED_VIEW = 64;
 
   private static final int CAUTIOUS_BLOCKS = 2;
@@ -30,12 +33,18 @@ final class BuildSizeLimiter {
   private final long targetNanos;
   final boolean limitsItself;
 
-  /** How many of the offered transactions the last proposed draft has used and left out. */
+  /**
+   * How many of the transactions passed to {@code build} this leader's last proposal has used and
+   * left out.
+   */
   private int used;
 
   private int unused;
 
-  /** For how many more blocks with transactions the offer grows slowly, after a failed view. */
+  /**
+   * For how many more non-empty blocks, after a failed view, the number of transactions passed to
+   * {@code build} may grow only gradually.
+   */
   private int cautiousBlocks;
 
   /** The cost of one callback, estimated from its latest calls. */
@@ -49,8 +58,8 @@ final class BuildSizeLimiter {
     private long lastEmptyNanos = Long.MAX_VALUE;
 
     /**
-     * The time that a call with one transaction takes beyond {@code emptyNanos}. No smaller offer
-     * can save this time.
+     * The time by which a call with one transaction exceeds a call with none. It counts as a fixed
+     * cost, which smaller blocks cannot save.
      */
     private long singleNanos;
 
@@ -69,12 +78,15 @@ final class BuildSizeLimiter {
       emptyNanos = 2 * callNanos < emptyNanos ? 0 : emptyNanos;
       nanos = Math.max(0, callNanos - emptyNanos);
       singleNanos = count == 1 ? nanos : 2 * nanos < singleNanos ? 0 : singleNanos;
-      // Subtract the fixed cost, but keep at least an eighth of the time. A cost that seems
-      // fixed may not be, so the offer may grow at most 16-fold.
+      // Subtract the fixed cost, but keep at least an eighth of the time. A cost that seems fixed
+      // may not be, so the number of transactions per block may grow at most 16-fold.
       nanos = count == 1 ? nanos : Math.max(nanos - singleNanos, nanos / 8);
     }
 
-    /** Raises a target to the fixed cost, so that such a cost does not shrink the blocks. */
+    /**
+     * Returns the time allowed for a block's transactions: the target, or more if the callback's
+     * fixed cost is high, because smaller blocks would not reduce that cost.
+     */
     private long allowedNanos(long target) {
       return Math.max(target, Math.max(2 * singleNanos, emptyNanos));
     }
@@ -126,20 +138,21 @@ final class BuildSizeLimiter {
         : (int) offered.stream().filter(new HashSet<>(draft.transactions())::contains).count();
   }
 
-  /** Returns how long one draft should take. */
+  /** Returns how long one attempt to build and validate a block should take. */
   long draftNanos(Effect.Build build) {
     long nanos = Math.max(builds.allowedNanos(targetNanos), validations.allowedNanos(targetNanos));
     return Math.min(nanos, build.budgetNanos() / 2);
   }
 
-  /** Returns the most transactions to offer for a block. */
+  /** Returns the most transactions to pass to the application's {@code build} for a block. */
   int limit(Effect.Build build) {
     long target = Math.min(targetNanos, build.budgetNanos() / 2);
     long limit = Math.min(builds.limit(target), validations.limit(target));
     boolean isAfterFailure = !build.view().follows(build.parent().view());
     if (isAfterFailure || cautiousBlocks > 0) {
-      // Cap the offer at a multiple of the last validated block. An earlier leader may still be
-      // building from the same backlog, whose cost nobody has measured.
+      // After a failed view, cap the transaction count at a multiple of the last validated block's.
+      // The failed leader may still be building from the same pending transactions, whose cost
+      // nobody has measured.
       limit =
           Math.min(
               limit, Math.max(AFTER_FAILED_VIEW, (isAfterFailure ? 2L : 16L) * validations.count));

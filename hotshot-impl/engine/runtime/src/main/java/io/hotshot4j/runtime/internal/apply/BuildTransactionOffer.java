@@ -22,9 +22,11 @@ final class BuildTransactionOffer {
   private boolean hasMoreOwn;
 
   /**
-   * Offers the first allowed transactions of each pool.
+   * Makes up to {@code maxCount} allowed transactions available to {@code build} from each of the
+   * engine's pool and the application's own.
    *
-   * @param maxBytes the window, which the engine's pool has applied to the candidates already
+   * @param maxBytes the byte limit for the application's pool; the candidates, from the engine's
+   *     pool, are already limited
    */
   BuildTransactionOffer(
       List<Transaction> candidates, Predicate<Transaction> isAllowed, int maxCount, long maxBytes) {
@@ -42,8 +44,9 @@ final class BuildTransactionOffer {
   }
 
   /**
-   * Adds candidates from the application's own pool to the offer, up to its limits, and returns
-   * those that are offered. The first allowed transaction is offered regardless of the limits.
+   * Returns the candidates from the application's own pool that this build may use within its count
+   * and byte limits, and records them. The first allowed transaction is admitted regardless of the
+   * limits.
    */
   synchronized List<Transaction> admit(List<Transaction> candidates) {
     List<Transaction> admitted = new ArrayList<>();
@@ -63,7 +66,10 @@ final class BuildTransactionOffer {
     return List.copyOf(admitted);
   }
 
-  /** Returns the offered transactions of both pools. */
+  /**
+   * Returns all transactions that this build may use, from the engine's pool and the application's
+   * own.
+   */
   synchronized List<Transaction> all() {
     if (own.isEmpty()) {
       return pending;
@@ -73,14 +79,18 @@ final class BuildTransactionOffer {
     return List.copyOf(all);
   }
 
-  /** Returns whether a limit has kept out a transaction of either pool. */
+  /**
+   * Returns whether the count or byte limit has kept a transaction out of this build, from the
+   * engine's pool or the application's own.
+   */
   synchronized boolean hasMore() {
     return hasMorePending || hasMoreOwn;
   }
 
   /**
-   * Returns whether a transaction still waits in the application's own pool after this draft: one
-   * that a limit kept out if the draft is proposed, and otherwise any that was offered.
+   * Returns whether a transaction still waits in the application's own pool after this build: one
+   * that a size limit kept out if the built block is proposed, and otherwise any that the build was
+   * allowed to use.
    */
   synchronized boolean leavesOwn(boolean isProposed) {
     return isProposed ? hasMoreOwn : !own.isEmpty();

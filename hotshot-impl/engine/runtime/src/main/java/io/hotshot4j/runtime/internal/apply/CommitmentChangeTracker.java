@@ -9,7 +9,10 @@ import io.hotshot4j.api.types.Hash;
  * that could not change the header. Written on the application lane, read on any thread.
  */
 final class CommitmentChangeTracker {
-  /** The changes seen in blocks of one kind since the start. It only moves forward. */
+  /**
+   * Whether blocks of one kind (empty or not) have changed the state commitment since startup. A
+   * value is only ever replaced by a later constant.
+   */
   private enum Seen {
     NOTHING,
     NO_CHANGE,
@@ -36,8 +39,9 @@ final class CommitmentChangeTracker {
   }
 
   /**
-   * Whether a block of this kind may change the state with this commitment. Until validation shows
-   * otherwise, a zero commitment is taken to mean that the application has no state.
+   * Whether a block of this header's kind (empty or not) may change the state whose commitment is
+   * {@code before}. Until validation shows otherwise, a zero commitment is taken to mean that the
+   * application has no state.
    */
   boolean mayChange(BlockHeader header, Hash before) {
     Seen seen = seen(header);

@@ -80,7 +80,8 @@ public final class DecidedBlockValidations {
     } catch (VirtualMachineError e) {
       throw e;
     } catch (Error e) {
-      // Failure policy: an observer's placeholder may throw an error such as AssertionError.
+      // Failure policy: anything thrown fails only this call. A non-voting node's validate may be a
+      // stub that throws an error such as AssertionError.
       return CompletableFuture.failedStage(e);
     }
   }

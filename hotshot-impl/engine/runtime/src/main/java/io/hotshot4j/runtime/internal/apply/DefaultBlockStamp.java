@@ -43,7 +43,7 @@ record DefaultBlockStamp(
     Leaf parent = build.parent().leaf();
     boolean isOfAncestor =
         highQc.leaf().equals(parent.commitment()) || highQc.leaf().equals(parent.parent());
-    // The root of an epoch has a certificate without signers.
+    // Omits the placeholder certificate, without signers, of the block from which an epoch starts.
     return Optional.of(highQc).filter(qc -> isOfAncestor && qc.signers().size() > 0);
   }
 }

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stops a node whose application disagrees with a certified block. An honest member has accepted
- * such a block, so by A1 every correct application does. A decided block that was not accepted here
- * is validated before it is applied; one that was costs a lookup. On the application lane.
+ * such a block, and validation is deterministic (rule A1), so every correct application does. A
+ * decided block that was not accepted here is validated before it is applied; one that was costs a
+ * lookup. On the application lane.
  */
 public final class DivergenceCheck implements BlockExecution {
   /** The advice to the operator of a node whose state has diverged. */
@@ -70,7 +71,10 @@ public final class DivergenceCheck implements BlockExecution {
       Consumer<String> trouble,
       Consumer<Throwable> onFailure) {}
 
-  /** Checks the blocks that go to an execution. */
+  /**
+   * Wraps {@code execution}, to check that the application agrees with each decided block before it
+   * is applied.
+   */
   public DivergenceCheck(
       BlockExecution execution, ApplicationStatesByBlock states, Lane lane, Setting setting) {
     this.execution = execution;
@@ -125,7 +129,8 @@ public final class DivergenceCheck implements BlockExecution {
         (verdict, failure) ->
             onVerdict(block, parent.get(), verdict, failure)
                 .ifPresentOrElse(checked::completeExceptionally, () -> checked.complete(null)));
-    // Either path completes the stage on the lane.
+    // The block is applied on the application's executor, because checked is completed there,
+    // whether the validation succeeds or fails.
     return checked.thenCompose(done -> execution.apply(decided, lastDecided));
   }
 
@@ -167,7 +172,8 @@ public final class DivergenceCheck implements BlockExecution {
       @Nullable Verdict verdict,
       @Nullable Throwable failure) {
     if (verdict == null) {
-      // A failure is no verdict. If the state is wrong, the next verdict shows it.
+      // An exception or timeout in validate does not prove divergence, so it is only reported. If
+      // the state is wrong, the next verdict shows it.
       if (!failing) {
         setting
             .trouble()
@@ -184,8 +190,8 @@ public final class DivergenceCheck implements BlockExecution {
     failing = false;
     if (verdict instanceof Verdict.Accepted accepted
         && accepted.state().commitment().equals(block.header().stateCommitment())) {
-      // Does not keep the state of a block that may be a replay: applications written for earlier
-      // releases may recognise a replay by the missing state.
+      // Does not keep the validated state of a block that the application may have applied before
+      // the restart: an application may recognise a replayed block by its missing state.
       StartupAppliedRange start = setting.appliedRange();
       if (start.verified() || block.height().isAfter(start.repeatsUpTo())) {
         states.acceptedLate(block.height(), accepted.state());
@@ -213,7 +219,8 @@ public final class DivergenceCheck implements BlockExecution {
         verdict instanceof Verdict.Accepted accepted
             ? Optional.of(accepted.state().commitment())
             : Optional.empty();
-    // An observer needs no verdict to follow the chain, so its validate may be a placeholder.
+    // A non-member can follow the chain without validating, so its application's validate may be a
+    // stub, whose disagreement proves nothing.
     boolean mayBeStub = !setting.isMember() && !setting.appliedRange().verified() && !inStep;
     if (mayBeStub && actual.filter(each -> isPlaceholder(each, parent)).isPresent()) {
       return Optional.empty();

@@ -22,9 +22,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the application for drafts, and offers it fewer transactions after each one that fails. It
- * asks again in the same view while there is time. The reduced offer also holds for later views,
- * because a slow application has time for only one draft in each.
+ * Asks the application to build drafts (candidate blocks), and offers it fewer transactions after
+ * each one that fails. It asks again in the same view while there is time. The lower limit also
+ * holds for later views, because a slow application has time for only one draft in each.
  *
  * <p>Once a failure is narrowed down to one transaction, that one is left out and gets a
  * <em>trial</em> after the block is proposed: a draft without transactions, and then a draft with
@@ -32,13 +32,19 @@ import org.jspecify.annotations.Nullable;
  * intervals. On the application lane.
  */
 final class DraftRequester {
-  /** The most drafts for one block. */
+  /** The most calls of the application's {@code build} for one block. */
   static final int MAX_DRAFTS = 1_000;
 
-  /** A reduced offer ends after this many drafts in a row have succeeded. */
+  /**
+   * The limit on transactions that a failed build imposes is lifted after this many builds in a row
+   * have succeeded.
+   */
   static final int REDUCED_DRAFTS = 16;
 
-  /** The most skipped transactions that are named in the log within 10 s. */
+  /**
+   * The most transactions that are logged within 10 s as skipped because the application fails on
+   * them.
+   */
   static final int MAX_NAMED = 100;
 
   private static final int ALL = Integer.MAX_VALUE;
@@ -52,15 +58,15 @@ final class DraftRequester {
   private final CallbackFailureReporter skips;
 
   /**
-   * The number of proposals since this leader's last turn whose validation has begun and has not
-   * accepted them.
+   * The number of proposals, since this node last built a block, whose validation has begun but has
+   * not ended in acceptance.
    */
   private int unaccepted;
 
   /**
-   * The number of further blocks whose drafts are validated before they are proposed, after a
-   * validation has failed. Otherwise a transaction that fails only in validation would cost each
-   * leader one view for each halving of the offer.
+   * The number of further blocks that this leader validates before proposing them, after a
+   * validation has failed. The search for a bad transaction halves the block repeatedly, and if it
+   * fails only in validation, each halving would otherwise cost each leader a view.
    */
   private int validatedBlocks;
 
@@ -69,25 +75,32 @@ final class DraftRequester {
 
   private @Nullable Search latest;
 
-  /** The most transactions to offer, beyond those that have succeeded in the same view. */
+  /**
+   * The most transactions to pass to the next {@code build}, beyond those that a successful build
+   * in the same view was given.
+   */
   private int limit = ALL;
 
   /** The last failure of a draft with transactions. */
   private @Nullable Failed lastFailure;
 
-  /** The number of drafts that have succeeded since the offer was reduced. */
+  /** The number of builds that have succeeded since a failure lowered the limit on transactions. */
   private int succeeded;
 
-  /** Whether a transaction was left out, and no draft has succeeded since. */
+  /**
+   * Whether a transaction was excluded as the suspected cause of a failed build, and no build has
+   * succeeded since.
+   */
   private boolean hasLeftOut;
 
-  /** The block that drafts are made for. */
+  /** The block to be proposed, for which the application builds one or more candidates. */
   interface Target {
     /** Selects up to {@code maxCount} transactions from the pool. */
     List<Transaction> select(int maxCount);
 
     /**
-     * Calls {@code build}. If {@code validates} is false, it validates only to correct a header.
+     * Calls the application's {@code build}, and validates the result if {@code validates} is set
+     * or the header's state commitment may need correction.
      */
     void draft(BuildTransactionOffer offer, boolean validates, Consumer<DraftOutcome> next);
 
@@ -110,7 +123,10 @@ final class DraftRequester {
     skips = new CallbackFailureReporter(context.trouble(), nanoTime, MAX_NAMED);
   }
 
-  /** Finds a draft for a block with these limits. */
+  /**
+   * Has the application build a block within these limits, retrying with fewer transactions after a
+   * failure, and passes the result to {@code target}.
+   */
   void request(Effect.Build effect, int maxTransactions, int maxPayloadBytes, Target target) {
     validatedBlocks = unaccepted > 0 ? REDUCED_DRAFTS : Math.max(0, validatedBlocks - 1);
     unaccepted = 0;
@@ -143,9 +159,9 @@ final class DraftRequester {
   }
 
   /**
-   * Handles a proposal that the application has rejected or failed on. If it is this leader's
-   * latest draft, an empty one begins an outage, and one that had passed validation halves the
-   * offer.
+   * Handles a proposal that the application has rejected or failed on, if it is this leader's
+   * latest. If it was empty, records that the application itself is failing. Otherwise, if it had
+   * passed validation before it was proposed, halves the number of transactions for the next build.
    */
   void onProposalFailed(View view, Payload payload, Failed failure) {
     Search own = latest;
@@ -158,8 +174,8 @@ final class DraftRequester {
     if (own.passed.isEmpty()) {
       outage.begin(failure);
     } else if (own.best.isValidated()) {
-      // Halve the offer. The draft passed validation and failed only at the vote, so more
-      // validations before proposing would not find the cause.
+      // Halve the number of transactions for the next build. The block passed validation and failed
+      // only at the vote, so more validations before proposing would not find the cause.
       limit = Math.max(1, own.passed.size() / 2);
       lastFailure = null;
       succeeded = 0;
@@ -184,7 +200,10 @@ final class DraftRequester {
     pool.onBuilt(List.of(transaction), Payload.EMPTY);
   }
 
-  /** The drafts for one block. */
+  /**
+   * The attempts to build one block, which narrow down the transactions that make the application
+   * fail.
+   */
   private final class Search {
     private final Effect.Build effect;
     private final int maxTransactions;
@@ -201,8 +220,8 @@ final class DraftRequester {
     private List<Transaction> passed = List.of();
 
     /**
-     * The transactions, beyond those in {@code passed}, of a draft that has failed. One of them is
-     * the cause.
+     * The transactions of a failed build, less those that a successful one was given. One of them
+     * is the cause.
      */
     private List<Transaction> failing = List.of();
 
@@ -247,8 +266,8 @@ final class DraftRequester {
     }
 
     /**
-     * Records a successful draft and adjusts the offer limit. Returns whether to try another draft
-     * with more transactions.
+     * Records a successful build and adjusts the limit on transactions for the next. Returns
+     * whether to build again with more transactions.
      */
     private boolean onBuilt(BuildTransactionOffer offer, Built built) {
       boolean hasGrown = offer.all().size() > passed.size();
@@ -281,8 +300,8 @@ final class DraftRequester {
       lastFailure = failure;
       validatedBlocks = failure.callback().equals("validate") ? REDUCED_DRAFTS : validatedBlocks;
       failing = without(offered, passed);
-      // At a limit of 1, stop narrowing. The offer may still have had two transactions: one from
-      // the engine's pool and one from the application's.
+      // Retry with fewer transactions, or exclude the failing ones if the limit was already 1.
+      // There may still be two: one from the engine's pool and one from the application's.
       narrow(limit == 1 ? 0 : reduced(failure, isFirst));
       succeeded = 0;
       if (!failing.isEmpty()) {
@@ -293,15 +312,15 @@ final class DraftRequester {
       }
     }
 
-    /** Returns how many of the failing transactions to offer next. */
+    /** Returns how many of a failed build's transactions to pass to the next build. */
     private int reduced(Failed failure, boolean isFirst) {
       int half = Math.min(limit, failing.size()) / 2;
       if (failure.cause() == Cause.TOO_LATE) {
         return (int) Math.min(half, Math.max(1, failing.size() * draftNanos / (lastNanos + 1)));
       } else if (failure.isSpecific()) {
-        // After the first failure, try the first transaction alone if the draft was quick or
-        // late. A bad transaction moves to the front of the pool as other leaders decide those
-        // around it.
+        // After the first failure, try the first transaction alone: a bad one moves to the front of
+        // the pool as other leaders decide those around it. Do so if the build was so quick that a
+        // wrong guess is cheap, or so slow that there is no time to bisect.
         boolean isQuick = lastNanos < draftNanos / 3;
         return isFirst && (isQuick || lastNanos >= draftNanos) ? Math.min(1, half) : half;
       }
@@ -318,8 +337,8 @@ final class DraftRequester {
     }
 
     /**
-     * Limits the next offer to {@code count} of the failing transactions. With 0, marks them all as
-     * suspects, which are left out until their trials.
+     * Limits the next build to {@code count} of the failed build's transactions. With 0, marks them
+     * all as suspects, which are left out of blocks until each has been tested alone.
      */
     private void narrow(int count) {
       limit = count;
@@ -327,8 +346,8 @@ final class DraftRequester {
         failing.forEach(each -> pool.skipped().suspect(each.hash()));
         failing = List.of();
         leftOut++;
-        // After two exclusions in a row, offer one transaction at a time. In a run of bad
-        // transactions, halving the full offer would have to isolate each one from scratch.
+        // After two transactions in a row were excluded for failing the build, try one at a time.
+        // With many consecutive bad ones, bisection would have to isolate each from scratch.
         limit = hasLeftOut ? 1 : ALL;
         hasLeftOut = true;
       }
@@ -336,13 +355,15 @@ final class DraftRequester {
 
     /** Asks for another draft if one is wanted and there is time, and otherwise proposes. */
     private void next(boolean isWanted) {
-      // Try a one-transaction draft even if time is short. Its block lets all leaders measure a
-      // cost that the failed draft has hidden.
+      // If the first build failed and the next has one transaction, try it even if time is short.
+      // Its block lets all leaders measure a transaction's execution time, which the failed build
+      // did not reveal.
       boolean showsCost = drafts == 1 && limit == 1 && !failing.isEmpty() && hasSpecificFailure();
       if (!isWanted || !showsCost && !isWithin(draftNanos * 3 / 2 - lastNanos / 2)) {
         propose();
       } else if (best == null && leftOut == 2) {
-        // Rule out an outage, which would exclude every transaction.
+        // Two transactions are excluded and no build has succeeded. Try an empty block: if the
+        // application fails on everything, every transaction would otherwise be excluded.
         later(() -> tryEmpty(() -> next(true)));
       } else {
         later(this::offer);
@@ -365,7 +386,8 @@ final class DraftRequester {
       if (pool.skipped().isDue()) {
         later(this::runTrials);
       } else if (best == null && Failed.LATE.equals(lastFailure)) {
-        // Build an empty draft: a later call that completes keeps the node ready.
+        // The last build timed out and may never return. Build an empty block, because a later call
+        // that completes keeps the node from being reported as stuck and not ready.
         later(() -> tryEmpty(() -> {}));
       }
     }
@@ -379,8 +401,9 @@ final class DraftRequester {
     }
 
     /**
-     * Builds a draft without transactions and then runs {@code next}. If that draft shows an
-     * outage, no transaction is to blame, and the search ends with a proposal instead.
+     * Builds a block without transactions and then runs {@code next}. If the application fails even
+     * on that, so that no transaction is to blame, stops retrying and proposes the best block so
+     * far instead.
      */
     private void tryEmpty(Runnable next) {
       leftOut++;
@@ -403,8 +426,8 @@ final class DraftRequester {
      */
     private boolean isOutage(Failed failure) {
       if (failure.cause() == Cause.TOO_LATE || !target.isCurrent()) {
-        // The empty draft may have waited behind a slow one. The watchdog reports a call that
-        // hangs.
+        // Blame neither the transactions nor the application: the empty build may have waited
+        // behind a slow one. The watchdog reports a call that hangs.
         return true;
       }
       outage.begin(failure);
@@ -440,8 +463,8 @@ final class DraftRequester {
 
     private void draft(BuildTransactionOffer offer, boolean isTrial, Consumer<DraftOutcome> next) {
       long began = nanoTime.getAsLong();
-      // Give a trial 90% of the budget: a transaction is skipped as too slow only if it takes
-      // about the whole budget.
+      // Give the test build of a suspect transaction 90% of the time allowed for a block, so that a
+      // transaction is skipped as too slow only if it takes about all of that time.
       long patience = isTrial ? effect.budgetNanos() * 9 / 10 : draftNanos;
       Running call =
           new Running(

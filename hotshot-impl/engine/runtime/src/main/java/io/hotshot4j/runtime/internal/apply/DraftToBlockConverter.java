@@ -60,7 +60,10 @@ record DraftToBlockConverter(
     return end.isPresent() ? header.ending(end.get()) : header;
   }
 
-  /** Returns the payload limit. In an ending block, the next committee takes part of it. */
+  /**
+   * Returns the payload limit in bytes. In an epoch's last block, the encoding of the next
+   * committee is deducted from it.
+   */
   int maxPayloadBytes(Optional<NextEpoch> end) {
     return genesis.maxBlockBytes() - end.map(NextEpoch::encodedLength).orElse(0);
   }

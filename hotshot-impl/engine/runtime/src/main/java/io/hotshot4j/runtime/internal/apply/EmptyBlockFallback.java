@@ -32,7 +32,10 @@ public final class EmptyBlockFallback {
   private long sentNanos;
   private int sentBytes;
 
-  /** The number of pauses since a payload of this leader was last certified. */
+  /**
+   * How often this leader has fallen back to empty blocks since a payload of its own was last
+   * certified.
+   */
   private int pauses;
 
   private boolean paused;
@@ -50,8 +53,9 @@ public final class EmptyBlockFallback {
   }
 
   /**
-   * Ends the pending attempt when a later view begins. If that view begins after a timeout rather
-   * than by a quorum certificate, and the attempt has had enough time, a pause starts.
+   * Records the outcome of this leader's last proposed payload when a later view begins. If that
+   * view begins after a timeout rather than by a quorum certificate, and the payload has had enough
+   * time, the leader falls back to proposing empty blocks.
    */
   public synchronized void onViewEntered(View view, boolean byQc) {
     View sent = attempt;
@@ -75,12 +79,18 @@ public final class EmptyBlockFallback {
     return pause > 1 ? Math.min(nanos, maxNanos) : 0;
   }
 
-  /** Ends the pause, because an empty block of this leader has been decided. */
+  /**
+   * Lets this leader propose transactions again, because an empty block of its own has been
+   * decided.
+   */
   public synchronized void onEmptyBlockDecided() {
     paused = false;
   }
 
-  /** Clears all attempts and pauses at the start of an epoch, whose DA committee may differ. */
+  /**
+   * Clears the history of failed payloads and allows transactions again, at the start of an epoch,
+   * whose DA committee may differ.
+   */
   public synchronized void reset() {
     attempt = null;
     pauses = 0;
@@ -89,7 +99,8 @@ public final class EmptyBlockFallback {
 
   /**
    * Returns whether this leader's next block may have transactions. A block that ends the epoch has
-   * none while payloads fail, because it may be the only way to a working DA committee.
+   * none while this leader's payloads fail to be certified, because changing the epoch may be the
+   * only way to a working DA committee.
    */
   synchronized boolean allowsPayload(boolean endsEpoch) {
     return !paused && !(endsEpoch && pauses > 0);

@@ -19,6 +19,10 @@ public interface EpochEndRules {
    */
   Optional<NextEpoch> endToPropose(Epoch epoch, StateRef parentState);
 
-  /** Returns why this node must not vote for an ending block (V5 and V7), or empty if it may. */
+  /**
+   * Returns why this node must not vote for a block that ends the epoch, or empty if it may. The
+   * block must name the committee that the application names (rule V5), and the members must be
+   * ready for the change (V7).
+   */
   Optional<String> objectionToEnd(Block ending, StateRef parentState);
 }

@@ -23,7 +23,8 @@ import java.util.function.Predicate;
  * @param needsPayload whether a vote for a block requires the validation of its payload
  * @param retrieval fetches the payload of a block that was applied without
  * @param retrievesAll whether every missing payload is fetched, or only those that the pool needs
- * @param onlySearched whether a retrieved payload is kept from the application
+ * @param onlySearched whether a retrieved payload was fetched only for the pool to look for its
+ *     transactions, and is not passed to the application
  * @param onCompleted called when a late payload has been delivered
  * @param afterHeader called between a header and its payload, with the last decided height
  * @param lane the lane that it is called on

@@ -27,7 +27,8 @@ public record PayloadValidationPolicy(Application application, EpochHistory epoc
     try {
       return ((DispersedApplication) application).needsPayload(header);
     } catch (RuntimeException e) {
-      // Failure policy: a leader's malformed header must neither stop this node nor avoid W2.
+      // Failure policy: requires the payload if the application throws. A leader's malformed header
+      // must neither stop this node nor get a vote without payload validation (rule W2).
       return true;
     }
   }

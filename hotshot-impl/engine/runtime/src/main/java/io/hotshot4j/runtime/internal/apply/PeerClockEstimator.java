@@ -50,7 +50,10 @@ final class PeerClockEstimator {
 
   private View decided;
 
-  /** The view of the first decision after the latest stall. */
+  /**
+   * The view of the first decision after the latest stall, a period in which all members could have
+   * led but nothing was decided.
+   */
   private Optional<View> resumed = Optional.empty();
 
   private boolean wrong;
@@ -91,7 +94,10 @@ final class PeerClockEstimator {
     return time;
   }
 
-  /** Records the view of the latest decided block, and notes whether that decision ends a stall. */
+  /**
+   * Records the view of the latest decided block, and notes whether that decision ends a stall: a
+   * full rotation of leaders without a decision.
+   */
   synchronized void decided(View view) {
     if (isLongAfter(view, decided)) {
       resumed = Optional.of(view);
@@ -108,8 +114,9 @@ final class PeerClockEstimator {
   }
 
   /**
-   * Whether a leader may have repeated its parent's timestamp for lack of decisions, whatever its
-   * clock shows. It may learn of the next decision later than this node.
+   * Returns whether this view is in or shortly after a long period without decisions. Leaders then
+   * reuse the parent's timestamp, which says nothing about their clocks. The views shortly after
+   * count because a leader may learn of the next decision later than this node.
    */
   private boolean mayBeStalled(View view) {
     return isLongAfter(view, decided) || resumed.filter(it -> !isLongAfter(view, it)).isPresent();
@@ -135,8 +142,9 @@ final class PeerClockEstimator {
       atLeast[leader] = ahead;
       atMost[leader] = timestampMillis % BORROWED_MILLIS == 0 ? UNKNOWN : ahead;
     } else {
-      // The leader's clock is behind the parent's timestamp, or ahead of the other clocks. Assume
-      // the former unless more is known.
+      // The leader has reused the parent's timestamp, so its clock is either behind that timestamp,
+      // or so far ahead that it used the other members' time. Assume the former unless more is
+      // known.
       if (atLeast[leader] == -UNKNOWN && atMost[leader] == UNKNOWN) {
         atMost[leader] = ahead;
       }

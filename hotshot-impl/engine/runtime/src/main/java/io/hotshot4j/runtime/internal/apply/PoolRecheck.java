@@ -29,7 +29,11 @@ final class PoolRecheck {
     this.screening = context.application().screening();
   }
 
-  /** Starts or schedules a round, because more transactions were left out or the state changed. */
+  /**
+   * Starts asking the application whether the transactions that leaders have left out can still
+   * become valid, or schedules another such check if one is running. Called when more were left out
+   * or the state has changed.
+   */
   void ask() {
     if (suspended) {
       return;
@@ -50,7 +54,7 @@ final class PoolRecheck {
     }
   }
 
-  /** Ends the round and starts no other until {@link #resume}. */
+  /** Stops rechecking pending transactions with the application until {@link #resume}. */
   void suspend() {
     suspended = true;
     round = Collections.emptyIterator();
@@ -90,7 +94,8 @@ final class PoolRecheck {
           .objectionToPending(transaction)
           .or(() -> objectionToCopy(transaction));
     } catch (RuntimeException e) {
-      // Failure policy: the transaction stays. The failure is reported once per round.
+      // Failure policy: if the application throws, the transaction stays in the pool. The failure
+      // is reported once per scan of the transactions.
       if (!failed) {
         context
             .trouble()

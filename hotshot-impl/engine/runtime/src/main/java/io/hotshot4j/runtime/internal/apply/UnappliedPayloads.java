@@ -17,7 +17,7 @@ import java.util.Optional;
 final class UnappliedPayloads {
   private final long maxBytes;
 
-  /** Oldest first. */
+  /** The accepted blocks that are not applied yet, oldest first. */
   private final Map<Hash, Accepted> blocks = new LinkedHashMap<>();
 
   private record Accepted(Leaf leaf, Payload payload) {}

@@ -16,7 +16,10 @@ public interface UnreadableBlockSource {
   CompletableFuture<FinalBlock> get(
       BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why);
 
-  /** Like {@link #get}, for a block that is not worth a snapshot if peers have pruned it. */
+  /**
+   * Like {@link #get}, but does not fall back to restoring a snapshot if peers have pruned the
+   * block.
+   */
   default CompletableFuture<FinalBlock> tryGet(
       BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why) {
     return get(height, again, why);

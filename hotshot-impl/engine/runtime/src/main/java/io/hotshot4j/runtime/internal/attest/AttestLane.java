@@ -34,12 +34,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out attest effects strictly in order: ask the guard, make the record durable, sign, hand
- * over for sending. Appends of several statements may be under way at once; only the oldest one
- * that is durable is signed.
+ * Carries out the replica's requests to sign statements, strictly in order: check with the safety
+ * guard, make the safety record durable, sign, hand over for sending. The records of several
+ * statements may be being written at once; only the oldest statement that is durable is signed.
  */
 public final class AttestLane {
-  /** Receives the results of attest effects. Called on the replica thread. */
+  /**
+   * Receives the results of the replica's requests to sign statements. Called on the replica
+   * thread.
+   */
   public interface Outcome {
     /**
      * Called when a statement is durable and signed. The implementation sends it and then informs
@@ -138,7 +141,10 @@ public final class AttestLane {
     sign(statement, signed, unsigned);
   }
 
-  /** Signs the vote of a reset, if the durable record has one (B3). */
+  /**
+   * Signs the vote for the block from which a recovery from backups continues the chain, if the
+   * durable safety record holds such a vote. A quorum of them certifies that block again (rule B3).
+   */
   public void signResetVote(int self, Consumer<Vote> signed, Consumer<Throwable> unsigned) {
     Epoch epoch = guard.record().epoch();
     AbandonedViewRange.resetVote(guard.record())
@@ -216,8 +222,8 @@ public final class AttestLane {
   }
 
   /**
-   * Checks and stores a safety record that carries the signing floor, pause or reset of a joint
-   * recovery.
+   * Checks and stores the safety record for a joint recovery, a coordinated restart after too many
+   * members have lost their records. The record forbids signing up to some view.
    */
   public void recover(SafetyRecord record) {
     boolean returns = !guard.hasRecord();
@@ -246,7 +252,9 @@ public final class AttestLane {
         });
   }
 
-  /** Returns whether the guard has a new record from reports that is not durable yet. */
+  /**
+   * Returns whether the new safety record of a rejoin or recovery is still being written to disk.
+   */
   public boolean isRejoining() {
     return rejoining;
   }

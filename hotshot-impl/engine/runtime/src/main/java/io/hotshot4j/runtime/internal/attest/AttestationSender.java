@@ -28,7 +28,10 @@ import io.hotshot4j.support.internal.text.FailureText;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
-/** Owns the {@link AttestLane} of the replica's epoch, and sends what it signs. On its thread. */
+/**
+ * Owns the {@link AttestLane} of the replica's epoch, and sends what it signs. On the replica
+ * thread.
+ */
 public final class AttestationSender implements AttestLane.Outcome {
   private static final long SIGN_AGAIN_NANOS = 1_000_000_000L;
   private static final long STUCK_NANOS = 1_000_000_000L;
@@ -98,7 +101,10 @@ public final class AttestationSender implements AttestLane.Outcome {
         });
   }
 
-  /** Returns whether the disk or the signer hangs. It must be called after each turn. */
+  /**
+   * Returns whether statements have waited too long to be signed, because the disk or the signer
+   * hangs. It must be called after each iteration of the replica's event loop, to time the wait.
+   */
   public boolean isStuck() {
     long now = node.nanoTime();
     long since = waitingSinceNanos.orElse(now);

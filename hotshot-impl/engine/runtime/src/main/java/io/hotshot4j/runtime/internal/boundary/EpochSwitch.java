@@ -65,7 +65,10 @@ public final class EpochSwitch implements EpochMessageSink {
   private final LeavingMemberHandover handover;
   private final PastPayloadTakeover takeover;
 
-  /** The members that have sent a message about epochs. Any thread. */
+  /**
+   * The members that have sent a message about epochs, which shows that their software supports
+   * epoch changes. Any thread.
+   */
   private final Set<PeerId> supporters = ConcurrentHashMap.newKeySet();
 
   private final AtomicBoolean polling = new AtomicBoolean();
@@ -97,7 +100,10 @@ public final class EpochSwitch implements EpochMessageSink {
     epochs.onEnd(end -> onEndAdded());
   }
 
-  /** Creates the replica of the current epoch, which the guard has entered. */
+  /**
+   * Creates the replica of the current epoch. {@code SafetyGuard.enter} must have been called for
+   * that epoch.
+   */
   public static Replica newReplica(NodeContext node, SafetyGuard guard, Recovered stored) {
     NodeComponents components = node.components();
     EpochContext current = node.epochs().current();
@@ -227,9 +233,9 @@ public final class EpochSwitch implements EpochMessageSink {
   }
 
   /**
-   * Returns whether this node is among the few members chosen to respond for this task and attempt.
-   * A member that has just left uses its index in the previous committee, because it may be the
-   * only one that knows the epoch's end.
+   * Returns whether this node is among the few members chosen to send the proof of an epoch's end.
+   * {@code task} and {@code attempt} seed the choice. A member that has just left uses its index in
+   * the previous committee, because it may be the only one that knows the epoch's end.
    */
   private boolean isResponder(Membership membership, long task, int attempt) {
     PublicKey self = node.components().self();
@@ -277,7 +283,8 @@ public final class EpochSwitch implements EpochMessageSink {
 
   @Override
   public void onEpochSeen(PeerId from, Epoch epoch) {
-    // Every member may get the same old message. Each second, a few others answer the peer.
+    // A lagging peer's message of an old epoch may reach every member. So that not all of them
+    // answer, only a few do, chosen anew each second.
     long task = from.hashCode() + node.nanoTime() / 1_000_000_000L;
     if (epoch.compareTo(epochs.latest()) > 0
         || isResponder(epochs.current().membership(), task, 0)) {
@@ -353,7 +360,9 @@ public final class EpochSwitch implements EpochMessageSink {
     }
   }
 
-  /** Implements {@code HotShotNode.pollEpochSupport}. Any thread. */
+  /**
+   * Returns the members that are known to support epoch changes, and asks the others. Any thread.
+   */
   public Set<PublicKey> pollSupport() {
     Membership latest = epochs.history().latest();
     Set<PublicKey> known = new LinkedHashSet<>();
@@ -377,7 +386,10 @@ public final class EpochSwitch implements EpochMessageSink {
     return Collections.unmodifiableSet(known);
   }
 
-  /** Implements {@code HotShotNode.staleReason}. Any thread. */
+  /**
+   * Returns why this node's epoch and applied state may be older than the network's, or empty if it
+   * has caught up. Any thread.
+   */
   public Optional<String> staleReason(NodeReadiness compared) {
     if (!epochs.current().epoch().equals(epochs.latest())) {
       return Optional.of(EARLIER_EPOCH);
@@ -409,7 +421,8 @@ public final class EpochSwitch implements EpochMessageSink {
    * @param compared gives the node's readiness from comparing it with the other nodes
    */
   public EpochStatus status(Supplier<NodeReadiness> compared) {
-    // Read the confirmation first, so that the other values are at least as recent.
+    // Read first the epoch that a quorum has confirmed as the latest, so that the other values are
+    // at least as recent.
     Optional<Epoch> confirmed = freshness.confirmedEpoch();
     QuorumCertificate highQc = loop.status().record().highQc();
     EpochContext current = epochs.parts(highQc.epoch());

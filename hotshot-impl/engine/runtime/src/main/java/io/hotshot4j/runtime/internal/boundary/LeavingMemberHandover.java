@@ -43,7 +43,10 @@ public final class LeavingMemberHandover {
   private static final long MAX_LOG_NANOS = 16 * FIRST_LOG_NANOS;
   private static final int MEMBERS_NAMED = 4;
 
-  /** A connected member is awaited this long for its first answer, even if the others suffice. */
+  /**
+   * How long a leaving node waits for a connected member's first answer about the blocks that it
+   * stores, even if enough other members have confirmed storing them.
+   */
   private static final long FIRST_GRACE_NANOS = 5_000_000_000L;
 
   /**
@@ -95,7 +98,10 @@ public final class LeavingMemberHandover {
     /** The lowest start of its log that the member has reported while fetching, or 0. */
     long fetchedFrom;
 
-    /** The time until which this node waits for the member, even if the other receipts suffice. */
+    /**
+     * The time until which this node waits for the member, even if enough other members have
+     * confirmed storing this node's blocks.
+     */
     long graceNanos;
 
     long stake;
@@ -150,8 +156,8 @@ public final class LeavingMemberHandover {
   }
 
   /**
-   * Starts collecting receipts from the new epoch's members, if this node is a former member.
-   * Called once the epoch's replica has started.
+   * Starts asking the new epoch's members for signed confirmations that they store this node's
+   * blocks, if this node is a former member. Called once the epoch's replica has started.
    */
   void onEpochBegun() {
     Membership current = node.epochs().current().membership();
@@ -227,7 +233,8 @@ public final class LeavingMemberHandover {
     boolean mayUseSnapshots = current.hasSettlementTree();
     long floor = mayUseSnapshots ? retainedFrom.getAsLong() : Long.MAX_VALUE;
     Predicate<Successor> isDone = each -> each.next > lastHeight;
-    // An older release also reports the blocks below its snapshot as pruned.
+    // A member that answers STORED may lack blocks that should be retained: it also reports as
+    // pruned the blocks below the snapshot from which it started.
     Predicate<Successor> mayLack = each -> each.kind == Kind.STORED && each.prunedBelow > floor;
     long storing = stake(isDone.and(each -> each.prunedBelow == 0));
     if (storing >= committee.oneHonest()
@@ -348,8 +355,9 @@ public final class LeavingMemberHandover {
   }
 
   /**
-   * Advances a member's position past the blocks for which this node has neither the payload nor a
-   * share. Such a payload may be permanently lost, and must not keep this node from leaving.
+   * Advances the height up to which a member counts as having taken over this node's data, past the
+   * blocks for which this node has neither the payload nor a share. Such a payload may be
+   * permanently lost, and must not keep this node from leaving.
    */
   private void skipAbsent(StoredPayloadScanner stored, Successor successor, long lastHeight) {
     successor.skipping = true;

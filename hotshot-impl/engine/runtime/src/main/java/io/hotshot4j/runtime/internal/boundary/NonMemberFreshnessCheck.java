@@ -22,11 +22,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Establishes that a node outside the committee knows the state of the network, and not just that
  * of an old backup. A quorum of the members must have answered, on their current connections, that
  * they know of no later epoch. Each sends its highest certificate before its answer, and the node
- * must then apply the blocks that this makes final, because one of them may name it.
+ * must then apply the blocks that this makes final, because one of them may make the node a member.
  *
- * <p>A member that waits for reports may have been restored from such a backup itself, so it does
- * not {@linkplain #mayConfirm confirm} anything. Members see each other's requests for reports, and
- * therefore ask only those that have sent one. On the replica thread unless stated otherwise.
+ * <p>A member that is rejoining, and waits for the others' reports of their highest views, may have
+ * been restored from such a backup itself, so it does not {@linkplain #mayConfirm confirm}
+ * anything. Members see each other's requests for reports, and therefore ask only those that have
+ * sent one. On the replica thread unless stated otherwise.
  */
 final class NonMemberFreshnessCheck {
   static final String UNCONFIRMED =
@@ -47,7 +48,10 @@ final class NonMemberFreshnessCheck {
   /** The stakes of the members that have answered. */
   private final Map<PeerId, Long> answered = new HashMap<>();
 
-  /** The members that have asked for reports, and have not confirmed anything since. Any thread. */
+  /**
+   * The members that have asked for help to rejoin without a safety record, and have not confirmed
+   * the latest epoch since. Their state may be an old backup. Any thread.
+   */
   private final Set<PeerId> rejoining = ConcurrentHashMap.newKeySet();
 
   private final AtomicBoolean askingRejoining = new AtomicBoolean();
@@ -116,14 +120,20 @@ final class NonMemberFreshnessCheck {
     return loop.status().homecoming().filter(way -> way.floor().isEmpty()).isEmpty();
   }
 
-  /** Marks a peer as rejoining, because it has asked for safety reports. Thread-safe. */
+  /**
+   * Marks a peer as rejoining, because it has asked for the members' highest views, as a node
+   * without a safety record does. Thread-safe.
+   */
   void onReportRequest(PeerId from) {
     if (!node.net().nonMembers().appliesTo(from)) {
       rejoining.add(from);
     }
   }
 
-  /** Discards the answers and starts asking again, after the replica of an epoch has started. */
+  /**
+   * Discards the members' confirmations that no later epoch exists and asks them again, after the
+   * replica of an epoch has started.
+   */
   void onEpochBegun() {
     rejoining.retainAll(Set.copyOf(node.epochs().current().peers()));
     stakes.clear();
@@ -137,8 +147,8 @@ final class NonMemberFreshnessCheck {
   }
 
   /**
-   * Discards a member's answer and asks again when it connects or disconnects, because this node
-   * may have missed its messages.
+   * Discards a member's confirmation that no later epoch exists, and asks again when it connects or
+   * disconnects, because this node may have missed its messages.
    */
   void onPeer(PeerId peer, boolean present) {
     if (!present) {

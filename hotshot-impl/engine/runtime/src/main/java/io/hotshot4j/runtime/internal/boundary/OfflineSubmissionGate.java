@@ -16,8 +16,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Keeps transactions out of the pool while a member is {@linkplain OfflineSubmissionRule absent for
- * too long}. Those that come right after the start wait for the first contact instead. Any thread.
+ * Keeps transactions out of the pool while this member has been {@linkplain OfflineSubmissionRule
+ * out of contact} for so long that it may have been removed from the committee. Transactions
+ * submitted right after startup wait for it to reach the other members instead of being refused.
+ * Any thread.
  */
 public final class OfflineSubmissionGate {
   private static final long START_NANOS = 30_000_000_000L;
@@ -72,9 +74,9 @@ public final class OfflineSubmissionGate {
   }
 
   /**
-   * Queues a transaction and calls {@code again} when the wait for the first contact ends, unless
-   * the caller has completed the result by then. Throws {@code NotAdmittedException} if that wait
-   * is over or the queue is full.
+   * Queues a transaction and calls {@code again} when the node has reached the other members after
+   * startup or has stopped waiting for them, unless the caller has completed the result by then.
+   * Throws {@code NotAdmittedException} if that wait is over or the queue is full.
    */
   public synchronized <T> CompletionStage<T> postpone(
       Transaction transaction, Supplier<CompletionStage<T>> again) {

@@ -26,8 +26,8 @@ import java.util.Optional;
 
 /**
  * Takes over the retained blocks and payloads of past epochs for former members that want to leave,
- * and gives them receipts. This is the counterpart of {@link LeavingMemberHandover}. On the replica
- * thread.
+ * and gives them signed receipts for what this node stores. This is the counterpart of {@link
+ * LeavingMemberHandover}. On the replica thread.
  */
 public final class PastPayloadTakeover {
   /**
@@ -120,8 +120,9 @@ public final class PastPayloadTakeover {
   }
 
   /**
-   * Returns whether this node is a member of the latest epoch, and may therefore give receipts. A
-   * node that has left may already have been told that it can stop.
+   * Returns whether this node is a member of the latest epoch, and may therefore confirm to former
+   * members that it stores their blocks. A node that has left may already have been told that it
+   * can stop.
    */
   private boolean isLatestMember() {
     return node.isMember() && node.epochs().current().epoch().equals(node.epochs().latest());
@@ -162,7 +163,8 @@ public final class PastPayloadTakeover {
       sync(peer, request, new StoredPayloadScanner.Found(keptFrom, last + 1, 0));
       return;
     }
-    // Storing whole payloads is the job of the DA committee, with or without retrieval.
+    // A member of the DA committee fetches missing payloads even if the retrieval option is off,
+    // because storing them is its job.
     boolean fetch =
         node.components().options().retrieval()
             || node.epochs().current().assignment().storesPayloads();

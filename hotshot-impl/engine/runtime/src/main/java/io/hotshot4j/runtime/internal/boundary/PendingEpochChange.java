@@ -52,7 +52,10 @@ public final class PendingEpochChange {
   /** A transport may need this long to find out whether it can serve a member. */
   private static final long TRANSPORT_CHECK_NANOS = 3_000_000_000L;
 
-  /** The number of blocks within which the network's view passes a new signing floor. */
+  /**
+   * The number of blocks after which the network's view is above a rejoining member's signing
+   * floor, the view up to which that member must not sign.
+   */
   private static final int BLOCKS_PAST_A_FLOOR = 3;
 
   private final NodeContext node;
@@ -68,13 +71,15 @@ public final class PendingEpochChange {
   private volatile long appliedHeight;
 
   /**
-   * The earliest time for signing the next announcement. This limits the rate, because the
-   * application may name another committee in every block, and each needs a signature.
+   * The earliest time for signing the next announcement that this node is ready for a change. This
+   * limits the rate, because the application may name another committee in every block, and each
+   * needs a signature.
    */
   private long nextSigningNanos;
 
   /**
-   * The last named committee that was passed to the replica thread. Used on the application lane.
+   * The committee last chosen by the application and passed to the replica thread. Used on the
+   * application lane.
    */
   private @Nullable Named posted;
 
@@ -108,7 +113,10 @@ public final class PendingEpochChange {
           && members.stream().allMatch(member -> peers.contains(member.key().toPeerId()));
     }
 
-    /** Returns whether this node has signed an announcement for exactly the latest committee. */
+    /**
+     * Returns whether this node has signed an announcement that it is ready for exactly the
+     * committee that the application last chose.
+     */
     boolean isAnnounced() {
       return own != null && own.announcements().get(0).committee().equals(next.committeeHash());
     }
@@ -240,7 +248,10 @@ public final class PendingEpochChange {
     }
   }
 
-  /** Announces once this node is ready, and asks for blocks once a leader could end the epoch. */
+  /**
+   * Polls a pending change: announces this node's readiness once it is ready, and asks the network
+   * for a block once enough members are ready for a leader to end the epoch.
+   */
   private void check(Due change) {
     if (!isCurrent(change)) {
       return;
@@ -376,7 +387,9 @@ public final class PendingEpochChange {
     repeatLater(change);
   }
 
-  /** Takes announcements from a peer. */
+  /**
+   * Verifies and records announcements, sent by a peer, that members are ready for the next epoch.
+   */
   void onReady(PeerId from, Ready ready) {
     if (ready.next().equals(node.epochs().current().epoch().next()) && !book.add(from, ready)) {
       node.net().rejections().add(from, "an announcement of readiness failed verification");
@@ -393,8 +406,9 @@ public final class PendingEpochChange {
   }
 
   /**
-   * Requests a few blocks if a change is pending and a peer asks for safety reports. That peer is
-   * about to get a signing floor, and is not ready until the network has passed it.
+   * Makes the network decide a few blocks if a change is pending and a peer without a safety record
+   * asks for the members' highest views. That peer will not sign up to a view just above those, and
+   * is not ready for the change until the network has passed that view.
    */
   void onReportRequest(PeerId from) {
     if (due != null && !node.net().nonMembers().appliesTo(from)) {

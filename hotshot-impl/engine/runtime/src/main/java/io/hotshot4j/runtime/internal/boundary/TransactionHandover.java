@@ -36,7 +36,7 @@ public final class TransactionHandover {
 
   private volatile boolean isWatching;
 
-  /** The removal that {@link #update} last saw. */
+  /** This node's removal from the committee, if any, as {@link #update} last saw it. */
   private volatile Optional<Removal> known = Optional.empty();
 
   /** Creates the handover. Must be called before the node accepts transactions. */
@@ -68,7 +68,10 @@ public final class TransactionHandover {
     }
   }
 
-  /** Adds the removal to the reason why this node is not connected. Any thread. */
+  /**
+   * If this node is not connected and has been removed from the committee, adds that fact to the
+   * readiness detail. Any thread.
+   */
   public NodeReadiness explain(NodeReadiness readiness) {
     return describeRemoval()
         .filter(any -> readiness.reason() == NodeReadiness.Reason.NOT_CONNECTED)
@@ -89,7 +92,7 @@ public final class TransactionHandover {
    * Fails unless this node may accept a transaction. A retry of one that it holds or has seen
    * decided is still answered. Any thread.
    *
-   * @param isBacklog whether an earlier run accepted it
+   * @param isBacklog whether this node accepted it before a restart
    */
   public void accept(Transaction transaction, boolean isBacklog) {
     Removal removal = removal().orElse(null);
@@ -115,8 +118,8 @@ public final class TransactionHandover {
   }
 
   /**
-   * Forwards transactions to a peer, unless this node has been removed and the time for the
-   * handover is over.
+   * Forwards transactions to a peer, unless this node has been removed from the committee so long
+   * ago that the members no longer accept them.
    */
   public void forward(PeerId to, TransactionForward transactions) {
     Optional<Removal> removal = removal();
@@ -134,8 +137,9 @@ public final class TransactionHandover {
   }
 
   /**
-   * Checks whether this node's key has been removed, and if so logs that and starts the handover.
-   * Called when the replica has started, and whenever the key may have been removed or added again.
+   * Checks whether this node's key has been removed from the committee, and if so logs that and
+   * starts handing its pending transactions to the members. Called when the replica has started,
+   * and whenever the key may have been removed or added again.
    */
   public void update() {
     Optional<Removal> now = removal();

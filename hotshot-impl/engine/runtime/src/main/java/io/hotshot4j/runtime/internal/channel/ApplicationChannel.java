@@ -108,8 +108,8 @@ final class ApplicationChannel implements MessageChannel {
     try {
       receiver.accept(new PublicKey(Bytes.wrap(next.from().toByteArray())), next.bytes());
     } catch (Exception | StackOverflowError e) {
-      // Failure policy: a peer's message must not stop the node. Kotlin throws checked exceptions
-      // too.
+      // Failure policy: whatever the application's receiver throws is only reported, because a
+      // peer's message must not stop the node. A Kotlin receiver can throw checked exceptions too.
       failures.report(
           "the receiver of channel %s failed on a message from %s: %s"
                   .formatted(number, next.from(), FailureText.describe(e))

@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
 /**
- * Divides one side channel among the application's channels, by the second byte of a frame. Any
- * thread.
+ * Multiplexes the application's message channels over one non-consensus channel of the transport.
+ * The second byte of a frame selects the channel. Any thread.
  */
 public final class ApplicationChannels {
   static final Topic TOPIC = new Topic("hotshot-app");

@@ -120,7 +120,8 @@ public final class BlockLogWriter {
     }
     Optional<Payload> held = effect.complete() ? inMemory(effect.block()) : Optional.empty();
     held.ifPresent(payload -> unwritten.put(leaf, payload));
-    // A certified block may already be stored without its payload or share.
+    // With dispersal, overwrites any earlier record once the payload or share is held, because a
+    // certified block may already be stored without it.
     append(
         record(effect),
         memory.assignment().isDispersed() && effect.complete(),
@@ -383,7 +384,8 @@ public final class BlockLogWriter {
   void rewrite(FinalBlock supplied) {
     Block block = supplied.block();
     if (!block.height().isAfter(log.lastDecided()) && log.isDamaged(block.height())) {
-      // Its own record may have a share, which no member can supply.
+      // If no payload was supplied, reuses this node's stored record of the block. That may hold
+      // this node's share, which no other member can supply.
       Optional<Bytes> payload =
           block.header().payloadLength() == 0
               ? Optional.of(Bytes.EMPTY)

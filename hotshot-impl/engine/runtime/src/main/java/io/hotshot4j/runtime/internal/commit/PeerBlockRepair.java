@@ -43,10 +43,16 @@ public final class PeerBlockRepair {
   private final BlockLogWriter logWriter;
   private @Nullable Lane lane;
 
-  /** The last range that was supplied, because damage often covers consecutive blocks. */
+  /**
+   * The last range of blocks that a peer has supplied. It is kept because damage often covers
+   * consecutive blocks.
+   */
   private @Nullable RangeResponse latest;
 
-  /** The number of confirmed blocks at the start of {@code latest}. */
+  /**
+   * How many blocks at the start of the last fetched range are verified to belong to the decided
+   * chain.
+   */
   private int confirmed;
 
   /** The commit proofs derived from {@code latest}, by index in that range. */
@@ -150,7 +156,10 @@ public final class PeerBlockRepair {
     onLane(request.search()::close);
   }
 
-  /** Runs a task on the lane of the searches, which most nodes never need to start. */
+  /**
+   * Runs a task on the executor that verifies peers' answers. It is created on first use, because
+   * most nodes never repair a block.
+   */
   private void onLane(Runnable task) {
     lane = lane == null ? node.lane("repair") : lane;
     lane.execute(task);
@@ -174,8 +183,8 @@ public final class PeerBlockRepair {
   }
 
   /**
-   * Returns the block at this height from the confirmed part of the latest range, if it is there,
-   * and rewrites it in the log.
+   * Returns the block at this height from the verified part of the last range fetched from a peer,
+   * if it is there, and rewrites it in the log.
    */
   private Optional<FinalBlock> supplied(BlockHeight height) {
     RangeResponse range = latest;

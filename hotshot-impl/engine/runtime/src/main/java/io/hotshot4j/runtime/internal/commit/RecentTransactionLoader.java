@@ -30,7 +30,7 @@ public final class RecentTransactionLoader {
   private final TransactionPool pool;
   private final UnaryOperator<Payload> effective;
 
-  /** Newest first. */
+  /** The recent blocks that could not be read from the log, newest first. */
   private final Deque<Unreadable> unreadable = new ArrayDeque<>();
 
   private record Unreadable(BlockHeight height, UncheckedIOException why) {}

@@ -179,7 +179,8 @@ public final class SnapshotSync {
         found = needless.isDone() || take(next.join().orElseThrow(), decided);
       }
     } catch (IOException | RuntimeException e) {
-      // Failure policy: a storage that cannot hold a snapshot may still hold blocks.
+      // Failure policy: reports the failure and keeps the node running, because a storage that
+      // cannot store a snapshot may still be able to store blocks.
       if (!closed.isDone()) {
         node.reporter()
             .trouble(
@@ -229,7 +230,8 @@ public final class SnapshotSync {
     history.suspend();
     if (!await(startup.restorer().restore(record)).isRestored()) {
       try {
-        // Do this before the application resumes and takes a newer snapshot.
+        // The restore has failed, so put this node's own snapshot back, before the application
+        // resumes and takes a newer one.
         snapshots.putBack(own);
       } finally {
         history.resume();

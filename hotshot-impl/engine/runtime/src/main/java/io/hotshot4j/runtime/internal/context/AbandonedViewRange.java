@@ -18,32 +18,36 @@ import io.hotshot4j.core.safety.SafetyRecord.LeafChoice;
 import java.util.Optional;
 
 /**
- * The views that a recovery from backups abandons: those after {@code block}, up to the signing
- * floor. A participant ignores their certificates, because it is possible that no member has their
- * blocks (B4).
+ * The views that a recovery from backups abandons: those after {@code block}, up to {@code floor},
+ * above which the members resume signing. A participant ignores their certificates, because it is
+ * possible that no member has their blocks (B4).
  *
  * @param block the view of the block from which the chain continues
  */
 public record AbandonedViewRange(View block, View floor) {
   /**
-   * The least number of views between a reset's floor and its block. Ordinary failed views never
-   * leave such a gap.
+   * A recovery from backups skips more than this many views after the block from which the chain
+   * continues. Ordinary failed views never leave such a gap.
    */
   private static final long JUMP = 1_000_000;
 
   /**
-   * The last three decimal digits of a reset's floor, which mark it as a reset. The floor of a
-   * forced rejoin ends in 000.
+   * The last three decimal digits of a signing floor (the view up to which a member signs nothing)
+   * that a recovery from backups has set. They distinguish it from the floor of a forced rejoin,
+   * which ends in 000.
    */
   private static final int RESET_MICROS = 999;
 
   /**
-   * A wall-clock time in 2001. A chain reaches the views that correspond to such a time only
-   * through a signing floor derived from a clock.
+   * A wall-clock time in 2001. A recovery or forced rejoin jumps to a view equal to the clock in
+   * microseconds, and only such a jump takes a chain past the view for this time.
    */
   private static final long YEAR_2001_MILLIS = 1_000_000_000_000L;
 
-  /** Returns the floor of a reset at this time. */
+  /**
+   * Returns the view above which signing resumes after a recovery from backups at this time: the
+   * time in microseconds, ending in 999.
+   */
   public static View floorAt(long wallMillis) {
     return new View(1000 * wallMillis + RESET_MICROS);
   }
@@ -53,18 +57,22 @@ public record AbandonedViewRange(View block, View floor) {
   }
 
   /**
-   * Returns the record's last vote if a reset has written it. Only such a vote is at or below the
-   * signing floor.
+   * Returns the record's last vote if a recovery from backups has written it, for the block from
+   * which the chain continues. No other vote is at or below the record's signing floor.
    */
   public static Optional<LeafChoice> resetVote(SafetyRecord record) {
     return record.lastVote().filter(vote -> !vote.view().isAfter(record.floor()));
   }
 
-  /** Returns the views that a member ignores, from its reset until it decides a new block. */
+  /**
+   * Returns the views that a member ignores, from when a recovery from backups replaces its safety
+   * record until it decides a new block.
+   */
   public static Optional<AbandonedViewRange> of(
       SafetyRecord record, Block decided, Optional<JointRecoveryPlan> plan) {
-    // After a reset, the first new vote replaces the reset's vote. From then on, only the
-    // recovery plan shows that the chain was reset to this block.
+    // A recovery from backups is recognized by the special vote that it puts in the safety record.
+    // Once a new vote has replaced that one, only the recovery plan shows that the chain was reset
+    // to this block.
     return isJump(decided.view(), record.floor())
             && record.lastVote().isPresent()
             && (resetVote(record).isPresent()
@@ -76,8 +84,8 @@ public record AbandonedViewRange(View block, View floor) {
 
   /**
    * Returns whether a recovery from backups has abandoned a final block of this view that the
-   * node's chain lacks (B6). A member that was forced to rejoin takes such a block as evidence of a
-   * second chain instead, because no quorum has agreed to the loss.
+   * node's chain lacks (B6). A member that resumed signing through {@code forceRejoin} takes such a
+   * block as evidence of a second chain instead, because no quorum has agreed to the loss.
    */
   public static boolean isGivenUp(View view, NodeContext node, ReplicaStatus status) {
     View decided = status.decided().view();
@@ -98,8 +106,8 @@ public record AbandonedViewRange(View block, View floor) {
   }
 
   /**
-   * Returns whether a message belongs to a lost view, or carries an undecided block or a quorum
-   * certificate of a lost view.
+   * Returns whether a message belongs to one of these abandoned views, or carries an undecided
+   * block or a quorum certificate of one.
    */
   public boolean appearIn(Message message) {
     if (message instanceof ViewMessage own && contain(own.view())) {
