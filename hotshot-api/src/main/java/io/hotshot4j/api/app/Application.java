@@ -229,9 +229,9 @@ public interface Application {
   }
 
   /**
-   * Builds a block; called only on the leader, and several times in a view after a
-   * <a href="#failures">failure</a>. The default takes all pending transactions and leaves the
-   * state commitment to {@link #validate}, as {@link BlockDraft#of} describes. An empty block that
+   * Builds a block; called only on the leader, and several times in a view after a <a
+   * href="#failures">failure</a>. The default takes all pending transactions and leaves the state
+   * commitment to {@link #validate}, as {@link BlockDraft#of} describes. An empty block that
    * replaces a draft gets its commitment in the same way. If the application rejects it, the view
    * is skipped.
    *

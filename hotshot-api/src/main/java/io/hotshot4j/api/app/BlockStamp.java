@@ -69,11 +69,11 @@ public interface BlockStamp {
    * {@link BuildContext#pending} is filtered already.
    *
    * <p>The node's implementation applies the limits of the engine's pool too, so pass the
-   * candidates in order of preference. It leaves out those that are
-   * <a href="Application.html#failures">skipped</a> because the application fails on them, and
-   * returns only as many as the network's links and the application can handle in a view. That is
-   * at least one, unless the node wants a draft without transactions, and more if recent drafts
-   * have left some out. If it cuts the list, the node keeps blocks coming until it leads again.
+   * candidates in order of preference. It leaves out those that are <a
+   * href="Application.html#failures">skipped</a> because the application fails on them, and returns
+   * only as many as the network's links and the application can handle in a view. That is at least
+   * one, unless the node wants a draft without transactions, and more if recent drafts have left
+   * some out. If it cuts the list, the node keeps blocks coming until it leads again.
    */
   default List<Transaction> withoutUndecided(Collection<Transaction> candidates) {
     Set<Transaction> fresh = new LinkedHashSet<>(candidates);

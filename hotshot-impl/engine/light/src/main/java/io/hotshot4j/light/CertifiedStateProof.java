@@ -23,7 +23,8 @@ import java.util.Optional;
  *
  * <p>It proves the state after {@link #block}, not that this block is recent: check its height or
  * timestamp. Keep the verifier, because former members cannot deceive one that has seen their epoch
- * end. Send its latest epoch with each request, and the node leaves out the proofs of epoch ends that the verifier already has.
+ * end. Send its latest epoch with each request, and the node leaves out the proofs of epoch ends
+ * that the verifier already has.
  *
  * @param ends the consecutive ends of epochs up to the last one, from the first that the verifier
  *     lacks or earlier

@@ -120,8 +120,8 @@ public record NodeComponents(
   }
 
   /**
-   * Returns a copy with this pacing of proposed blocks. If {@code spacing}, the average time between
-   * blocks, is zero, the spacing in the options' timing is used.
+   * Returns a copy with this pacing of proposed blocks. If {@code spacing}, the average time
+   * between blocks, is zero, the spacing in the options' timing is used.
    */
   public NodeComponents withPacing(Duration spacing, boolean trailingBlock) {
     Duration chosen = spacing.isZero() ? BlockSpacingCodec.spacing(options.timing()) : spacing;

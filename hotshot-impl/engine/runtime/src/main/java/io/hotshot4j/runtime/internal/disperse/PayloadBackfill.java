@@ -25,10 +25,10 @@ import java.util.function.Supplier;
 
 /**
  * Restores the payloads and shares that a member has lost with its storage or skipped with a
- * snapshot, and copies those of past epochs that may exist on only one disk
- * ({@link UnreplicatedEpochs}). Once the member has rejoined, this reads the log in order and
- * retrieves whatever is missing, whether or not the application wants it. On the loop of the
- * {@link PayloadRetrieval}, except for {@link DataCompleteness}.
+ * snapshot, and copies those of past epochs that may exist on only one disk ({@link
+ * UnreplicatedEpochs}). Once the member has rejoined, this reads the log in order and retrieves
+ * whatever is missing, whether or not the application wants it. On the loop of the {@link
+ * PayloadRetrieval}, except for {@link DataCompleteness}.
  */
 public final class PayloadBackfill implements DataCompleteness, PayloadRetrieval.Follower {
   /** The search of the log pauses while this many payloads are missing. */

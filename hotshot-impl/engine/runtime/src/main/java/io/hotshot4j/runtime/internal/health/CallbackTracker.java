@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the calls that the application has not finished. A call is timed from when
- * {@link #overdue} first sees it, so the quick ones never read the clock.
+ * Tracks the calls that the application has not finished. A call is timed from when {@link
+ * #overdue} first sees it, so the quick ones never read the clock.
  *
  * <p>The node goes on without the result of a block build or validation that never completes. An
  * incomplete stage is therefore dropped once a later call of the same method has finished. Any

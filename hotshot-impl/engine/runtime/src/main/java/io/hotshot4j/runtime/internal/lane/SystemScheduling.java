@@ -43,8 +43,8 @@ public final class SystemScheduling implements Scheduling {
   }
 
   /**
-   * Creates the scheduling for a node whose latency-critical message loop may spin for up to
-   * {@code spinWait} before it parks.
+   * Creates the scheduling for a node whose latency-critical message loop may spin for up to {@code
+   * spinWait} before it parks.
    */
   public SystemScheduling(String node, Duration spinWait) {
     this.node = node;

@@ -73,8 +73,8 @@ final class FairRequestQueue {
   }
 
   /**
-   * Returns the shortest time that the rate limit makes any queued requester wait, or
-   * {@link Turn#IDLE} if none is queued.
+   * Returns the shortest time that the rate limit makes any queued requester wait, or {@link
+   * Turn#IDLE} if none is queued.
    */
   synchronized long nanosUntilNext(ToLongFunction<PeerId> delay) {
     return queues.entrySet().stream()

@@ -25,8 +25,8 @@ final class ForwardOrder {
   }
 
   /**
-   * Inserts a transaction near the front: after those inserted this way before, and ahead of
-   * {@code overtaken}, which must be the result of {@link #firstNotEarly}.
+   * Inserts a transaction near the front: after those inserted this way before, and ahead of {@code
+   * overtaken}, which must be the result of {@link #firstNotEarly}.
    */
   void addEarly(PendingTransaction added, PendingTransaction overtaken) {
     added.before = lastEarly;

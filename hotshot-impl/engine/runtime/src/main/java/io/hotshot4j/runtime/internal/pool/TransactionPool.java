@@ -416,8 +416,8 @@ public final class TransactionPool {
    * Selects the oldest transactions that fit in a block and are not in its undecided ancestors. A
    * leader that lacks a payload of that chain selects only transactions that no other leader can
    * have received, and those of its own clients that other leaders have not included after many
-   * forwards. The selection ends with the transaction that fills the
-   * {@linkplain AdaptivePayloadLimit size limit}.
+   * forwards. The selection ends with the transaction that fills the {@linkplain
+   * AdaptivePayloadLimit size limit}.
    */
   public synchronized List<Transaction> select(
       View view, Hash parent, int maxCount, int maxPayloadBytes) {
