@@ -21,9 +21,9 @@ final class TimeoutRouting {
   private static final int DRAWS = 32;
 
   /**
-   * The time allowed for each member that collects timeouts, in multiples of the time to broadcast
-   * one certificate. It is twice the number of certificates per member that such a collector
-   * receives and sends.
+   * The transit time that is added to the wait for each member that collects timeouts, in multiples
+   * of the time to broadcast one certificate. It is twice the number of certificates per member
+   * that such a collector receives and sends.
    */
   private static final int BROADCASTS = 6;
 

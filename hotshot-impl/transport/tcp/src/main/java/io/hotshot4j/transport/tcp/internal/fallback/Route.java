@@ -54,8 +54,8 @@ final class Route {
   }
 
   /**
-   * Returns whether frames for this peer must take the backup transport: that reaches the peer, and
-   * the primary one is disconnected or slow to answer.
+   * Returns whether this peer needs a copy of each frame over the backup transport: that reaches
+   * the peer, and the primary one is disconnected or slow to answer.
    */
   boolean needsSecond() {
     return hasSecond && (!hasFirst || roundTrips.isInDoubt());

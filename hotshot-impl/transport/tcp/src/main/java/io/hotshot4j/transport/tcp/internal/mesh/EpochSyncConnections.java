@@ -63,7 +63,7 @@ final class EpochSyncConnections {
   }
 
   /**
-   * Passes a frame from a peer that is not admitted to the engine, but only if it requests or
+   * Gives the engine a frame from a peer that is not admitted, but only if the frame requests or
    * carries proofs of epoch changes.
    */
   void onFrame(MeshLink link, int type, ByteBuffer body, InboundHandler engine) {
