@@ -90,8 +90,9 @@ public interface EpochStatus {
 
     /**
      * Returns why this node neither proposes nor votes for the epoch change, and what to do; empty
-     * if it is not holding the change back. It does so until the ready members that can sign for
-     * the L1 contracts are a quorum of both the current and the next committee.
+     * if it is not holding the change back. It does so while the host excludes members of the
+     * current or the next committee from the count, such as those that cannot sign for L1, and that
+     * committee's other ready members are not a quorum.
      */
     default Optional<String> heldBack() {
       return Optional.empty();

@@ -100,10 +100,10 @@ public interface HotShotNode extends AutoCloseable {
 
   /**
    * Returns whether the node is fit to serve clients. It is ready if it is running, is not waiting
-   * to sign again after losing its voting record, reaches a quorum, has learned how far the network
-   * is, and its application agrees with the chain and is close to that height. A ready node is
-   * behind once its application trails by more than 8 blocks and more than 3 s. Does not block, and
-   * need not be called regularly.
+   * to learn when it may sign (rejoining), reaches a quorum, has learned how far the network is,
+   * and its application agrees with the chain and is close to that height. A ready node is behind
+   * once its application trails by more than 8 blocks and more than 3 s. Does not block, and need
+   * not be called regularly.
    *
    * <p>It is {@linkplain NodeReadiness.Reason#STALLED stalled} while a callback of the application
    * has taken longer than half of the view timeout, or 10 s if that is more, and while pending work

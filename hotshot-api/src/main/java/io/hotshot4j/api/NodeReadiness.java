@@ -94,8 +94,8 @@ public interface NodeReadiness {
 
   /**
    * Returns the readiness derived from a status alone: the node is ready if it is running, is not
-   * waiting to sign again after losing its voting record, and is connected. This ignores lag, so
-   * prefer {@link HotShotNode#readiness}.
+   * waiting to learn when it may sign (rejoining), and is connected. This ignores lag, so prefer
+   * {@link HotShotNode#readiness}.
    */
   static NodeReadiness ignoringLag(NodeStatus status) {
     return DefaultNodeReadiness.ignoringLag(status);

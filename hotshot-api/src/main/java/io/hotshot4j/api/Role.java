@@ -6,7 +6,8 @@ public enum Role {
   MEMBER,
   /**
    * Follows and verifies the chain, serves blocks and forwards transactions, but does not vote or
-   * propose. Includes members that may not sign yet because they lack their voting record.
+   * propose. Includes members that may not sign yet because they lack a record of what they have
+   * signed.
    */
   OBSERVER
 }

@@ -173,7 +173,7 @@ public final class Membership {
    * Returns the leader of each view between a block of this epoch and its parent, in order. Those
    * leaders have no block in the chain, whether or not that is their fault. The result is empty for
    * the network's first block, and for a gap of more than 256 views, as after an operator has
-   * forced a member that lost its voting record to rejoin.
+   * forced a member that lost its record of what it has signed to rejoin.
    */
   public List<Proposer> missedLeaders(View parent, View block) {
     if (parent.equals(View.GENESIS) || block.value() - parent.value() - 1 > MAX_MISSED_VIEWS) {

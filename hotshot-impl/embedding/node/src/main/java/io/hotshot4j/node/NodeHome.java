@@ -154,8 +154,8 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Returns whether the consensus storage is locked. A running node may hold only that lock, and
-   * not the one on the whole data directory.
+   * Returns whether the consensus storage is locked. A running node may hold only that lock,
+   * because not every release locks the whole data directory.
    */
   private boolean isStorageInUse() {
     return isHeld(consensus(), "LOCK");

@@ -278,7 +278,7 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
 
   /**
    * Opens the configured storage, or else the one in the data directory. The latter is opened in
-   * both cases, to hold its lock: another node's process may check no other lock.
+   * both cases, to hold its lock: a process that runs another release may check no other lock.
    */
   private ConsensusStorage openStorage(UnaryOperator<ConsensusStorage> watch) {
     try {

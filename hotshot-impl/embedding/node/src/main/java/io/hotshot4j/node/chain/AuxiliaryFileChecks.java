@@ -75,8 +75,9 @@ final class AuxiliaryFileChecks {
       Optional<StoredRecords.Signed> signed, NodeHome home, LongFunction<Optional<Block>> blocks)
       throws IOException {
     Optional<PublicKey> key = Files.exists(home.keyFile()) ? key(home) : Optional.empty();
-    // Compares the key file with the key in the stored voting record, unless a restore has marked
-    // that record as lost: a node with another key may take over a restored backup.
+    // Compares the key file with the key in the safety record (what the node has signed), unless a
+    // restore has marked that record as lost: a node with another key may take over a restored
+    // backup.
     Optional<String> other =
         signed
             .filter(it -> !it.lost())

@@ -87,8 +87,8 @@ final class ChainExport {
    * node's key.
    */
   private void requireOwnKey() throws IOException {
-    // Takes the node's key from the stored voting record, unless a restore has marked that record
-    // as lost: a node with another key may take over a restored backup.
+    // Takes the node's key from the safety record (what it has signed), unless a restore has marked
+    // that record as lost: a node with another key may take over a restored backup.
     Optional<PublicKey> owner =
         StoredChainView.signed(state.storage).filter(it -> !it.lost()).flatMap(it -> it.key());
     Optional<PublicKey> stray =

@@ -170,7 +170,8 @@ final class ChainImport {
 
   /**
    * Throws unless the storage is empty or holds only earlier imports. An import must never replace
-   * the voting record of a node that may have signed.
+   * the safety record of a node that may have signed, because that record keeps it from voting
+   * twice.
    */
   private static void requireImported(NodeHome home, StorageView view) {
     boolean isImported =
@@ -208,8 +209,8 @@ final class ChainImport {
       CommitProof proof = stored(last).orElseThrow(() -> fault(last, "it is missing")).proof();
       append(CertifiedBlocksBackup.toRestore(file.certified, proof, check), Durability.BUFFERED);
     }
-    // Write the voting record, marked as lost, again: that write also records how much of the log
-    // is durable, so that later damage is detected.
+    // Write the safety record (what the node has signed), marked as lost, again: that write also
+    // records how much of the log is durable, so that later damage is detected.
     append(recordLost, Durability.SYNCED);
     written.join();
     keepChunks();

@@ -205,9 +205,9 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
 
   /**
    * Returns the draft without its transactions, in case the application has ignored that an epoch's
-   * last block must be empty (rule W1 in doc/spec/committee.md). Otherwise the engine would
-   * substitute its own empty block, which lacks the next members' addresses, so the epoch could
-   * never end.
+   * last block must be empty with a DA committee, from protocol version 3 on (rule W1 in
+   * doc/spec/committee.md). Otherwise the engine would substitute its own empty block, which lacks
+   * the next members' addresses, so the epoch could never end.
    */
   private BlockDraft emptied(BlockDraft draft, BuildContext context) {
     if (draft.payload().transactions().isEmpty()) {

@@ -97,7 +97,7 @@ public record RequestEnvelope(
         .i64(expiry);
   }
 
-  /** Returns the id of a barrier: a request without calls, which a linearizable read waits for. */
+  /** Returns the id of a request without calls, such as a member's approval of an upgrade. */
   public static Hash barrierId(PublicKey client, long sequence, long expiry) {
     return start(VERSION, OVERHEAD, client, sequence, expiry).i32(0).sha256();
   }
