@@ -401,9 +401,9 @@ final class DraftRequester {
     }
 
     /**
-     * Builds a block without transactions and then runs {@code next}. If the application fails even
-     * on that, so that no transaction is to blame, stops retrying and proposes the best block so
-     * far instead.
+     * Builds a block without transactions and then runs {@code next}. If that block fails in a way
+     * that leaves no transaction to blame, stops retrying and proposes the best block so far
+     * instead.
      */
     private void tryEmpty(Runnable next) {
       leftOut++;

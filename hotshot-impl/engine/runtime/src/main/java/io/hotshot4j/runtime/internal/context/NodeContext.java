@@ -158,7 +158,8 @@ public record NodeContext(
   /**
    * Sends the certificate from which the latest known epoch starts to a non-member, if no quorum is
    * reachable. All members that this node knows may have left; if the peer is a member of a later
-   * epoch, it answers with the proofs of the epoch changes that this node has missed.
+   * epoch, it answers with the proofs of the epoch changes that this node has missed. Peers that do
+   * not support this ignore the message.
    */
   public void probe(PeerId peer) {
     if (net.nonMembers().appliesTo(peer) && !net.connection().isConnected()) {

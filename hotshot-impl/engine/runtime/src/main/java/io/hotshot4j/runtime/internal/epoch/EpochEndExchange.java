@@ -78,7 +78,10 @@ public final class EpochEndExchange {
     }
   }
 
-  /** Asks a peer for the epoch-end proofs that this node lacks, subject to a rate limit. */
+  /**
+   * Asks a peer for the epoch-end proofs that this node lacks, subject to a rate limit. Every peer
+   * that supports epoch changes answers.
+   */
   public void ask(PeerId peer) {
     if (canVerifyMore() && isDue(asked, peer)) {
       outbound.accept(Recipients.only(peer), missing());

@@ -20,7 +20,8 @@ import java.util.function.Supplier;
 /**
  * Measures the round-trip time to the other members when a view is overdue, so that the node can
  * lengthen its timeouts at once in a congested network. The probe is a request for the proof of a
- * future epoch's end, which a peer answers with a few bytes. Runs on the replica thread.
+ * future epoch's end, which every peer that supports epoch changes answers with a few bytes. Runs
+ * on the replica thread.
  *
  * <p>It asks a few members, and all of them if none answers soon. The result is the time for which
  * connected members with over a third of the stake have not answered, so one of them is honest.

@@ -32,8 +32,8 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
     implements InvocationHandler {
 
   /**
-   * Returns a proxy that implements the same interfaces as the application, and tracks and forwards
-   * all calls.
+   * Returns a proxy that implements those of the engine's application interfaces that the
+   * application does, and tracks and forwards all calls.
    */
   public static Application of(
       Application application, CallbackTracker callbacks, StepTimer steps) {

@@ -26,7 +26,10 @@ public final class PeerQueue {
 
   private final Map<PeerId, AccountQueue> queues = new HashMap<>();
 
-  /** The per-sender queues that have frames, in round-robin order. */
+  /**
+   * The queues of the accounts (peers, or groups of non-members) that have frames, in round-robin
+   * order.
+   */
   private final ArrayDeque<AccountQueue> ring = new ArrayDeque<>();
 
   private InboxLimits limits;

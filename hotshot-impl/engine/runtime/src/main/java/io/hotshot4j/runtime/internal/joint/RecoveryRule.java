@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 /**
  * Decides a member's next step when the members together restart a chain halted by lost safety
  * records: refuse, wait, store a view up to which it will not sign, or skip past that view (rules
- * R2 to R6; B2 and B5 from backups). A round maps each participant's index to the summary of its
- * safety record.
+ * R2 to R6; B2 and B5 in a recovery from backups). A round maps each participant's index to the
+ * summary of its safety record.
  */
 final class RecoveryRule {
   /**

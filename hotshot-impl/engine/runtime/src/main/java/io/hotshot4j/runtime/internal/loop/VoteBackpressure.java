@@ -18,7 +18,7 @@ public final class VoteBackpressure {
   static final int MAX_LAG = 4;
 
   /**
-   * A vote waits until the application has applied at most this many more blocks, so that its lag
+   * A vote waits at most until the application has applied this many more blocks, so that its lag
    * shrinks while the chain goes on.
    */
   private static final int MAX_AWAITED = 2;

@@ -37,8 +37,8 @@ public final class BlockProofDeriver {
   /**
    * Returns a commit proof for the block at {@code index}: the one from the range, or the stored
    * child's proof {@code above} extended down to it, if that is shorter. A peer can pad its proof.
-   * A proof from the range that does not reach down to the block is not used, because it may be for
-   * a block on another branch.
+   * A proof from the range that does not reach down to the block is used only at the end of an
+   * epoch, because elsewhere it may be for a block on another branch.
    */
   public static CommitProof shortest(
       RangeResponse range, int index, Block child, CommitProof above) {
