@@ -1,6 +1,6 @@
 package io.hotshot4j.examples.contracts;
 
-import io.hotshot4j.support.internal.file.NpmPackages;
+import io.hotshot4j.support.internal.file.NpmPackageInstaller;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -30,7 +30,7 @@ public final class Tools {
     Optional<Path> npm = onPath("npm", searchPath);
     Optional<Path> own = onPath("anvil", searchPath);
     if (npm.isPresent()) {
-      NpmPackages packages = new NpmPackages(cache, npm.get(), Tools.class);
+      NpmPackageInstaller packages = new NpmPackageInstaller(cache, npm.get(), Tools.class);
       packages.install(false);
       Optional<Path> installed = program(packages.modules(), "anvil");
       if (installed.isPresent()) {
@@ -74,7 +74,7 @@ public final class Tools {
                 () ->
                     new IOException(
                         "npm is not on the PATH; install Node.js 20 or later with npm"));
-    new NpmPackages(cache, npm, owner).install(all);
+    new NpmPackageInstaller(cache, npm, owner).install(all);
     return cache.toAbsolutePath();
   }
 

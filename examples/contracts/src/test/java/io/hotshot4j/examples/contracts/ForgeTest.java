@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.hotshot4j.support.internal.file.NpmPackages;
+import io.hotshot4j.support.internal.file.NpmPackageInstaller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class ForgeTest {
     assumeTrue(
         platform.equals("Linux amd64"),
         "the contracts are compiled and tested on Linux amd64, this is " + platform);
-    NpmPackages packages = new NpmPackages(TARGET.resolve("tools"), npm, Tools.class);
+    NpmPackageInstaller packages = new NpmPackageInstaller(TARGET.resolve("tools"), npm, Tools.class);
     packages.install(true);
     Path forge = Tools.program(packages.modules(), "forge").orElseThrow();
 

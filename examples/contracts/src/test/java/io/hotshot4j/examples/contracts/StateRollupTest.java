@@ -53,7 +53,7 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.Store;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import io.hotshot4j.testkit.FreePorts;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.IOException;
@@ -224,8 +224,8 @@ class StateRollupTest {
 
   /** Keeps the nodes, which have no history, past every height that a writer has posted. */
   private AutoCloseable load(Rollup<Long> node) {
-    Worker load =
-        new Worker(
+    RepeatingTaskThread load =
+        new RepeatingTaskThread(
             "load",
             () -> {
               node.state().execute(Transaction.ofUtf8("load")).join();

@@ -131,7 +131,7 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
    * @param metrics such as {@code () -> ethereum.status().metrics(Instant.now())}
    */
   public static MeterBinder ofEthereum(Supplier<Map<String, Double>> metrics) {
-    return new EthereumMeters(Objects.requireNonNull(metrics, "metrics"));
+    return new EthereumAndStateRuleMeters(Objects.requireNonNull(metrics, "metrics"));
   }
 
   /**

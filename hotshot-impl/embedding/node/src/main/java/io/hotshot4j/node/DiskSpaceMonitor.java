@@ -1,7 +1,7 @@
 package io.hotshot4j.node;
 
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -144,7 +144,7 @@ final class DiskSpaceMonitor implements Runnable, AutoCloseable {
               directory,
               size(usable),
               size(reserve),
-              Setting.RETENTION);
+              SettingName.RETENTION);
     }
     if (before == Space.FULL) {
       LOG.get().info("the disk of {} has {} free: resuming", directory, size(usable));
@@ -157,7 +157,7 @@ final class DiskSpaceMonitor implements Runnable, AutoCloseable {
         .error(
             "leaving the network: {}. Free up space, or restart the node to retain fewer blocks ({})",
             why,
-            Setting.RETENTION);
+            SettingName.RETENTION);
     space = Space.FULL;
     untilReclaim = 0;
     reclaimFailed = false;

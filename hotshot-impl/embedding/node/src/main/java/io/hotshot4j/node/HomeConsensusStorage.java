@@ -5,7 +5,7 @@ import io.hotshot4j.api.storage.RecoveredState;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.node.internal.PlatformServices;
+import io.hotshot4j.node.internal.CryptoAndStorageProvider;
 import io.hotshot4j.node.internal.StorageOwnershipCheck;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
@@ -23,7 +23,7 @@ final class HomeConsensusStorage extends ForwardingStorage {
   private final Genesis genesis;
   private final PublicKey key;
 
-  HomeConsensusStorage(PlatformServices platform, NodeHome home, Genesis genesis, PublicKey key)
+  HomeConsensusStorage(CryptoAndStorageProvider platform, NodeHome home, Genesis genesis, PublicKey key)
       throws IOException {
     super(platform.openStorage(home.consensus()));
     this.ownership =

@@ -13,11 +13,11 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.crypto.Secp256k1;
 import io.hotshot4j.node.internal.MemberKeyParser;
-import io.hotshot4j.node.internal.PlatformServices;
+import io.hotshot4j.node.internal.CryptoAndStorageProvider;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.thread.Mutex;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
@@ -240,7 +240,7 @@ public final class Node implements AutoCloseable {
                           + " Two processes have this key, so stop one. If the stopped one has signed"
                           + " from a copy of the state, restart the remaining one once with {}",
                       reason,
-                      Setting.REJOIN));
+                      SettingName.REJOIN));
     }
 
     @Override
@@ -556,7 +556,7 @@ public final class Node implements AutoCloseable {
             .warn(
                 "{} is set, but this node has run before: remove the option once the node"
                     + " votes, or it may sign conflicting messages after a loss of its disk",
-                Setting.FIRST_START);
+                SettingName.FIRST_START);
       }
       locked.map(NodeHome::path).ifPresent(WarmUp::removeFiles);
       boolean hadKey = locked.filter(it -> Files.notExists(it.keyFile())).isEmpty();
@@ -576,8 +576,8 @@ public final class Node implements AutoCloseable {
                 own.orElseThrow().publicKey(),
                 locked.orElseThrow().keyFile());
       }
-      PlatformServices platform =
-          findAll(PlatformServices.class).stream().findFirst().orElse(PlatformServices.SYSTEM);
+      CryptoAndStorageProvider platform =
+          findAll(CryptoAndStorageProvider.class).stream().findFirst().orElse(CryptoAndStorageProvider.SYSTEM);
       NodeRunLifecycle.Plan plan =
           new NodeRunLifecycle.Plan(
               locked,

@@ -21,8 +21,8 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.node.internal.L1StartupTimeBudget;
 import io.hotshot4j.node.internal.MemberKeyParser;
-import io.hotshot4j.node.internal.PlatformServices;
-import io.hotshot4j.node.internal.TimingCacheFile;
+import io.hotshot4j.node.internal.CryptoAndStorageProvider;
+import io.hotshot4j.node.internal.CdnTimingCacheFile;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.support.internal.chain.NoSkipAheadStorage;
@@ -66,7 +66,7 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
       NodeOptions options,
       Consumer<NodeBuilder> engine,
       List<NodeExtension> extensions,
-      PlatformServices platform,
+      CryptoAndStorageProvider platform,
       Scheduler time) {}
 
   /**
@@ -227,7 +227,7 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
     // Computes the options before the engine's builder is set up, because an extension may use them
     // to configure the engine.
     NodeOptions options = options(managed);
-    NodeBuilder builder = HotShot.node(network).hold(new MissingL1CheckSigningHold(this));
+    NodeBuilder builder = HotShot.node(network).hold(new RecoveryWithoutL1SigningHold(this));
     plan.engine().accept(builder.onStartStep(outcome::starting));
     if (isRestart) {
       // Turns off the settings for a key's first start and for a rejoin after lost storage: they
@@ -418,14 +418,14 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
   @Override
   public synchronized void suggestTiming(Timing timing) {
     if (!isClosed() && !storedTiming().equals(Optional.of(timing))) {
-      file(TimingCacheFile.NAME).ifPresent(file -> TimingCacheFile.write(file, timing));
+      file(CdnTimingCacheFile.NAME).ifPresent(file -> CdnTimingCacheFile.write(file, timing));
     }
     suggested = Optional.of(timing);
   }
 
   @Override
   public Optional<Timing> storedTiming() {
-    return file(TimingCacheFile.NAME).flatMap(TimingCacheFile::read);
+    return file(CdnTimingCacheFile.NAME).flatMap(CdnTimingCacheFile::read);
   }
 
   @Override

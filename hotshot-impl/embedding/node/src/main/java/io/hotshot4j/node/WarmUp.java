@@ -8,7 +8,7 @@ import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
-import io.hotshot4j.support.internal.warmup.WarmUpThreads;
+import io.hotshot4j.support.internal.warmup.WarmUpThreadDetector;
 import io.hotshot4j.support.internal.warmup.WarmUpWorkload;
 import io.hotshot4j.transport.Transport;
 import java.io.IOException;
@@ -95,7 +95,7 @@ public final class WarmUp implements AutoCloseable {
       if (pacer.awaitIdle()) {
         requireRoom(HEAP_TO_START, reserve);
         LOG.get().info("warming up the JVM in the background, for a few minutes");
-        int count = WarmUpThreads.call(() -> runMembers(pacer));
+        int count = WarmUpThreadDetector.call(() -> runMembers(pacer));
         LOG.get().info("the warm-up has ended after {} transactions", count);
       }
     } catch (Exception | LinkageError e) {

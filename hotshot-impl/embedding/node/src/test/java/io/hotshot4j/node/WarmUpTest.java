@@ -12,7 +12,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
-import io.hotshot4j.support.internal.warmup.WarmUpThreads;
+import io.hotshot4j.support.internal.warmup.WarmUpThreadDetector;
 import io.hotshot4j.support.internal.warmup.WarmUpWorkload;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.cdn.CdnClient;
@@ -126,8 +126,8 @@ class WarmUpTest {
   @Test
   void onlyTheThreadsOfAWarmUpAreSilent() throws Exception {
     assertTrue(logsOn("own"));
-    assertFalse(WarmUpThreads.call(() -> logsOn("own")));
-    assertTrue(WarmUpThreads.call(() -> logsOn("ForkJoinPool.commonPool-worker-1")));
+    assertFalse(WarmUpThreadDetector.call(() -> logsOn("own")));
+    assertTrue(WarmUpThreadDetector.call(() -> logsOn("ForkJoinPool.commonPool-worker-1")));
     assertTrue(logsOn("own"));
   }
 

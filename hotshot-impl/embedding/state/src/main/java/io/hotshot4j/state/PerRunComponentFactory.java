@@ -29,17 +29,17 @@ import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.state.internal.app.InitialStatePeerCheck;
 import io.hotshot4j.state.internal.app.L1EntrySelector;
-import io.hotshot4j.state.internal.app.OutdatedL1SignerApplication;
+import io.hotshot4j.state.internal.app.L1SignOnlyFallbackApplication;
 import io.hotshot4j.state.internal.app.StateApplication;
 import io.hotshot4j.state.internal.backend.BackendOutageRetrier;
 import io.hotshot4j.state.internal.backend.JdbcBackend;
 import io.hotshot4j.state.internal.backend.RetryingBackend;
 import io.hotshot4j.state.internal.bridge.BridgeReads;
-import io.hotshot4j.state.internal.exec.VersionRegime;
+import io.hotshot4j.state.internal.exec.ExecutionVersions;
 import io.hotshot4j.state.internal.front.FrontendContext;
-import io.hotshot4j.state.internal.front.FrontendScheduler;
+import io.hotshot4j.state.internal.front.FrontendEnvironment;
 import io.hotshot4j.state.internal.front.RequestFrontend;
-import io.hotshot4j.state.internal.front.SystemFrontendScheduler;
+import io.hotshot4j.state.internal.front.SystemFrontendEnvironment;
 import io.hotshot4j.state.internal.receipt.Subscriptions;
 import io.hotshot4j.state.internal.store.BatchingSettings;
 import io.hotshot4j.state.internal.store.Flusher;
@@ -97,7 +97,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
   private record Opened<R>(
       StateMachine<R> machine,
       StateApplication<R> application,
-      FrontendScheduler scheduler,
+      FrontendEnvironment scheduler,
       Duration lifetime,
       Waiter waiter) {}
 
@@ -110,7 +110,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     private final Duration lifetime;
     private final Subscriptions subscriptions;
     private volatile Optional<HotShotNode> engine = Optional.empty();
-    private volatile Optional<SystemFrontendScheduler> scheduler = Optional.empty();
+    private volatile Optional<SystemFrontendEnvironment> scheduler = Optional.empty();
     private volatile boolean isClosed;
 
     Waiter(Duration lifetime, Subscriptions subscriptions) {
@@ -134,7 +134,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
         return 0;
       }
       return scheduler
-          .filter(SystemFrontendScheduler::ownsCurrentThread)
+          .filter(SystemFrontendEnvironment::ownsCurrentThread)
           .map(own -> own.isMainThread() ? 0 : lifetime.toNanos())
           .orElse(BackendOutageRetrier.UNLIMITED);
     }
@@ -229,7 +229,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     }
     if (application.outdated().isEmpty()) {
       run.file(HomeFileNames.MACHINE_SCHEMA)
-          .ifPresent(file -> new SchemaFile(machine, settings.tables()).update(file, run.hasRun()));
+          .ifPresent(file -> new SchemaChangeCheck(machine, settings.tables()).update(file, run.hasRun()));
     }
     application.keepReceipts(settings.receiptBytes(), subscriptions::wake);
     application.decided().retain(settings.history());
@@ -261,8 +261,8 @@ final class PerRunComponentFactory<R> implements NodeExtension {
       versions.amend(versions.current().trie(), List.of());
     }
     retrying.onOpened();
-    FrontendScheduler scheduler =
-        run.find(FrontendScheduler.Source.class)
+    FrontendEnvironment scheduler =
+        run.find(FrontendEnvironment.Source.class)
             .map(it -> it.open(run))
             .orElseGet(() -> threads(run, waiter));
     opened = new Opened<>(machine, application, scheduler, settings.lifetime(), waiter);
@@ -274,8 +274,8 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     run.own(() -> Optional.ofNullable(started).ifPresent(it -> it.frontend().stop()));
   }
 
-  private static FrontendScheduler threads(NodeRun run, Waiter waiter) {
-    SystemFrontendScheduler scheduler = run.own(new SystemFrontendScheduler(run.id().toString()));
+  private static FrontendEnvironment threads(NodeRun run, Waiter waiter) {
+    SystemFrontendEnvironment scheduler = run.own(new SystemFrontendEnvironment(run.id().toString()));
     waiter.scheduler = Optional.of(scheduler);
     return scheduler;
   }
@@ -290,7 +290,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
    */
   private static void requireTimeForEntries(Opened<?> parts, Duration viewTimeout) {
     long max = viewTimeout.toNanos() / TIMEOUT_NANOS_PER_UNIT;
-    VersionRegime regime = parts.application().regime();
+    ExecutionVersions regime = parts.application().regime();
     int current = regime.machineVersion();
     for (int version = parts.machine().machineVersion(); version >= current; version--) {
       WorkLimits limits = parts.machine().workLimits(version);
@@ -375,7 +375,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
 
   Application application() {
     StateApplication<R> state = Objects.requireNonNull(opened).application();
-    return endSigning.isPresent() ? new OutdatedL1SignerApplication(state) : state;
+    return endSigning.isPresent() ? new L1SignOnlyFallbackApplication(state) : state;
   }
 
   @Override

@@ -12,7 +12,7 @@ import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
-import io.hotshot4j.state.internal.trie.SnapshotChunkReader;
+import io.hotshot4j.state.internal.trie.SnapshotChunkVerifier;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.receipt.CallPage;
@@ -58,7 +58,7 @@ public interface ReplicatedState<R> extends AutoCloseable {
 
   /** Returns the tools that back up, restore and check a home, and verify its snapshots. */
   static ChainTools chainTools(Path home) {
-    return ChainTools.of(NodeHome.of(home)).snapshotVerifier(SnapshotChunkReader::new);
+    return ChainTools.of(NodeHome.of(home)).snapshotVerifier(SnapshotChunkVerifier::new);
   }
 
   /**

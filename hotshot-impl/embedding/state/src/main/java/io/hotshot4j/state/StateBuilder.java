@@ -91,7 +91,7 @@ public final class StateBuilder<R> {
     }
     retainedReceiptBytes(retained);
     history(HISTORY_HEIGHTS, retained);
-    node.own(new BackendCloser(backend))
+    node.own(new TimeLimitedBackendCloser(backend))
         .own(() -> takeStorage().ifPresent(ConsensusStorage::close))
         .options(it -> it.withSnapshotEvery(NodeOptions.AUTOMATIC))
         .options(it -> it.withRetainedBlocks(NodeOptions.AUTOMATIC))
@@ -338,6 +338,6 @@ public final class StateBuilder<R> {
    *     backend, storage and transport are closed, and no thread remains
    */
   public ReplicatedState<R> start() {
-    return new DelegatingStateNode<>(node.start(), runs, outage, subscriptions, receiptBytes > 0);
+    return new CurrentRunStateNodeProxy<>(node.start(), runs, outage, subscriptions, receiptBytes > 0);
   }
 }

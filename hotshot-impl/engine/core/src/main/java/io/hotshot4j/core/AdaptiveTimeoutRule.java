@@ -2,7 +2,7 @@ package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.core.rules.LeaderSchedule;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -128,8 +128,8 @@ final class AdaptiveTimeoutRule {
    */
   private long minimumNanos(Turn turn, int failedViews) {
     long least =
-        ViewStopwatch.HEARTBEAT_NANOS * 5 / 4
-            + 2 * TransitTime.certificateBroadcastNanos(turns.length);
+        ExtendableViewTimer.HEARTBEAT_NANOS * 5 / 4
+            + 2 * SlowLinkTransitTime.certificateBroadcastNanos(turns.length);
     long needed = Math.max(FACTOR * turn.durationNanos, least);
     return Math.max(halvedNanos(failedViews), Math.min(minimumNanos, needed));
   }
@@ -175,7 +175,7 @@ final class AdaptiveTimeoutRule {
    * payloads alone, because the quick views between them say nothing about the bandwidth.
    */
   long payloadTimeoutNanos(int bytes, long now) {
-    long transit = TransitTime.nanos(bytes);
+    long transit = SlowLinkTransitTime.nanos(bytes);
     if (transit == 0) {
       return 0;
     }
@@ -185,7 +185,7 @@ final class AdaptiveTimeoutRule {
 
   /** Records the duration of a view with a proposal, or its timeout if it has failed. */
   void payloadEnded(int leader, int bytes, long nanos, long now) {
-    if (bytes > TransitTime.PROMPT_BYTES) {
+    if (bytes > SlowLinkTransitTime.PROMPT_BYTES) {
       turns[leader].payloadNanos = nanos < baseNanos(minimumNanos) ? 0 : nanos;
       turns[leader].payloadExpiryNanos = now + PAYLOAD_MEMORY_NANOS;
     }

@@ -36,7 +36,7 @@ final class BlockRangePrefetcher {
   private static final int BLOCK_BYTES = 256;
 
   private final ReplicaState state;
-  private final BlockSuppliers suppliers;
+  private final PeersToAskForBlocks suppliers;
   private final List<Request> open = new ArrayList<>();
   private final TreeMap<Integer, Long> restingSince = new TreeMap<>();
   private final TreeMap<Long, Input.Received> kept = new TreeMap<>();
@@ -78,7 +78,7 @@ final class BlockRangePrefetcher {
    */
   record Request(int member, long from, long sinceNanos, boolean present) {}
 
-  BlockRangePrefetcher(ReplicaState state, BlockSuppliers suppliers) {
+  BlockRangePrefetcher(ReplicaState state, PeersToAskForBlocks suppliers) {
     this.state = state;
     this.suppliers = suppliers;
   }

@@ -40,7 +40,7 @@ final class BlockSynchronizer {
   private static final long GAP_TIMEOUT_NANOS = 4_000_000_000L;
 
   private final ReplicaState state;
-  private final BlockSuppliers suppliers;
+  private final PeersToAskForBlocks suppliers;
   private final CatchUp catchUp;
   private final ViewTimeoutSchedule schedule;
   private final BlockFetcher fetcher = new BlockFetcher();
@@ -65,7 +65,7 @@ final class BlockSynchronizer {
   private Hash fetchedWhole = Hash.ZERO;
 
   BlockSynchronizer(
-      ReplicaState state, BlockSuppliers suppliers, CatchUp catchUp, ViewTimeoutSchedule schedule) {
+      ReplicaState state, PeersToAskForBlocks suppliers, CatchUp catchUp, ViewTimeoutSchedule schedule) {
     this.schedule = schedule;
     this.state = state;
     this.suppliers = suppliers;

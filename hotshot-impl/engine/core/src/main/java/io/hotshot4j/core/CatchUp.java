@@ -42,7 +42,7 @@ final class CatchUp {
   private static final long MIN_PROGRESS = 16;
 
   private final ReplicaState state;
-  private final BlockSuppliers suppliers;
+  private final PeersToAskForBlocks suppliers;
   private final BlockRangePrefetcher ahead;
   private CatchUpPeerRotation rotation;
   private boolean underway;
@@ -86,7 +86,7 @@ final class CatchUp {
 
   private record Stranded(long height, long nanos) {}
 
-  CatchUp(ReplicaState state, BlockSuppliers suppliers) {
+  CatchUp(ReplicaState state, PeersToAskForBlocks suppliers) {
     this.state = state;
     this.suppliers = suppliers;
     this.ahead = new BlockRangePrefetcher(state, suppliers);

@@ -21,7 +21,7 @@ final class Certifier {
   private final ReplicaState state;
   private final BlockSynchronizer synchronizer;
   private final ViewTimeoutSchedule schedule;
-  private final VoteRouting routing;
+  private final VoteCollectorSelector routing;
   private final MisbehaviourReporter misbehaviour;
   private final BiConsumer<View, EntryReason> enter;
   private final VoteCollector votes;
@@ -31,7 +31,7 @@ final class Certifier {
       ReplicaState state,
       BlockSynchronizer synchronizer,
       ViewTimeoutSchedule schedule,
-      VoteRouting routing,
+      VoteCollectorSelector routing,
       MisbehaviourReporter misbehaviour,
       BiConsumer<View, EntryReason> enter) {
     this.state = state;

@@ -1,8 +1,8 @@
 package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.ResponderSelector;
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.ResponderSubsetSelector;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.transport.PeerId;
 import java.util.Arrays;
@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /**
  * Sends the highest certificates to peers that have connected or are behind. In a large committee,
- * only {@linkplain ResponderSelector a few members} do so, and the others send their much shorter
+ * only {@linkplain ResponderSubsetSelector a few members} do so, and the others send their much shorter
  * votes.
  */
 final class LaggingPeerUpdater {
@@ -39,7 +39,7 @@ final class LaggingPeerUpdater {
 
   private final ReplicaState state;
   private final ViewTimeoutSchedule schedule;
-  private final VoteRouting routing;
+  private final VoteCollectorSelector routing;
   private final TreeMap<PeerId, LastMessage> sightings = new TreeMap<>();
 
   /**
@@ -60,7 +60,7 @@ final class LaggingPeerUpdater {
    */
   private final long[] timeoutAnswerNanos;
 
-  LaggingPeerUpdater(ReplicaState state, ViewTimeoutSchedule schedule, VoteRouting routing) {
+  LaggingPeerUpdater(ReplicaState state, ViewTimeoutSchedule schedule, VoteCollectorSelector routing) {
     timeoutAnswerNanos = new long[state.committee.size()];
     Arrays.fill(timeoutAnswerNanos, Long.MIN_VALUE);
     this.state = state;
@@ -181,8 +181,8 @@ final class LaggingPeerUpdater {
     boolean isDue = member >= 0 && state.now >= timeoutAnswerNanos[member];
     if (answer(from, view, MIN_VIEW_AGE_NANOS, isDue) && isDue) {
       int size = state.committee.size();
-      long allAnswers = size * TransitTime.certificateBroadcastNanos(size);
-      timeoutAnswerNanos[member] = state.now + Math.min(allAnswers, TransitTime.MAX_NANOS);
+      long allAnswers = size * SlowLinkTransitTime.certificateBroadcastNanos(size);
+      timeoutAnswerNanos[member] = state.now + Math.min(allAnswers, SlowLinkTransitTime.MAX_NANOS);
     }
   }
 

@@ -69,7 +69,7 @@ public final class Replica implements Input.Visitor {
   private final CatchUp catchUp;
   private final BlockSynchronizer synchronizer;
   private final Committer committer;
-  private final FetchFromObservers observerBlockFetcher;
+  private final RejoinObserverBlockFetcher observerBlockFetcher;
   private final Leader leader;
   private final Voter voter;
   private final Certifier certifier;
@@ -78,9 +78,9 @@ public final class Replica implements Input.Visitor {
   private final Presence presence;
   private final ViewTimeoutSchedule schedule;
   private final ProposalDueTime proposalTime;
-  private final VoteRouting routing;
-  private final LateProposalReminders reminders;
-  private final LeaderTurnSkipPolicy turns;
+  private final VoteCollectorSelector routing;
+  private final ProposalRemindersAndHeartbeats reminders;
+  private final SlowLeaderSelfSkipPolicy turns;
   private final TimeoutRouting timeoutRouting;
   private final LaggingPeerUpdater peerUpdater;
   private final Retransmitter retransmitter;
@@ -119,22 +119,22 @@ public final class Replica implements Input.Visitor {
       boolean trailingBlock) {
     state = new ReplicaState(config, membership, recovered, voteBroadcastLimit);
     presence = new Presence(state.committee, state.memberIndex, config.rules());
-    BlockSuppliers suppliers = new BlockSuppliers(state, presence);
+    PeersToAskForBlocks suppliers = new PeersToAskForBlocks(state, presence);
     catchUp = new CatchUp(state, suppliers);
     long maximumNanos = config.timing().viewTimeout().toNanos() * Timing.MAX_BACKOFF;
     AdaptiveTimeoutRule rule =
         new AdaptiveTimeoutRule(state.committee, state.leaders, maximumNanos);
     proposalTime = new ProposalDueTime(state, rule, new BlockPacing(blockSpacing, trailingBlock));
-    routing = new VoteRouting(state, presence, rule);
+    routing = new VoteCollectorSelector(state, presence, rule);
     schedule = new ViewTimeoutSchedule(state, presence, rule, proposalTime);
     synchronizer = new BlockSynchronizer(state, suppliers, catchUp, schedule);
     MisbehaviourReporter misbehaviour = new MisbehaviourReporter(state);
     certifier = new Certifier(state, synchronizer, schedule, routing, misbehaviour, this::enter);
     commitVotes = new CommitVoteHandler(state, misbehaviour);
     committer = new Committer(state, synchronizer, catchUp, commitVotes, certifier);
-    observerBlockFetcher = new FetchFromObservers(state, suppliers, certifier);
-    reminders = new LateProposalReminders(state, schedule, proposalTime, synchronizer);
-    turns = new LeaderTurnSkipPolicy(state, rule);
+    observerBlockFetcher = new RejoinObserverBlockFetcher(state, suppliers, certifier);
+    reminders = new ProposalRemindersAndHeartbeats(state, schedule, proposalTime, synchronizer);
+    turns = new SlowLeaderSelfSkipPolicy(state, rule);
     leader = new Leader(state, synchronizer, proposalTime);
     proposals = new ProposalTracker(state, misbehaviour);
     availability = new DataAvailability(state, synchronizer, misbehaviour);

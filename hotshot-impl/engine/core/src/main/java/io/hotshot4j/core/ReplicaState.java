@@ -13,7 +13,7 @@ import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.internal.EffectList;
 import io.hotshot4j.core.internal.InternalEffect;
-import io.hotshot4j.core.internal.ResponderSelector;
+import io.hotshot4j.core.internal.ResponderSubsetSelector;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.pacemaker.Pacemaker;
@@ -74,7 +74,7 @@ final class ReplicaState {
    */
   View lastCommitView;
 
-  /** Whether this member gives up its turns as leader; see {@link LeaderTurnSkipPolicy}. */
+  /** Whether this member gives up its turns as leader; see {@link SlowLeaderSelfSkipPolicy}. */
   boolean standsBack;
 
   /**
@@ -260,11 +260,11 @@ final class ReplicaState {
   }
 
   /**
-   * Whether this node is among the few that {@link ResponderSelector} picks for this attempt at a
+   * Whether this node is among the few that {@link ResponderSubsetSelector} picks for this attempt at a
    * task that any member could do, such as answering a lagging peer.
    */
   boolean isResponder(long task, int attempt) {
-    return ResponderSelector.include(committee.size(), memberIndex.orElse(-1), task, attempt);
+    return ResponderSubsetSelector.include(committee.size(), memberIndex.orElse(-1), task, attempt);
   }
 
   /** Checks a verified certificate for a fork, and for an unrecorded signature of this member. */

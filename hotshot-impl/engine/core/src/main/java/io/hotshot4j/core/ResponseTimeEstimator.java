@@ -1,6 +1,6 @@
 package io.hotshot4j.core;
 
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.transport.PeerId;
@@ -24,7 +24,7 @@ final class ResponseTimeEstimator {
   static final int MIN_BYTES = 16 << 10;
 
   /** A measurement counts for this long, unless its supplier answers again. */
-  static final long MEMORY_NANOS = 4 * TransitTime.MAX_NANOS;
+  static final long MEMORY_NANOS = 4 * SlowLinkTransitTime.MAX_NANOS;
 
   /**
    * The maximum number of unanswered requests that are tracked. Beyond it, the oldest is evicted.
@@ -96,6 +96,6 @@ final class ResponseTimeEstimator {
       bytes += each.getValue().bytes();
       wait = Math.min(wait, 2 * each.getValue().tookNanos());
     }
-    return weight >= oneHonest.getAsLong() ? Math.min(wait, TransitTime.nanos(bytes)) : 0;
+    return weight >= oneHonest.getAsLong() ? Math.min(wait, SlowLinkTransitTime.nanos(bytes)) : 0;
   }
 }

@@ -35,7 +35,7 @@ final class SafetyRecordRecovery {
 
   private final ReplicaState state;
   private final TimeoutRouting routing;
-  private final SafetyReportSender reportSender;
+  private final RejoinReportSender reportSender;
   private final Optional<Hash> nonce;
   private final int self;
 
@@ -62,7 +62,7 @@ final class SafetyRecordRecovery {
   SafetyRecordRecovery(ReplicaState state, TimeoutRouting routing, Optional<Hash> nonce) {
     this.state = state;
     this.routing = routing;
-    this.reportSender = new SafetyReportSender(state, nonce.isPresent());
+    this.reportSender = new RejoinReportSender(state, nonce.isPresent());
     this.self = state.memberIndex.orElse(-1);
     this.mayFound =
         state.epoch().equals(Epoch.FIRST)

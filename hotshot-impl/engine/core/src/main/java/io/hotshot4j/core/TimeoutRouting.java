@@ -1,8 +1,8 @@
 package io.hotshot4j.core;
 
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.ResponderSelector;
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.ResponderSubsetSelector;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.core.pacemaker.Presence;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -78,7 +78,7 @@ final class TimeoutRouting {
    * traffic that the last transmission causes.
    */
   long waitNanos() {
-    long transit = BROADCASTS * TransitTime.certificateBroadcastNanos(state.committee.size());
+    long transit = BROADCASTS * SlowLinkTransitTime.certificateBroadcastNanos(state.committee.size());
     long first = rule.overdueNanos() * 5 / 4;
     long wait = Math.min(first << Math.min(repeats, 8), Math.max(LONGEST_WAIT_NANOS, 4 * first));
     return wait + collectors(repeats).size() * transit;
@@ -110,15 +110,15 @@ final class TimeoutRouting {
     int regular =
         repetitions == 0
             ? 1
-            : repetitions == 1 ? ResponderSelector.FIRST : ResponderSelector.REGULAR;
+            : repetitions == 1 ? ResponderSubsetSelector.FIRST : ResponderSubsetSelector.REGULAR;
     IntStream chosen = preferred().limit(regular);
     if (repetitions > 2) {
       // Adds collectors drawn by stake to those chosen in rotation: faulty members may hold many
       // consecutive indices, but not most of the stake.
-      IntStream byStake = draws(-view - repetitions).limit(ResponderSelector.FIRST);
+      IntStream byStake = draws(-view - repetitions).limit(ResponderSubsetSelector.FIRST);
       IntStream inTurn =
           IntStream.range(0, size)
-              .filter(member -> ResponderSelector.isRotatedIn(size, member, view, repetitions - 1));
+              .filter(member -> ResponderSubsetSelector.isRotatedIn(size, member, view, repetitions - 1));
       chosen = IntStream.concat(chosen, IntStream.concat(byStake, inTurn));
     }
     return chosen.distinct().boxed().toList();
@@ -127,7 +127,7 @@ final class TimeoutRouting {
   private IntStream draws(long seed) {
     return IntStream.range(0, DRAWS)
         .map(
-            i -> state.leaders.leader(new View(1L + ResponderSelector.scramble(seed * DRAWS + i))));
+            i -> state.leaders.leader(new View(1L + ResponderSubsetSelector.scramble(seed * DRAWS + i))));
   }
 
   /**

@@ -4,7 +4,7 @@ import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.core.pacemaker.Presence;
 import io.hotshot4j.core.tree.Entry;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 
 /**
  * Determines when the current view times out. An idle leader may use the configured view timeout.
- * Once its {@linkplain ProposalDueTime proposal is due}, {@link ViewStopwatch} runs and {@link
+ * Once its {@linkplain ProposalDueTime proposal is due}, {@link ExtendableViewTimer} runs and {@link
  * AdaptiveTimeoutRule} applies.
  */
 final class ViewTimeoutSchedule {
@@ -29,7 +29,7 @@ final class ViewTimeoutSchedule {
   private final Presence presence;
   private final ProposalDueTime proposal;
   private final AdaptiveTimeoutRule rule;
-  private final ViewStopwatch clock = new ViewStopwatch();
+  private final ExtendableViewTimer clock = new ExtendableViewTimer();
 
   /** The validation time of the previous view's block, which the leader may still be validating. */
   private long parentValidationNanos;
@@ -149,14 +149,14 @@ final class ViewTimeoutSchedule {
       // Requires a second heartbeat unless views have failed: a single message may only be the
       // reply to a late message, and must not wake an idle network.
       if (late && (++heartbeats > 1 || state.pacemaker.failedViews() > 0)) {
-        changed |= proposal.demand(state.now - ViewStopwatch.HEARTBEAT_NANOS);
+        changed |= proposal.demand(state.now - ExtendableViewTimer.HEARTBEAT_NANOS);
       }
     }
   }
 
   /** Whether messages that belong to the start of this view are still arriving. */
   boolean hasJustBegun() {
-    return state.now - state.pacemaker.enteredNanos() < ViewStopwatch.HEARTBEAT_NANOS / 4;
+    return state.now - state.pacemaker.enteredNanos() < ExtendableViewTimer.HEARTBEAT_NANOS / 4;
   }
 
   /**
@@ -230,7 +230,7 @@ final class ViewTimeoutSchedule {
       // Subtracts the parent's validation time, because a faulty leader can make another member
       // validate the parent in this view.
       long nanos = Math.max(0, clock.elapsedNanos(state.now) - parentValidationNanos);
-      long build = isBuilding() ? heartbeats * ViewStopwatch.HEARTBEAT_NANOS : 0;
+      long build = isBuilding() ? heartbeats * ExtendableViewTimer.HEARTBEAT_NANOS : 0;
       rule.payloadEnded(state.leader(), payloadBytes, Math.min(nanos, timeoutNanos()), state.now);
       rule.certified(view, nanos, build, Math.min(nanos, clock.votingNanos(state.now)));
     } else {
@@ -373,7 +373,7 @@ final class ViewTimeoutSchedule {
       forParent = Math.min(forParent, most);
       clock.limitSpread(most - forParent);
     }
-    long forHeartbeats = heartbeats > 0 ? ViewStopwatch.HEARTBEAT_NANOS * 7 / 2 : 0;
+    long forHeartbeats = heartbeats > 0 ? ExtendableViewTimer.HEARTBEAT_NANOS * 7 / 2 : 0;
     clock.set(state.now, proposal.dueNanos(), Math.max(timeoutNanos(), forHeartbeats) + forParent);
   }
 
@@ -432,7 +432,7 @@ final class ViewTimeoutSchedule {
   long transitNanos(Block proposed) {
     long timeout = proposed.view().equals(state.view()) ? payloadTimeoutNanos : 0;
     return Math.max(
-        TransitTime.nanos(proposed.header().payloadLength()),
+        SlowLinkTransitTime.nanos(proposed.header().payloadLength()),
         timeout - timeout / AdaptiveTimeoutRule.FACTOR);
   }
 

@@ -149,7 +149,7 @@ class NextEpochTest {
 
   private static List<Integer> requestersAnswered(Node member, char requester) {
     member.effects.clear();
-    member.now += SafetyReportSender.MIN_INTERVAL_NANOS;
+    member.now += RejoinReportSender.MIN_INTERVAL_NANOS;
     member.hear(requester, new ReportRequest(Hash.ZERO));
     return member.signed(UnsignedReport.class).stream()
         .map(report -> report.draft().requester())

@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.TimeoutCertificate;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
@@ -74,7 +74,7 @@ class PayloadTimeoutTest {
   @Test
   void theTransitTimeLimitsIt() {
     failInSeparateRounds(1, 2, 1, 2);
-    assertEquals(4 * TransitTime.nanos(LARGE.encoded().length()), timeout(LARGE));
+    assertEquals(4 * SlowLinkTransitTime.nanos(LARGE.encoded().length()), timeout(LARGE));
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.hotshot4j.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.core.internal.ResponderSelector;
+import io.hotshot4j.core.internal.ResponderSubsetSelector;
 import java.util.BitSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RespondersTest {
   private static BitSet responders(int members, long task, int attempt) {
     return IntStream.range(0, members)
-        .filter(member -> ResponderSelector.include(members, member, task, attempt))
+        .filter(member -> ResponderSubsetSelector.include(members, member, task, attempt))
         .collect(BitSet::new, BitSet::set, BitSet::or);
   }
 

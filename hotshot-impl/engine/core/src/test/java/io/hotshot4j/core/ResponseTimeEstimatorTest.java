@@ -3,7 +3,7 @@ package io.hotshot4j.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
@@ -41,7 +41,7 @@ class ResponseTimeEstimatorTest {
   void theFastestSupplierDeterminesTheWait() {
     exchange(0, 9, LARGE);
     exchange(1, 10, LARGE);
-    assertEquals(TransitTime.MAX_NANOS, times.waitNanos(now));
+    assertEquals(SlowLinkTransitTime.MAX_NANOS, times.waitNanos(now));
     exchange(2, 3, LARGE);
     assertEquals(6 * SECOND, times.waitNanos(now));
     exchange(0, 0, LARGE);

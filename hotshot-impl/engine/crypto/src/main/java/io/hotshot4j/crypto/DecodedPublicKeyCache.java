@@ -32,7 +32,7 @@ final class DecodedPublicKeyCache {
    */
   static final int LARGE_TABLES = 100;
 
-  private final ConcurrentHashMap<PublicKey, CachingKeyVerifier> keys = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<PublicKey, SignatureCachingPublicKey> keys = new ConcurrentHashMap<>();
 
   // Guarded by this. Whether each key's precomputed table is of the large size, and how many tables
   // of each size are in use.
@@ -65,8 +65,8 @@ final class DecodedPublicKeyCache {
    * Returns the cached key, decoding and adding it if necessary, or null unless it is a canonical
    * encoding of a point of prime order.
    */
-  @Nullable CachingKeyVerifier find(PublicKey key) {
-    CachingKeyVerifier known = keys.get(key);
+  @Nullable SignatureCachingPublicKey find(PublicKey key) {
+    SignatureCachingPublicKey known = keys.get(key);
     if (known != null) {
       return known;
     }
@@ -83,12 +83,12 @@ final class DecodedPublicKeyCache {
     return keys.computeIfAbsent(
         key,
         first ->
-            new CachingKeyVerifier(
+            new SignatureCachingPublicKey(
                 new SingleKeyVerifier(first.encoded(), point, this::newTable), !isForClients));
   }
 
   /** Returns the key if it is already cached, and null otherwise. */
-  @Nullable CachingKeyVerifier known(PublicKey key) {
+  @Nullable SignatureCachingPublicKey known(PublicKey key) {
     return keys.get(key);
   }
 

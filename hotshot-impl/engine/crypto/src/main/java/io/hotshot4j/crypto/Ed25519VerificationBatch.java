@@ -21,7 +21,7 @@ final class Ed25519VerificationBatch {
   /** A key, message and signature to verify. They may be malformed. */
   record Signed(PublicKey key, Bytes message, Bytes signature) {}
 
-  private record Open(int index, CachingKeyVerifier key, EdwardsSum expected) {}
+  private record Open(int index, SignatureCachingPublicKey key, EdwardsSum expected) {}
 
   private Ed25519VerificationBatch() {}
 
@@ -34,7 +34,7 @@ final class Ed25519VerificationBatch {
     List<Open> open = new ArrayList<>(batch.size());
     for (int i = 0; i < batch.size(); i++) {
       Signed each = batch.get(i);
-      CachingKeyVerifier key = keys.known(each.key());
+      SignatureCachingPublicKey key = keys.known(each.key());
       if (key == null || each.signature().length() != Ed25519Verifier.SIGNATURE_LENGTH) {
         continue;
       }

@@ -47,7 +47,7 @@ final class Ed25519Verifier implements Verifier, SignatureList.Check {
     if (signature.length() != SIGNATURE_LENGTH) {
       return false;
     }
-    CachingKeyVerifier known = keys.find(key);
+    SignatureCachingPublicKey known = keys.find(key);
     return known != null && known.verify(message, signature);
   }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * PrecomputedKeyTable}. BouncyCastle verifies every signature that the table does not accept, so
  * the table affects only speed. Any thread.
  */
-final class SingleKeyVerifier implements CachingKeyVerifier.Check {
+final class SingleKeyVerifier implements SignatureCachingPublicKey.Check {
   /**
    * The number of valid signatures after which a key gets a precomputed table that speeds up
    * verification. Building one takes about as long as verifying this many without it.

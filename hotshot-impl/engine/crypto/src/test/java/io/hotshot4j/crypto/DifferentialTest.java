@@ -44,8 +44,8 @@ class DifferentialTest {
           Bytes.EMPTY,
           Bytes.ofUtf8("a message"),
           Bytes.ofUtf8("another one"),
-          Bytes.wrap(new byte[CachingKeyVerifier.LONGEST_MESSAGE]),
-          Bytes.wrap(new byte[CachingKeyVerifier.LONGEST_MESSAGE + 1]));
+          Bytes.wrap(new byte[SignatureCachingPublicKey.LONGEST_MESSAGE]),
+          Bytes.wrap(new byte[SignatureCachingPublicKey.LONGEST_MESSAGE + 1]));
 
   private static final List<PublicKey> KEYS = keys();
   private static final List<Claim> CLAIMS = claims();

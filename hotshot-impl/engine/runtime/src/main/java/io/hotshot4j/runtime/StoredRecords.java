@@ -16,7 +16,7 @@ import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.custody.ShareCollector;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import io.hotshot4j.vid.VidScheme;
 import java.util.List;
@@ -138,7 +138,7 @@ public final class StoredRecords {
 
   /** Decodes a snapshot record if it is {@linkplain Streamed streamed}, or else returns empty. */
   public static Optional<Streamed> streamed(Bytes encoded) throws DecodeException {
-    SnapshotRecord stored = SnapshotRecord.decode(encoded);
+    SnapshotWithBlockRecord stored = SnapshotWithBlockRecord.decode(encoded);
     return stored
         .chunks()
         .map(it -> new Streamed(stored.block(), it.name().toString(), it.length()));
@@ -149,12 +149,12 @@ public final class StoredRecords {
    * change of members.
    */
   public static Bytes attachment(Bytes encoded) throws DecodeException {
-    return SnapshotRecord.decode(encoded).attachment();
+    return SnapshotWithBlockRecord.decode(encoded).attachment();
   }
 
   /** Decodes a snapshot record that contains the state. */
   public static Snapshot snapshot(Bytes encoded) throws DecodeException {
-    SnapshotRecord stored = SnapshotRecord.decode(encoded);
+    SnapshotWithBlockRecord stored = SnapshotWithBlockRecord.decode(encoded);
     return new Snapshot(stored.block(), stored.state());
   }
 
@@ -164,7 +164,7 @@ public final class StoredRecords {
    */
   public static Bytes encodeSnapshot(StoredBlock decided, Bytes state) throws DecodeException {
     BlockRecord stored = BlockRecord.decode(decided.block());
-    return SnapshotRecord.of(stored.block(), proof(decided.proof()), stored.payload(), state)
+    return SnapshotWithBlockRecord.of(stored.block(), proof(decided.proof()), stored.payload(), state)
         .encoded();
   }
 

@@ -12,13 +12,13 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.apply.ApplicationStatesByBlock;
-import io.hotshot4j.runtime.internal.apply.ApplyCursor;
+import io.hotshot4j.runtime.internal.apply.DecidedBlockApplier;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
-import io.hotshot4j.runtime.internal.apply.WholeBlockExecution;
+import io.hotshot4j.runtime.internal.apply.FullReplicationBlockExecution;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.ParentLeafLookup;
-import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
+import io.hotshot4j.runtime.internal.snapshot.InMemorySnapshotManager;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,16 +51,16 @@ class ApplyCursorTest {
     storage.recover();
   }
 
-  private ApplyCursor cursor() {
+  private DecidedBlockApplier cursor() {
     return cursor(BlockHeight.GENESIS);
   }
 
-  private ApplyCursor cursor(BlockHeight applied) {
+  private DecidedBlockApplier cursor(BlockHeight applied) {
     Lane lane = new Inline();
-    return new ApplyCursor(
-        new WholeBlockExecution(
+    return new DecidedBlockApplier(
+        new FullReplicationBlockExecution(
             ledger,
-            new WholeSnapshots(
+            new InMemorySnapshotManager(
                 storage, ledger, NodeOptions.defaults(), 1024, lane, lane, () -> 5, text -> {}),
             new ApplicationStatesByBlock(history.block(LENGTH), applied),
             lane,
@@ -100,7 +100,7 @@ class ApplyCursorTest {
   @Test
   void aSnapshotTakesThePlaceOfABlockThatIsAwaited() {
     storage.broken = true;
-    ApplyCursor cursor = cursor();
+    DecidedBlockApplier cursor = cursor();
     cursor.resume(new BlockHeight(LENGTH));
     assertEquals(BlockHeight.GENESIS, cursor.pause().getNow(null));
     storage.broken = false;

@@ -14,7 +14,7 @@ import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.runtime.internal.NodeRuntime;
+import io.hotshot4j.runtime.internal.DefaultHotShotNode;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
@@ -109,7 +109,7 @@ class BlockedCallbackTest {
         blockable(StreamingSnapshotApplication.class, new StreamedTally(List.of(10)));
     var key = network.keys.get(0);
     HotShotNode node =
-        NodeRuntime.start(
+        DefaultHotShotNode.start(
             new NodeComponents(
                 network.genesis,
                 Ed25519.suite(key),

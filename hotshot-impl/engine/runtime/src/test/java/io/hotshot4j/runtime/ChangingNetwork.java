@@ -18,13 +18,13 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.runtime.internal.NodeRuntime;
+import io.hotshot4j.runtime.internal.DefaultHotShotNode;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
-import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.transport.ForwardingTransport;
 import io.hotshot4j.transport.PeerId;
@@ -59,7 +59,7 @@ final class ChangingNetwork implements AutoCloseable {
   final Map<Integer, HotShotNode> nodes = new TreeMap<>();
   final Set<String> submitted = new TreeSet<>();
   NodeOptions options = TestNetwork.OPTIONS;
-  EpochSettings settings = EpochSettings.defaults();
+  EpochChangeSettings settings = EpochChangeSettings.defaults();
   boolean forcesRejoin;
 
   /** Whether former members' requests for receipts are lost, so that nobody takes over payloads. */
@@ -108,7 +108,7 @@ final class ChangingNetwork implements AutoCloseable {
       starting.put(
           index,
           CompletableFuture.supplyAsync(
-              () -> NodeRuntime.start(components, new SystemScheduling("node" + index)),
+              () -> DefaultHotShotNode.start(components, new SystemScheduling("node" + index)),
               task -> new Thread(task).start()));
     }
     starting.forEach((index, node) -> nodes.put(index, node.join()));
@@ -128,7 +128,7 @@ final class ChangingNetwork implements AutoCloseable {
     byte[] bytes = new byte[frame.remaining()];
     frame.duplicate().get(bytes);
     try {
-      return EpochMessageCodec.decode(Bytes.wrap(bytes)) instanceof EpochChangeMessage.Ready ready
+      return EpochChangeMessageCodec.decode(Bytes.wrap(bytes)) instanceof EpochChangeMessage.Ready ready
           && ready.next().value() == 0;
     } catch (DecodeException e) {
       return false;

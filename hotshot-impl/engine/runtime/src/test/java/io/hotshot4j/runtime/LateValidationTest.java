@@ -13,11 +13,11 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.runtime.internal.apply.ApplicationStatesByBlock;
-import io.hotshot4j.runtime.internal.apply.BlockExecution;
-import io.hotshot4j.runtime.internal.apply.DecidedBlockValidations;
-import io.hotshot4j.runtime.internal.apply.DivergenceCheck;
+import io.hotshot4j.runtime.internal.apply.BlockExecutionStrategy;
+import io.hotshot4j.runtime.internal.apply.TimeLimitedDecidedBlockValidator;
+import io.hotshot4j.runtime.internal.apply.ApplicationDivergenceCheck;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
-import io.hotshot4j.runtime.internal.apply.StartupAppliedRange;
+import io.hotshot4j.runtime.internal.apply.PossiblyAppliedBlocks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,8 +37,8 @@ class LateValidationTest {
   private final List<CompletableFuture<Verdict>> verdicts = new ArrayList<>();
   private final List<Long> applied = new ArrayList<>();
   private final List<String> troubles = new ArrayList<>();
-  private final BlockExecution application =
-      new BlockExecution() {
+  private final BlockExecutionStrategy application =
+      new BlockExecutionStrategy() {
         @Override
         public CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parent) {
           CompletableFuture<Verdict> verdict = new CompletableFuture<>();
@@ -57,17 +57,17 @@ class LateValidationTest {
           throw new AssertionError("payloads are not dispersed");
         }
       };
-  private final DivergenceCheck check =
-      new DivergenceCheck(
+  private final ApplicationDivergenceCheck check =
+      new ApplicationDivergenceCheck(
           application,
           new ApplicationStatesByBlock(NETWORK.genesis.block(), BlockHeight.GENESIS),
           time.lane("app", Assertions::fail),
-          new DivergenceCheck.Setting(
+          new ApplicationDivergenceCheck.Setting(
               true,
               NETWORK.genesis.initialState(),
-              StartupAppliedRange.verified(BlockHeight.GENESIS),
+              PossiblyAppliedBlocks.verified(BlockHeight.GENESIS),
               height -> Optional.of(NETWORK.genesis.block()),
-              new DecidedBlockValidations(time, Assertions::fail),
+              new TimeLimitedDecidedBlockValidator(time, Assertions::fail),
               troubles::add,
               Assertions::fail));
 

@@ -31,7 +31,7 @@ import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.disperse.PayloadRetrieval;
 import io.hotshot4j.runtime.internal.disperse.StoredPayloadScanner;
-import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.inbox.InboxFrame;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
@@ -47,8 +47,8 @@ import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.BlockRecord.StoredShare;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
-import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
-import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
+import io.hotshot4j.runtime.internal.snapshot.InMemorySnapshotManager;
+import io.hotshot4j.runtime.internal.verify.EpochChangeMessageSink;
 import io.hotshot4j.runtime.internal.verify.FrameVerifier;
 import io.hotshot4j.runtime.internal.verify.PayloadCommitmentCheck;
 import io.hotshot4j.runtime.internal.verify.PeerRequestSink;
@@ -128,14 +128,14 @@ class RetrievalTest {
       assignment = PayloadAssignment.of(genesis, key);
       var epochs =
           new EpochTable(
-              genesis, Ed25519.quorumScheme(), storage, assignment, EpochSettings.defaults());
+              genesis, Ed25519.quorumScheme(), storage, assignment, EpochChangeSettings.defaults());
       var codec = new WireCodec(WireLimits.of(genesis, Ed25519.quorumScheme()));
       var pending = new PendingRequests();
       var nonMembers = new NonMemberSendLimits(epochs.current().peers(), time::nanoTime);
       var outbound = new OutboundSender(this, codec, id, pending, nonMembers, () -> 0);
       Lane lane = time.lane("unused", Assertions::fail);
       var snapshots =
-          new WholeSnapshots(
+          new InMemorySnapshotManager(
               storage,
               APPLICATION,
               NodeOptions.defaults(),
@@ -170,7 +170,7 @@ class RetrievalTest {
               new RejectedFrameCounter(time::nanoTime),
               () -> new ReplicaProgress(view, view, view, log.lastDecided()),
               this,
-              new EpochMessageSink() {});
+              new EpochChangeMessageSink() {});
       reader = new FrameVerifier(shared, max -> List.of());
     }
 

@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Recipients;
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.core.message.BlockRequest;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
@@ -27,7 +27,7 @@ import io.hotshot4j.runtime.internal.net.RequestServer;
 import io.hotshot4j.runtime.internal.net.ResponseBuilder;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
-import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
+import io.hotshot4j.runtime.internal.snapshot.InMemorySnapshotManager;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
@@ -136,7 +136,7 @@ class ServingTest {
     Lane lane = scheduling.lane("test", ServingTest::fail);
     Tally tally = new Tally();
     SnapshotManager snapshots =
-        new WholeSnapshots(
+        new InMemorySnapshotManager(
             storage,
             tally,
             NodeOptions.defaults().withSnapshotEvery(1),
@@ -316,7 +316,7 @@ class ServingTest {
     for (int i = 0; i < 100; i++) {
       server.onRequest(peer(1), new RangeRequest(new BlockHeight(2)));
     }
-    scheduling.advance(TransitTime.MAX_NANOS);
+    scheduling.advance(SlowLinkTransitTime.MAX_NANOS);
     long one = network.toAll();
     server.onRequest(peer(1), new RangeRequest(new BlockHeight(2)));
     scheduling.advance(SECOND);
@@ -349,7 +349,7 @@ class ServingTest {
       long before = network.toAll();
       server.onRequest(peer(1), request);
       scheduling.advance(SECOND / 100);
-      assertTrue(network.toAll() - before > TransitTime.PROMPT_BYTES);
+      assertTrue(network.toAll() - before > SlowLinkTransitTime.PROMPT_BYTES);
     }
   }
 

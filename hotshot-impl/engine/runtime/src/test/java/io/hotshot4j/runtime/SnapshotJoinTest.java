@@ -25,7 +25,7 @@ import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.storage.FileStorage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,7 +103,7 @@ class SnapshotJoinTest {
     Block block = history.block(ANCHOR);
     Bytes state = states.get(ANCHOR).snapshot();
     storage.keepSnapshot(
-        SnapshotRecord.of(block, history.proof(ANCHOR), history.payload(ANCHOR), state).encoded());
+        SnapshotWithBlockRecord.of(block, history.proof(ANCHOR), history.payload(ANCHOR), state).encoded());
     storage.prune(block.view(), block.height());
     storage.close();
   }
@@ -216,7 +216,7 @@ class SnapshotJoinTest {
     int payload = lie == Lie.WRONG_PAYLOAD ? HIGHER - 1 : HIGHER;
     CommitProof proof = source.proof(lie == Lie.PROOF_OF_ANOTHER ? HIGHER - 1 : HIGHER);
     Bytes content =
-        SnapshotRecord.of(source.block(HIGHER), proof, source.payload(payload), state).content();
+        SnapshotWithBlockRecord.of(source.block(HIGHER), proof, source.payload(payload), state).content();
     int length = lie == Lie.TOO_LONG ? Integer.MAX_VALUE : content.length();
     return new Answers(
         lie,
@@ -347,7 +347,7 @@ class SnapshotJoinTest {
       storage.recover();
       Bytes state = states.get(HIGHER - 1).snapshot();
       storage.keepSnapshot(
-          SnapshotRecord.of(
+          SnapshotWithBlockRecord.of(
                   history.block(HIGHER), history.proof(HIGHER), history.payload(HIGHER), state)
               .encoded());
     }
@@ -365,7 +365,7 @@ class SnapshotJoinTest {
   }
 
   private Bytes higherWith(Bytes state) {
-    return SnapshotRecord.of(
+    return SnapshotWithBlockRecord.of(
             history.block(HIGHER), history.proof(HIGHER), history.payload(HIGHER), state)
         .encoded();
   }
@@ -405,7 +405,7 @@ class SnapshotJoinTest {
     Tally tally = new Tally();
     start(OBSERVER, tally, storage);
     Bytes left = storage.snapshot().orElseThrow();
-    assertThrows(DecodeException.class, () -> SnapshotRecord.decode(left));
+    assertThrows(DecodeException.class, () -> SnapshotWithBlockRecord.decode(left));
     assertEquals(1, tally.restores.get());
   }
 
@@ -463,8 +463,8 @@ class SnapshotJoinTest {
     assertEquals(0, tally.restores.get());
   }
 
-  private SnapshotRecord snapshot(int height) {
-    return SnapshotRecord.of(
+  private SnapshotWithBlockRecord snapshot(int height) {
+    return SnapshotWithBlockRecord.of(
         history.block(height),
         history.proof(height),
         history.payload(height),

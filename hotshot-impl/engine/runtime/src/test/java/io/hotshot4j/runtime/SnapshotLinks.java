@@ -12,9 +12,9 @@ import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.core.verify.CommitProofVerifier;
 import io.hotshot4j.crypto.Ed25519;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotDownloads;
-import io.hotshot4j.runtime.internal.snapshot.SnapshotPeerSearch;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotDownloadCoordinator;
 import io.hotshot4j.runtime.internal.snapshot.SourcePeers;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
@@ -140,9 +140,9 @@ final class SnapshotLinks {
   long fetch() {
     Map<PeerId, Long> stakes = new LinkedHashMap<>();
     members.keySet().forEach(member -> stakes.put(member, 1L));
-    SnapshotPeerSearch[] fetch = new SnapshotPeerSearch[1];
+    SnapshotDownloadCoordinator[] fetch = new SnapshotDownloadCoordinator[1];
     fetch[0] =
-        new SnapshotPeerSearch(
+        new SnapshotDownloadCoordinator(
             new SourcePeers(stakes, Math.max(1, stakes.size() / 3) + 1),
             true,
             BlockHeight.GENESIS,
@@ -161,7 +161,7 @@ final class SnapshotLinks {
             time,
             log::add);
     fetch[0].start();
-    CompletableFuture<Optional<SnapshotRecord>> found = fetch[0].next();
+    CompletableFuture<Optional<SnapshotWithBlockRecord>> found = fetch[0].next();
     for (time.advance(0); !found.isDone(); time.advance(0)) {
       if (seconds() > 7_200) {
         throw new AssertionError("the search does not end: " + this);
@@ -179,7 +179,7 @@ final class SnapshotLinks {
     events.add(new Event(nanos, order++, action));
   }
 
-  private void serve(SnapshotPeerSearch fetch, PeerId peer, SnapshotRequest request) {
+  private void serve(SnapshotDownloadCoordinator fetch, PeerId peer, SnapshotRequest request) {
     Member member = Objects.requireNonNull(members.get(peer));
     long now = time.nanoTime();
     member.queued.removeIf(done -> done <= now);

@@ -24,9 +24,9 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
-import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
+import io.hotshot4j.runtime.internal.snapshot.InMemorySnapshotManager;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ class SnapshotsTest {
   }
 
   private SnapshotManager snapshots(NodeOptions options) {
-    return new WholeSnapshots(
+    return new InMemorySnapshotManager(
         storage, tally, options, CHUNK, new Inline(), new Inline(), () -> now, troubles::add);
   }
 
@@ -122,8 +122,8 @@ class SnapshotsTest {
     assertEquals(30, snapshots.neededFrom());
   }
 
-  private SnapshotRecord ofAnother(int height) {
-    return SnapshotRecord.of(
+  private SnapshotWithBlockRecord ofAnother(int height) {
+    return SnapshotWithBlockRecord.of(
         history.block(height),
         history.proof(height),
         history.payload(height),
@@ -143,7 +143,7 @@ class SnapshotsTest {
         };
     NodeOptions options = NodeOptions.defaults().withSnapshotEvery(10);
     SnapshotManager snapshots =
-        new WholeSnapshots(
+        new InMemorySnapshotManager(
             storage, tally, options, CHUNK, new Inline(), disk, () -> now, troubles::add);
     apply(snapshots, 1, 10, 0);
     snapshots.replaceBy(ofAnother(40));
@@ -165,7 +165,7 @@ class SnapshotsTest {
           public void keepSnapshot(Bytes snapshot) {}
         };
     SnapshotManager snapshots =
-        new WholeSnapshots(
+        new InMemorySnapshotManager(
             forgetful,
             tally,
             NodeOptions.defaults(),
@@ -183,7 +183,7 @@ class SnapshotsTest {
   void whatTheApplicationRefusesIsNotHandedOut() throws IOException {
     SnapshotManager snapshots = everyTen();
     apply(snapshots, 1, 15, 0);
-    Optional<SnapshotRecord> own = snapshots.replaceBy(ofAnother(40));
+    Optional<SnapshotWithBlockRecord> own = snapshots.replaceBy(ofAnother(40));
     BlockLogReader below = new BlockLogReader(MemoryStorage.create(), history.block(15));
     assertEquals(SnapshotResponse.NONE, snapshots.answer(SnapshotRequest.OFFER, below));
     snapshots.putBack(own);
@@ -395,7 +395,7 @@ class SnapshotsTest {
         };
     NodeOptions options = NodeOptions.defaults().withSnapshotEvery(10);
     SnapshotManager snapshots =
-        new WholeSnapshots(
+        new InMemorySnapshotManager(
             flaky, tally, options, CHUNK, new Inline(), new Inline(), () -> now, troubles::add);
     apply(snapshots, 1, 10, 0);
     fails.set(true);

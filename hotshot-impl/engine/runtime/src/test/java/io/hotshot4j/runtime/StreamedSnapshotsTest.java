@@ -18,7 +18,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.runtime.internal.record.SnapshotFileName;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -205,7 +205,7 @@ class StreamedSnapshotsTest {
     node.snapshotUpTo(1).snapshots.close();
     History chain = StreamingNode.HISTORY;
     node.storage.keepSnapshot(
-        SnapshotRecord.of(chain.block(1), chain.proof(1), chain.payload(1), Bytes.EMPTY).encoded());
+        SnapshotWithBlockRecord.of(chain.block(1), chain.proof(1), chain.payload(1), Bytes.EMPTY).encoded());
     StreamingNode switched = new StreamingNode(time, node.tally, node.storage, 100);
 
     assertEquals(2, switched.snapshotUpTo(4).offer().block().height().value());

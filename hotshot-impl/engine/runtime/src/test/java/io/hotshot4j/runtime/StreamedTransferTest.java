@@ -14,9 +14,9 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
-import io.hotshot4j.runtime.internal.snapshot.SnapshotPeerSearch;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotDownloadCoordinator;
 import io.hotshot4j.runtime.internal.snapshot.SourcePeers;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
@@ -145,8 +145,8 @@ class StreamedTransferTest {
   private long fetch(int maxSeconds, BooleanSupplier stop) throws IOException {
     Map<PeerId, Long> stakes = new LinkedHashMap<>();
     members.keySet().forEach(peer -> stakes.put(peer, 1L));
-    SnapshotPeerSearch fetch =
-        new SnapshotPeerSearch(
+    SnapshotDownloadCoordinator fetch =
+        new SnapshotDownloadCoordinator(
             new SourcePeers(stakes, 2),
             false,
             BlockHeight.GENESIS,
@@ -157,7 +157,7 @@ class StreamedTransferTest {
             time,
             node.log::add);
     fetch.start();
-    CompletableFuture<Optional<SnapshotRecord>> found = fetch.next();
+    CompletableFuture<Optional<SnapshotWithBlockRecord>> found = fetch.next();
     for (long nanos = 0; !found.isDone() && !stop.getAsBoolean(); nanos += TICK) {
       assertTrue(nanos < maxSeconds * SECOND, node.log::toString);
       members.forEach(
@@ -168,7 +168,7 @@ class StreamedTransferTest {
                       reply -> fetch.onFrame(peer, Bytes.wrap(CODEC.encode(reply).toFrame()))));
       time.advance(TICK);
     }
-    Optional<SnapshotRecord> record = found.getNow(Optional.empty());
+    Optional<SnapshotWithBlockRecord> record = found.getNow(Optional.empty());
     fetch.close();
     members.values().forEach(member -> member.requests.clear());
     assertTrue(node.files().size() <= 3);
@@ -180,7 +180,7 @@ class StreamedTransferTest {
     return fetch(maxSeconds, () -> false);
   }
 
-  private void assertRestores(SnapshotRecord record) {
+  private void assertRestores(SnapshotWithBlockRecord record) {
     Bytes payload = StreamingNode.HISTORY.payload((int) record.block().height().value());
     Lane lane = time.lane("app", Assertions::fail);
     var restored =

@@ -14,7 +14,7 @@ import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.SnapshotFileName;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotDownloads;
-import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshots;
+import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshotManager;
 import io.hotshot4j.runtime.internal.verify.PayloadCommitmentCheck;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
@@ -40,7 +40,7 @@ final class StreamingNode {
 
   final MemoryStorage storage;
   final StreamedTally tally;
-  final StreamedSnapshots snapshots;
+  final StreamedSnapshotManager snapshots;
   final List<String> log = new ArrayList<>();
   private final VirtualScheduling time;
 
@@ -76,7 +76,7 @@ final class StreamingNode {
     this.storage = storage;
     NodeOptions options = NodeOptions.defaults().withSnapshotEvery(every).withMaxSnapshotBytes(1);
     snapshots =
-        new StreamedSnapshots(
+        new StreamedSnapshotManager(
             storage,
             limitedStore(),
             tally,

@@ -30,7 +30,7 @@ import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
 import io.hotshot4j.storage.StorageView;
@@ -171,8 +171,8 @@ class UnreadableBlockTest {
         : Optional.empty();
   }
 
-  private SnapshotRecord snapshot(int height) {
-    return SnapshotRecord.of(
+  private SnapshotWithBlockRecord snapshot(int height) {
+    return SnapshotWithBlockRecord.of(
         history.block(height),
         history.proof(height),
         history.payload(height),
@@ -180,7 +180,7 @@ class UnreadableBlockTest {
   }
 
   private SnapshotResponse chunk(SnapshotRequest request) {
-    SnapshotRecord record = snapshot(snapshotAt);
+    SnapshotWithBlockRecord record = snapshot(snapshotAt);
     Bytes content = record.content();
     int from = request.chunk() * SnapshotResponse.MAX_CHUNK_BYTES;
     int length = Math.min(SnapshotResponse.MAX_CHUNK_BYTES, content.length() - from);

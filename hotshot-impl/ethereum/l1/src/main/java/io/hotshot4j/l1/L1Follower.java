@@ -14,7 +14,7 @@ import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.shared.Ed25519Only;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import io.hotshot4j.support.internal.time.LongWaitLogger;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.support.internal.transport.SideChannels;
@@ -156,7 +156,7 @@ public final class L1Follower implements L1Source {
     signing = run;
     reading = Optional.of(reader);
     Rounds rounds = new Rounds(engine, run, l1.scheduler());
-    Worker worker = new Worker(l1.scheduler(), "hotshot-l1-follower", rounds, rounds::failed);
+    RepeatingTaskThread worker = new RepeatingTaskThread(l1.scheduler(), "hotshot-l1-follower", rounds, rounds::failed);
     LOG.info("following the inbox {} on L1 through {}", inbox, l1);
     worker.start();
     return () -> {

@@ -15,7 +15,7 @@ import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.lifecycle.CloseableStack;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.net.URI;
@@ -113,7 +113,7 @@ public final class Adaptor implements AutoCloseable {
                     network.client().flatMap(HotShotClient::checkpoint)),
             outbox::decided,
             Scheduler.SYSTEM);
-    parts.add(new Worker("rollup-outbox", this::tick, Adaptor::tickFailed)).start();
+    parts.add(new RepeatingTaskThread("rollup-outbox", this::tick, Adaptor::tickFailed)).start();
     Supplier<List<URI>> nodes = AdaptorClients.allNodes(settings.nodes, settings.further);
     Optional<Payer> payer = settings.payer;
     Optional<Path> storage = settings.storage;

@@ -9,7 +9,7 @@ import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 
 /** The connection to one execution client. It connects on demand, and again after a failure. */
 public final class EngineClient implements AutoCloseable {
-  static final Setting ENGINE_URL = new Setting("ENGINE_URL", "the URL in EngineClient.builder");
-  static final Setting JWT_SECRET = new Setting("JWT_SECRET", "the secret in EngineClient.builder");
+  static final SettingName ENGINE_URL = new SettingName("ENGINE_URL", "the URL in EngineClient.builder");
+  static final SettingName JWT_SECRET = new SettingName("JWT_SECRET", "the secret in EngineClient.builder");
 
   /** Holds the largest block in hexadecimal, and 16 MiB for its blobs, which is about 60. */
   private static final int MAX_RESPONSE_BYTES = 2 * Genesis.MOST_BLOCK_BYTES + (16 << 20);
@@ -49,7 +49,7 @@ public final class EngineClient implements AutoCloseable {
   }
 
   private static JsonRpc.Access access(
-      Optional<Supplier<String>> tokens, Setting url, String check) {
+      Optional<Supplier<String>> tokens, SettingName url, String check) {
     return new JsonRpc.Access(
         tokens,
         "; check that the execution client is running and listens there (" + url + ")",

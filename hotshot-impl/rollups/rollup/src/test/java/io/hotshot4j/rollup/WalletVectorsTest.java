@@ -40,7 +40,7 @@ import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.settlement.internal.l1.StateBridgeContract;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.support.internal.json.Json;
 import java.nio.file.Files;
@@ -148,7 +148,7 @@ class WalletVectorsTest {
   private static Map<String, Object> request(Request request, Object signed)
       throws DecodeException {
     Bytes signature =
-        RequestEnvelope.decode(Transaction.of(request.encoded())).signature().encoded();
+        SignedRequest.decode(Transaction.of(request.encoded())).signature().encoded();
     return object(
         "secret",
         SECRET,

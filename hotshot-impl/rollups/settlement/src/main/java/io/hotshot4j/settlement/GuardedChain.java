@@ -7,7 +7,7 @@ import io.hotshot4j.settlement.internal.l1.GuardRounds;
 import io.hotshot4j.settlement.internal.l1.SettledHeights;
 import io.hotshot4j.settlement.internal.l1.StateKind;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -48,7 +48,7 @@ record GuardedChain(Settlement node, LightClient.Settings settings, boolean isFo
    *
    * @param idle the pause while it has nothing to read
    */
-  Worker guard(
+  RepeatingTaskThread guard(
       Optional<ChainKind> kind, Optional<L1Follower> follower, Duration poll, Duration idle) {
     var contracts =
         new GuardRounds.Contracts(
@@ -58,7 +58,7 @@ record GuardedChain(Settlement node, LightClient.Settings settings, boolean isFo
             kind.orElse(null) instanceof StateKind,
             () -> follower.flatMap(it -> it.status().position()));
     GuardRounds rounds = new GuardRounds(node.guard, settings.l1(), contracts, this);
-    return new Worker(
+    return new RepeatingTaskThread(
         settings.l1().scheduler(),
         "hotshot-l1-guard",
         () -> rounds.run() ? poll : idle,

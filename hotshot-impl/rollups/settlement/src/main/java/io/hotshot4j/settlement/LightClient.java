@@ -22,7 +22,7 @@ import io.hotshot4j.settlement.internal.l1.SettledHeights;
 import io.hotshot4j.settlement.internal.l1.StateUpdates;
 import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -304,7 +304,7 @@ public final class LightClient implements AutoCloseable {
       L1Client l1 = settings.l1();
       Optional<ChainKind> kind = inbox.map(at -> new BlockTreeKind(node, l1, at));
       Duration poll = L1Client.FASTEST_PACE;
-      Worker guard =
+      RepeatingTaskThread guard =
           new GuardedChain(node, settings, false).guard(kind, Optional.empty(), poll, poll);
       guard.start();
       return new LightClient(

@@ -11,7 +11,7 @@ import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.internal.L1StartupTimeBudget;
 import io.hotshot4j.settlement.internal.l1.ChainKind;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
@@ -73,7 +73,7 @@ final class Settling implements NodeExtension {
                 .guard(rounds.kind, follower, round, Duration.ofDays(1)))
         .start();
     settings.address().ifPresent(rounds::start);
-    run.own(new Worker(settings.l1().scheduler(), "hotshot-l1-contracts", rounds, rounds::failed))
+    run.own(new RepeatingTaskThread(settings.l1().scheduler(), "hotshot-l1-contracts", rounds, rounds::failed))
         .start();
   }
 

@@ -26,7 +26,7 @@ import io.hotshot4j.settlement.internal.seats.Sealed;
 import io.hotshot4j.settlement.internal.seats.SeatChannel;
 import io.hotshot4j.settlement.internal.seats.TableReader;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import io.hotshot4j.support.internal.time.LongWaitLogger;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.transport.Transport;
@@ -149,9 +149,9 @@ public final class StakedMembers implements NodeExtension {
           reader.fail(FailureText.describe(failure));
           return pollInterval.orElseGet(l1::pace);
         };
-    run.own(new Worker(l1.scheduler(), "hotshot-stake-table", poll, failed)).start();
+    run.own(new RepeatingTaskThread(l1.scheduler(), "hotshot-stake-table", poll, failed)).start();
     Rounds rounds = new Rounds(l1.scheduler(), run, engine, Objects.requireNonNull(channel));
-    run.own(new Worker(l1.scheduler(), "hotshot-stake-rounds", rounds, rounds::failed)).start();
+    run.own(new RepeatingTaskThread(l1.scheduler(), "hotshot-stake-rounds", rounds, rounds::failed)).start();
   }
 
   private void checkAtStart(L1Client l1, TableReader.Source source, Hash genesis, Duration limit) {

@@ -10,7 +10,7 @@ import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.internal.SettlementTreeFiles;
 import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.settlement.internal.signing.OwnTree;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.time.Duration;
 import java.util.Objects;
@@ -56,7 +56,7 @@ final class TreeExtension implements NodeExtension {
     }
     Scheduler time = run.find(Scheduler.class).orElse(Scheduler.SYSTEM);
     run.own(
-            new Worker(
+            new RepeatingTaskThread(
                 time,
                 "hotshot-settlement-tree",
                 () -> tree.grow() ? Duration.ZERO : POLL,

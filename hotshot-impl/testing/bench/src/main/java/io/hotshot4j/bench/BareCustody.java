@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
-import io.hotshot4j.runtime.internal.custody.ProvenShare;
+import io.hotshot4j.runtime.internal.custody.VerifiedPayloadShare;
 import io.hotshot4j.vid.NamespaceRanges;
 import io.hotshot4j.vid.VidCommon;
 import java.util.List;
@@ -39,9 +39,9 @@ final class BareCustody extends PayloadAssignment {
   }
 
   @Override
-  public Optional<ProvenShare> proven(VidShare message) {
+  public Optional<VerifiedPayloadShare> proven(VidShare message) {
     return Optional.of(
-        new ProvenShare(
+        new VerifiedPayloadShare(
             new VidCommon(1, NamespaceRanges.NONE, message.vid()),
             new io.hotshot4j.vid.VidShare(message.member(), Bytes.EMPTY, List.of())));
   }

@@ -15,10 +15,10 @@ import io.hotshot4j.bench.load.Outcomes;
 import io.hotshot4j.core.internal.BlockPacing;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.HotShot;
-import io.hotshot4j.runtime.internal.NodeRuntime;
+import io.hotshot4j.runtime.internal.DefaultHotShotNode;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
-import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
@@ -59,7 +59,7 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
     PublicKey key = Ed25519.insecureKeyPair(parts.index()).publicKey();
     node =
         settings.withoutVid()
-            ? NodeRuntime.start(
+            ? DefaultHotShotNode.start(
                 new NodeComponents(
                     genesis,
                     parts.crypto(),
@@ -70,7 +70,7 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
                     new BareCustody(genesis, key),
                     VoteBroadcastPolicy.DEFAULT,
                     false,
-                    EpochSettings.defaults(),
+                    EpochChangeSettings.defaults(),
                     BlockPacing.NONE,
                     Optional.empty(),
                     Optional.empty()),

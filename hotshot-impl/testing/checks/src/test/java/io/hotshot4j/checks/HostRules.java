@@ -156,7 +156,7 @@ final class HostRules {
         || name.equals(root + ".runtimesim.internal.rollup.Liar")
         || name.startsWith(root + ".testkit.")
         // A request to a state machine counts nowhere in consensus.
-        || name.equals(root + ".state.internal.wire.RequestEnvelope")
+        || name.equals(root + ".state.internal.wire.SignedRequest")
         // An operator's approval of a change of members is not a vote.
         || name.equals(root + ".node.members.Change")
         // Nor is a signature on what L1 has finalized: true batches never conflict.
@@ -167,7 +167,7 @@ final class HostRules {
         || name.equals(root + ".settlement.internal.l1.Registration")
         || name.equals(root + ".state.internal.app.SimulatedL1Inbox")
         || name.equals(root + ".transport.nats.internal.LocalSessionKeys")
-        || name.equals(root + ".transport.tcp.internal.mesh.MeshAuthenticator")
+        || name.equals(root + ".transport.tcp.internal.mesh.KeyAndAddressAuthenticator")
         || name.equals(root + ".transport.cdn.internal.client.ClientHandshake");
   }
 

@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ public final class FramesFuzz {
 
   /** One execution. Protobuf has several encodings of a message, so only ours is unique. */
   public static void fuzzerTestOneInput(byte[] data) {
-    Laws.canonical(data, 64, EpochMessageCodec::decode, EpochMessageCodec::encode);
+    Laws.canonical(data, 64, EpochChangeMessageCodec::decode, EpochChangeMessageCodec::encode);
     Laws.stable(data, 64, CODEC::decode, CODEC::encode)
         .ifPresent(
             message ->
@@ -40,7 +40,7 @@ public final class FramesFuzz {
     seeds.put("nested-groups", nested());
     epochMessages()
         .forEach(
-            (name, message) -> seeds.put(name, EpochMessageCodec.encode(message).toByteArray()));
+            (name, message) -> seeds.put(name, EpochChangeMessageCodec.encode(message).toByteArray()));
     return seeds;
   }
 

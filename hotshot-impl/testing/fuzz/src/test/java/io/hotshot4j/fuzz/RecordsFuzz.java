@@ -10,7 +10,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,17 +36,17 @@ public final class RecordsFuzz {
       case 2 -> canonical(body, 64, BlockRecord::decode, RecordsFuzz::joined);
       case 3 -> canonical(body, 64, ProofRecord::decode, ProofRecord::encode);
       case 4 ->
-          canonical(body, 64, SnapshotRecord::decode, SnapshotRecord::encoded)
+          canonical(body, 64, SnapshotWithBlockRecord::decode, SnapshotWithBlockRecord::encoded)
               .ifPresent(RecordsFuzz::checkContent);
       default -> {}
     }
   }
 
   /** The content falls into the payload and the state, or is refused with a reason. */
-  private static void checkContent(SnapshotRecord record) {
+  private static void checkContent(SnapshotWithBlockRecord record) {
     try {
-      SnapshotRecord again =
-          SnapshotRecord.of(record.block(), record.proof(), record.payload(), record.state());
+      SnapshotWithBlockRecord again =
+          SnapshotWithBlockRecord.of(record.block(), record.proof(), record.payload(), record.state());
       Laws.require(again.equals(record), "payload and state are not the content");
     } catch (DecodeException e) {
       Laws.requireReason(e);
@@ -97,7 +97,7 @@ public final class RecordsFuzz {
         "snapshot",
         Samples.selected(
             4,
-            SnapshotRecord.of(
+            SnapshotWithBlockRecord.of(
                     Samples.BLOCK,
                     Samples.PROOF,
                     Samples.PAYLOAD.encoded(),

@@ -10,11 +10,11 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.SignerCache;
-import io.hotshot4j.state.internal.trie.SnapshotChunkReader;
+import io.hotshot4j.state.internal.trie.SnapshotChunkVerifier;
 import io.hotshot4j.state.internal.trie.SnapshotChunkWriter;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,7 +32,7 @@ public final class StateFuzz {
 
   private static final Verifier VERIFIER = Ed25519.verifier();
   private static final Bytes REQUEST =
-      RequestEnvelope.sign(
+      SignedRequest.sign(
               DOMAIN,
               Ed25519.signer(Samples.KEYS.get(0)),
               3,
@@ -62,7 +62,7 @@ public final class StateFuzz {
           Laws.canonical(
                   body,
                   64,
-                  it -> RequestEnvelope.decode(Transaction.of(it)),
+                  it -> SignedRequest.decode(Transaction.of(it)),
                   it -> it.encoded().bytes())
               .filter(StateFuzz::isSigned)
               .isPresent();
@@ -74,7 +74,7 @@ public final class StateFuzz {
     }
   }
 
-  private static boolean isSigned(RequestEnvelope request) {
+  private static boolean isSigned(SignedRequest request) {
     if (request.isEthereum()) {
       return Eip712RequestCodec.isSigned(DOMAIN.genesis(), request, new SignerCache(0));
     }
@@ -84,7 +84,7 @@ public final class StateFuzz {
   }
 
   private static boolean secondChunk(Bytes chunk) throws DecodeException {
-    SnapshotChunkReader reader = new SnapshotChunkReader(Sha256.hash(CHUNKS.get(0)));
+    SnapshotChunkVerifier reader = new SnapshotChunkVerifier(Sha256.hash(CHUNKS.get(0)));
     reader.accept(CHUNKS.get(0));
     return reader.accept(chunk);
   }

@@ -8,7 +8,7 @@ import io.hotshot4j.api.SigningHold;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.runtime.internal.context.JointRecoveryPlan;
+import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.sim.kit.Dice;
@@ -66,7 +66,7 @@ class BackupRecoveryTest {
     return status.rejoining().flatMap(it -> it.floor()).orElse(status.view()).value() > 1_000_000;
   }
 
-  private static void assertRecovers(LostDisks run, JointRecoveryPlan plan) {
+  private static void assertRecovers(LostDisks run, JointRecoveryConsent plan) {
     run.recover(plan, run.running().toArray());
     assertTrue(
         run.network.runUntil(
@@ -125,8 +125,8 @@ class BackupRecoveryTest {
       run.network.run(Duration.ofSeconds(1));
       run.network.kill(run.all);
       run.restore(backups);
-      JointRecoveryPlan old = run.plan();
-      run.recover(new JointRecoveryPlan(old.height(), old.leaf(), List.of(), true), run.all);
+      JointRecoveryConsent old = run.plan();
+      run.recover(new JointRecoveryConsent(old.height(), old.leaf(), List.of(), true), run.all);
       assertWaits(run, 1, "at the block " + run.plan().height());
 
       assertRecovers(run, run.planFromBackups());
@@ -271,7 +271,7 @@ class BackupRecoveryTest {
       run.network.machine(0).isForced = true;
       run.restart(0);
       run.network.machine(0).isForced = false;
-      JointRecoveryPlan plan = run.planFromBackups();
+      JointRecoveryConsent plan = run.planFromBackups();
       run.recover(plan, run.all);
       run.network.run(Duration.ofSeconds(10));
       assertTrue(run.detail(0).contains("once with StartMode.REJOINING alone"), run::toString);
@@ -291,7 +291,7 @@ class BackupRecoveryTest {
       var complete = backUp(run, 0);
       loseAllBut(run, backUp(run, 3));
       run.network.options = run.network.options.withRetrieval(true);
-      JointRecoveryPlan plan = run.planFromBackups();
+      JointRecoveryConsent plan = run.planFromBackups();
       run.recover(plan, run.all);
       assertWaits(run, 0, "looking for the payload of block");
 

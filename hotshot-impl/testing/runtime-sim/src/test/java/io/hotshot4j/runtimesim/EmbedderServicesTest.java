@@ -46,7 +46,7 @@ import io.hotshot4j.runtimesim.node.SimProcess;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FakeCrypto;
 import io.hotshot4j.sim.kit.VirtualTime;
-import io.hotshot4j.support.internal.warmup.WarmUpThreads;
+import io.hotshot4j.support.internal.warmup.WarmUpThreadDetector;
 import io.hotshot4j.transport.SendResult;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -358,7 +358,7 @@ class EmbedderServicesTest {
   @Tag("slow")
   void aFlightRecordingHasNoThrowawayMember(@TempDir Path directory) throws Exception {
     Path file = directory.resolve("node.jfr");
-    StepTimer throwaway = WarmUpThreads.call(() -> new StepTimer("throwaway", () -> 0));
+    StepTimer throwaway = WarmUpThreadDetector.call(() -> new StepTimer("throwaway", () -> 0));
     try (Recording recording = new Recording()) {
       recording.start();
       for (StepTimer timer : List.of(throwaway, new StepTimer("real", () -> 0))) {

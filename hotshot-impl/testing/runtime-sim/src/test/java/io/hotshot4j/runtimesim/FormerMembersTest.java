@@ -18,7 +18,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ready;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.PayloadStorageReceipt;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
@@ -387,7 +387,7 @@ class FormerMembersTest {
                 .filter(
                     any ->
                         !List.of(nodes).contains(from)
-                            || EpochMessageCodec.holdsOne(Bytes.wrap(frame))
+                            || EpochChangeMessageCodec.holdsOne(Bytes.wrap(frame))
                             || !(assertDoesNotThrow(() -> codec.decode(Bytes.wrap(frame)))
                                     instanceof RangeRequest request
                                 && request.from().value() < snapshot));
@@ -450,9 +450,9 @@ class FormerMembersTest {
                 .filter(
                     any ->
                         to < 5
-                            || !EpochMessageCodec.holdsOne(Bytes.wrap(frame))
+                            || !EpochChangeMessageCodec.holdsOne(Bytes.wrap(frame))
                             || !(assertDoesNotThrow(
-                                        () -> EpochMessageCodec.decode(Bytes.wrap(frame)))
+                                        () -> EpochChangeMessageCodec.decode(Bytes.wrap(frame)))
                                     instanceof Ready ready
                                 && PayloadStorageReceipt.isIn(ready)));
     changeTo(SUCCESSORS);
@@ -476,14 +476,14 @@ class FormerMembersTest {
     void ask(int member, long from) {
       Ready request =
           PayloadStorageReceipt.request(signer.publicKey(), Epoch.FIRST, from).message();
-      transport.send(network.key(member).toPeerId(), EpochMessageCodec.encode(request).toFrame());
+      transport.send(network.key(member).toPeerId(), EpochChangeMessageCodec.encode(request).toFrame());
     }
 
     @Override
     public Admission onFrame(PeerId from, ByteBuffer frame) {
       try {
-        if (EpochMessageCodec.holdsOne(Bytes.wrap(frame))
-            && EpochMessageCodec.decode(Bytes.wrap(frame)) instanceof Ready ready
+        if (EpochChangeMessageCodec.holdsOne(Bytes.wrap(frame))
+            && EpochChangeMessageCodec.decode(Bytes.wrap(frame)) instanceof Ready ready
             && PayloadStorageReceipt.isIn(ready)) {
           PayloadStorageReceipt request = PayloadStorageReceipt.of(ready).orElseThrow();
           if (!request.isRequest()) {
@@ -496,7 +496,7 @@ class FormerMembersTest {
                   .sign(lie.statement(Membership.of(network.genesis).domain()))
                   .toCompletableFuture()
                   .join();
-          transport.send(from, EpochMessageCodec.encode(lie.signed(signature).message()).toFrame());
+          transport.send(from, EpochChangeMessageCodec.encode(lie.signed(signature).message()).toFrame());
         }
       } catch (DecodeException e) {
         throw new AssertionError(e);

@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.runtime.internal.context.JointRecoveryPlan;
+import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.sim.kit.Dice;
@@ -50,7 +50,7 @@ class JointRecoveryTest {
   @Test
   void anIdleNetworkRecoversOnceForEachPlan() {
     try (LostDisks run = halted(4, 2, 3)) {
-      JointRecoveryPlan plan = run.plan();
+      JointRecoveryConsent plan = run.plan();
       assertTrue(
           run.detail(2)
               .endsWith("recoverJointly at the block " + plan.height() + ":" + plan.leaf()),
@@ -76,11 +76,11 @@ class JointRecoveryTest {
   @Test
   void everyParticipantMustHaveTheSamePlan() {
     try (LostDisks run = halted(4, 2, 3)) {
-      JointRecoveryPlan plan = run.plan();
+      JointRecoveryConsent plan = run.plan();
       run.recover(plan, 0, 1, 2);
       assertHalted(run, 0, "waiting for " + run.network.key(3));
       assertEquals(0, run.network.node(3).status().framesRejected());
-      run.recover(new JointRecoveryPlan(plan.height(), Hash.ZERO, List.of()), run.all);
+      run.recover(new JointRecoveryConsent(plan.height(), Hash.ZERO, List.of()), run.all);
       assertHalted(run, 3, "the last decided block is " + plan.height() + ":" + plan.leaf());
       run.recover(run.plan(3), 0, 2);
       run.recover(run.plan(2), 1, 3);

@@ -16,8 +16,8 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
-import io.hotshot4j.runtime.internal.context.JointRecoveryPlan;
+import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
+import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtimesim.disk.Platter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class LostDisks implements AutoCloseable {
   private final int[] disks;
 
   /** The leaves that a recovery from backups certifies again, and the views that it gives up. */
-  private final Map<Bytes, AbandonedViewRange> restored = new HashMap<>();
+  private final Map<Bytes, ViewsAbandonedByRecovery> restored = new HashMap<>();
 
   private record Signed(int node, int disk, Statement statement) {}
 
@@ -61,15 +61,15 @@ final class LostDisks implements AutoCloseable {
   }
 
   private boolean isResetVote(Statement statement) {
-    AbandonedViewRange lost = restored.get(statement.body());
+    ViewsAbandonedByRecovery lost = restored.get(statement.body());
     return statement.type() == StatementType.VOTE
         && lost != null
         && lost.block().equals(statement.view());
   }
 
   /** Returns a plan from backups. Only blocks that are above its block now may be replaced. */
-  JointRecoveryPlan planFromBackups(int... absent) {
-    JointRecoveryPlan plan = plan(absent);
+  JointRecoveryConsent planFromBackups(int... absent) {
+    JointRecoveryConsent plan = plan(absent);
     long height = plan.height().value();
     View view =
         ledgers.stream()
@@ -78,9 +78,9 @@ final class LostDisks implements AutoCloseable {
             .findFirst()
             .orElse(View.GENESIS);
     View last = signed.stream().map(it -> it.statement.view()).reduce(view, View::max);
-    restored.put(Bytes.wrap(plan.leaf().toByteArray()), new AbandonedViewRange(view, last));
+    restored.put(Bytes.wrap(plan.leaf().toByteArray()), new ViewsAbandonedByRecovery(view, last));
     ledgers.forEach(it -> it.blocks.tailMap(height, false).clear());
-    return new JointRecoveryPlan(plan.height(), plan.leaf(), plan.absent(), true);
+    return new JointRecoveryConsent(plan.height(), plan.leaf(), plan.absent(), true);
   }
 
   LostDisks begin() {
@@ -123,7 +123,7 @@ final class LostDisks implements AutoCloseable {
   }
 
   /** Returns the plan for the highest block of the running members. */
-  JointRecoveryPlan plan(int... absent) {
+  JointRecoveryConsent plan(int... absent) {
     NodeStatus highest =
         running()
             .filter(
@@ -138,13 +138,13 @@ final class LostDisks implements AutoCloseable {
             .mapToObj(node -> network.node(node).status())
             .max(Comparator.comparing(NodeStatus::decidedHeight))
             .orElseThrow();
-    return new JointRecoveryPlan(
+    return new JointRecoveryConsent(
         highest.decidedHeight(),
         highest.decidedLeaf(),
         Arrays.stream(absent).mapToObj(network::key).toList());
   }
 
-  void recover(JointRecoveryPlan plan, int... nodes) {
+  void recover(JointRecoveryConsent plan, int... nodes) {
     Arrays.stream(nodes).forEach(node -> network.machine(node).recovery = Optional.of(plan));
     restart(nodes);
   }

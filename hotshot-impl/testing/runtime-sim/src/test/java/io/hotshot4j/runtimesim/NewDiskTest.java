@@ -14,7 +14,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.message.BlockResponse;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.VidShare;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import java.nio.ByteBuffer;
@@ -308,7 +308,7 @@ class NewDiskTest {
   private static long viewOfAnswer(WireCodec codec, ByteBuffer frame) {
     try {
       Bytes bytes = Bytes.wrap(frame);
-      Message message = EpochMessageCodec.holdsOne(bytes) ? null : codec.decode(bytes);
+      Message message = EpochChangeMessageCodec.holdsOne(bytes) ? null : codec.decode(bytes);
       if (message instanceof BlockResponse response && !response.payload().isEmpty()) {
         return response.block().view().value();
       }

@@ -24,7 +24,7 @@ import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.ShareRequest;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.message.Vote;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import java.nio.ByteBuffer;
@@ -110,7 +110,7 @@ class PayloadVotesTest {
   private Optional<ByteBuffer> pass(int from, int to, ByteBuffer frame) {
     byte[] copy = new byte[frame.remaining()];
     frame.duplicate().get(copy);
-    if (EpochMessageCodec.holdsOne(Bytes.wrap(copy))) {
+    if (EpochChangeMessageCodec.holdsOne(Bytes.wrap(copy))) {
       return Optional.of(frame);
     }
     Message message = assertDoesNotThrow(() -> codec.decode(Bytes.wrap(copy)));

@@ -12,7 +12,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Announcement;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ready;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.runtimesim.net.SimTransport;
 import io.hotshot4j.transport.Admission;
@@ -114,15 +114,15 @@ class RecoveryMessagesTest implements InboundHandler, SimTransport.Outgoing {
   @Override
   public Admission onFrame(PeerId from, ByteBuffer frame) {
     Bytes bytes = Bytes.wrap(frame);
-    if (EpochMessageCodec.holdsOne(bytes)
-        && assertDoesNotThrow(() -> EpochMessageCodec.decode(bytes)) instanceof Ready ready) {
+    if (EpochChangeMessageCodec.holdsOne(bytes)
+        && assertDoesNotThrow(() -> EpochChangeMessageCodec.decode(bytes)) instanceof Ready ready) {
       List<Hash> values = ready.announcements().stream().map(Announcement::committee).toList();
       if (values.size() == 2) {
         answer(
             from,
             answer == Answer.OTHER_PLAN ? Hash.ZERO : values.get(0),
             answer == Answer.OLD_NONCE ? Hash.ZERO : values.get(1));
-        transport.send(from, EpochMessageCodec.encode(ready).toFrame());
+        transport.send(from, EpochChangeMessageCodec.encode(ready).toFrame());
       } else if (from.equals(network.key(0).toPeerId())) {
         closed = values.get(3).secondPrefix();
       }
@@ -148,7 +148,7 @@ class RecoveryMessagesTest implements InboundHandler, SimTransport.Outgoing {
         values.stream()
             .map(value -> new Announcement(network.key(1), value, INTACT, signature))
             .toList();
-    transport.send(to, EpochMessageCodec.encode(new Ready(NO_EPOCH, parts)).toFrame());
+    transport.send(to, EpochChangeMessageCodec.encode(new Ready(NO_EPOCH, parts)).toFrame());
   }
 
   @Override

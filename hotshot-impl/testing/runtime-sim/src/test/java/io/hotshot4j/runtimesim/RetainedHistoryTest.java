@@ -16,7 +16,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtimesim.disk.Platter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -292,7 +292,7 @@ class RetainedHistoryTest extends HistoryFixture {
     List<Runnable> held = new ArrayList<>();
     network.net.tap =
         (from, to, frame) -> {
-          if (to != OBSERVER || !EpochMessageCodec.holdsOne(Bytes.wrap(frame))) {
+          if (to != OBSERVER || !EpochChangeMessageCodec.holdsOne(Bytes.wrap(frame))) {
             return Optional.of(frame);
           }
           held.add(() -> network.net.carry(from, to, frame));

@@ -14,7 +14,7 @@ import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.runtime.internal.NodeRuntime;
+import io.hotshot4j.runtime.internal.DefaultHotShotNode;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
@@ -177,7 +177,7 @@ class WrongClocksTest {
               new Witness(machine, ahead),
               OPTIONS);
       Scheduling scheduling = new Ahead(machine, 1_000 * Long.parseLong(offsets[i]));
-      machine.onHostThread("start", () -> NodeRuntime.start(parts, scheduling));
+      machine.onHostThread("start", () -> DefaultHotShotNode.start(parts, scheduling));
     }
     while (universe.time.nowNanos() < 60 * SECOND && universe.time.runNext()) {
       assertEquals(Optional.empty(), universe.violation());

@@ -5,7 +5,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Program;
 import io.hotshot4j.program.internal.commands.MemberKey;
-import io.hotshot4j.support.internal.file.UserFileCreator;
+import io.hotshot4j.support.internal.file.OwnerOnlyFileCreator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ final class FeeKeyProgram extends Program {
     Bytes secret = Bytes.wrap(key.read(this).deriveSecret("ethereum"));
     byte[] line = (secret.toHex() + "\n").getBytes(StandardCharsets.US_ASCII);
     try {
-      UserFileCreator.write(Objects.requireNonNull(file), out -> out.write(line));
+      OwnerOnlyFileCreator.write(Objects.requireNonNull(file), out -> out.write(line));
     } catch (IOException e) {
       throw new ProgramException(String.valueOf(e.getMessage()), e);
     }

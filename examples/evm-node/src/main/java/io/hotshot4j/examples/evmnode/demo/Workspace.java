@@ -6,7 +6,7 @@ import io.hotshot4j.examples.contracts.Tools;
 import io.hotshot4j.examples.sequencer.demo.Demo;
 import io.hotshot4j.examples.sequencer.demo.DemoException;
 import io.hotshot4j.program.internal.file.Directories;
-import io.hotshot4j.support.internal.file.UserFileCreator;
+import io.hotshot4j.support.internal.file.OwnerOnlyFileCreator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -78,7 +78,7 @@ public record Workspace(Demo demo, Path bin, Path packages, Path directory, int 
   Path write(String name, String text) {
     return Demo.attempt(
         () -> {
-          UserFileCreator.write(
+          OwnerOnlyFileCreator.write(
               file(name), out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
           return file(name);
         });

@@ -10,7 +10,7 @@ import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import io.hotshot4j.support.internal.transport.SideChannels;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
@@ -100,7 +100,7 @@ public final class ExitExchange implements NodeExtension {
     PeerId self = run.crypto().signer().publicKey().toPeerId();
     ExitFetch fetch = new ExitFetch(exits, numbers, this::send);
     run.own(
-            new Worker(
+            new RepeatingTaskThread(
                 "hotshot-exits",
                 () -> {
                   members =

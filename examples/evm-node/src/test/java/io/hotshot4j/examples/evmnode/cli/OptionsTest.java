@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.program.internal.cli.ProgramNames;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -194,7 +194,7 @@ class OptionsTest {
     Set<String> ids = new HashSet<>(ProgramNames.SEQUENCER.allSettings().keySet());
     ids.remove("ROLLUP_TRUSTED_EPOCH");
     for (String id : ids) {
-      String name = new Setting(id, id).toString();
+      String name = new SettingName(id, id).toString();
       assertTrue(known.contains(name) || name.matches("'.*'|the variable .*"), name);
     }
   }

@@ -22,7 +22,7 @@ import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.settlement.L1Contracts;
 import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -130,7 +130,7 @@ public final class FullDemo {
             network.lightClient);
     TallyProcess first = rollupNode(1, contract, Mnemonic.secret(RollupDemo.MNEMONIC, 1).toHex());
     Process process = first.start();
-    try (Worker load = new Worker("demo-load", () -> submit(first), failure -> TIMEOUT)) {
+    try (RepeatingTaskThread load = new RepeatingTaskThread("demo-load", () -> submit(first), failure -> TIMEOUT)) {
       load.start();
       until("batch on L1", () -> first.number("finalized_until") > firstHeight);
       demo.say(
@@ -163,7 +163,7 @@ public final class FullDemo {
     network.join(0, StakedNetwork.FOUNDERS);
     until("ready network", () -> network.running().stream().allMatch(network::isReady));
     demo.say("4 members run with --retain 1000; filling that many blocks in another namespace ...");
-    try (Worker filler = new Worker("demo-filler", this::fill, failure -> Duration.ofSeconds(1))) {
+    try (RepeatingTaskThread filler = new RepeatingTaskThread("demo-filler", this::fill, failure -> Duration.ofSeconds(1))) {
       filler.start();
       for (int goal = REPORTED_BLOCKS; goal <= StakedNetwork.RETAINED; goal += REPORTED_BLOCKS) {
         long height = goal;

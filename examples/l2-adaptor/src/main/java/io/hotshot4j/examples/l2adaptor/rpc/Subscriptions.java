@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hotshot4j.ethereum.internal.types.SignedTransaction;
 import io.hotshot4j.examples.l2adaptor.feed.Progress;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +85,7 @@ final class Subscriptions implements AutoCloseable {
   private final ReadingMethods reading;
   private final Semaphore newHead = new Semaphore(0);
   private final AtomicLong disconnects = new AtomicLong();
-  private final Worker worker = new Worker("rpc-subscriptions", this::round, Subscriptions::failed);
+  private final RepeatingTaskThread worker = new RepeatingTaskThread("rpc-subscriptions", this::round, Subscriptions::failed);
 
   /** Changed only while holding this. */
   private final Map<String, Subscription> all = new ConcurrentHashMap<>();

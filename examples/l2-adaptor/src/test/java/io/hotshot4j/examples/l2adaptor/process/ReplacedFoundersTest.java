@@ -22,7 +22,7 @@ import io.hotshot4j.program.internal.members.GenesisFile;
 import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.settlement.StakeTable;
 import io.hotshot4j.support.internal.lifecycle.CloseableStack;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
@@ -93,7 +93,7 @@ class ReplacedFoundersTest {
     List<MeshNode> newcomers = nodes("newcomer", 4);
     MeshNode absent = nodes("absent", 1).get(0);
     MeshNode late = nodes("late", 1).get(0);
-    Worker load = parts.add(load());
+    RepeatingTaskThread load = parts.add(load());
     await("the first transfer", founders.get(0), () -> executed() > 0);
 
     for (MeshNode node : concat(founders, newcomers)) {
@@ -198,7 +198,7 @@ class ReplacedFoundersTest {
     wallets = new JsonRpc(URI.create("http://127.0.0.1:" + port), Duration.ofSeconds(20));
   }
 
-  private Worker load() {
+  private RepeatingTaskThread load() {
     Duration pause = Duration.ofMillis(200);
     Scheduler.Round transfer =
         () -> {
@@ -212,7 +212,7 @@ class ReplacedFoundersTest {
           }
           return pause;
         };
-    Worker load = new Worker("load", transfer, failure -> pause);
+    RepeatingTaskThread load = new RepeatingTaskThread("load", transfer, failure -> pause);
     load.start();
     return load;
   }

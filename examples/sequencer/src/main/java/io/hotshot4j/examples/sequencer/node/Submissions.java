@@ -12,7 +12,7 @@ import io.hotshot4j.examples.sequencer.node.SubmitQueue.Request;
 import io.hotshot4j.light.NamespacedTransaction;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.store.QueryStore;
-import io.hotshot4j.support.internal.chain.OfflineSubmissionRule;
+import io.hotshot4j.support.internal.chain.IsolatedMemberSubmissionCutoff;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
@@ -261,7 +261,7 @@ final class Submissions {
   private static void refuseIfPostponed(CompletionStage<SubmitResult> answer) {
     CompletableFuture<SubmitResult> result = answer.toCompletableFuture();
     if (!result.isDone()) {
-      result.completeExceptionally(new NotAdmittedException(OfflineSubmissionRule.REFUSAL));
+      result.completeExceptionally(new NotAdmittedException(IsolatedMemberSubmissionCutoff.REFUSAL));
     }
   }
 

@@ -17,7 +17,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
-import io.hotshot4j.support.internal.chain.OfflineSubmissionRule;
+import io.hotshot4j.support.internal.chain.IsolatedMemberSubmissionCutoff;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -84,7 +84,7 @@ final class SubmitGate {
     }
     List<Committee> known = committees.get();
     return last.isPresent()
-        && OfflineSubmissionRule.isTooLong(
+        && IsolatedMemberSubmissionCutoff.isTooLong(
             key, known.get(known.size() - 1), last.get(), mode, System.currentTimeMillis());
   }
 
@@ -127,7 +127,7 @@ final class SubmitGate {
                 + " them to a member");
       }
       if (!hasEngine && wasAbsent.get()) {
-        throw new NotAdmittedException(OfflineSubmissionRule.REFUSAL);
+        throw new NotAdmittedException(IsolatedMemberSubmissionCutoff.REFUSAL);
       }
     } else if (!hasRelay && !(hasEngine && hasReached(known.get(known.size() - 1)))) {
       throw new NotAdmittedException(

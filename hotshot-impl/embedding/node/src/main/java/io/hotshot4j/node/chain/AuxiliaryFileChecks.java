@@ -11,7 +11,7 @@ import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.internal.StorageOwnershipCheck;
-import io.hotshot4j.node.internal.TimingCacheFile;
+import io.hotshot4j.node.internal.CdnTimingCacheFile;
 import io.hotshot4j.runtime.StoredRecords;
 import java.io.IOException;
 import java.io.InputStream;
@@ -87,9 +87,9 @@ final class AuxiliaryFileChecks {
           other.get()
               + ". If the node runs with another key file, move this one out of the directory");
     }
-    Path timing = home.path().resolve(TimingCacheFile.NAME);
+    Path timing = home.path().resolve(CdnTimingCacheFile.NAME);
     try {
-      TimingCacheFile.parse(timing);
+      CdnTimingCacheFile.parse(timing);
     } catch (IOException e) {
       throw derived(timing, e);
     }

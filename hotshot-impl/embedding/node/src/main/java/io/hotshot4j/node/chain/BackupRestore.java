@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.file.UserFileCreator;
+import io.hotshot4j.support.internal.file.OwnerOnlyFileCreator;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,7 +67,7 @@ record BackupRestore(
                 // Write the key last, so that an interrupted restore never leaves only the key: a
                 // node that finds nothing else behaves as a new one.
                 if (key.isPresent() && !hadKey) {
-                  UserFileCreator.write(home.keyFile(), out -> out.write(key.get().toByteArray()));
+                  OwnerOnlyFileCreator.write(home.keyFile(), out -> out.write(key.get().toByteArray()));
                 }
               });
       Membership present = reader.epochs.at(new BlockHeight(chain.last()).next());

@@ -13,7 +13,7 @@ import io.hotshot4j.light.Checkpoint;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.storage.StorageView;
-import io.hotshot4j.support.internal.file.UserFileCreator;
+import io.hotshot4j.support.internal.file.OwnerOnlyFileCreator;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -228,7 +228,7 @@ public final class ChainTools {
     return run(
         ATTEMPTS,
         () -> {
-          UserFileCreator.write(file, out -> report.set(write(out, writing)));
+          OwnerOnlyFileCreator.write(file, out -> report.set(write(out, writing)));
           return Objects.requireNonNull(report.get());
         });
   }

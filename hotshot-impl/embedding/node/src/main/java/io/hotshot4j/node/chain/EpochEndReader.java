@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.storage.StorageView;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class EpochEndReader {
             file(home)
                 + " has two ends of the first epoch: this node was stopped on a second chain. Move"
                 + " its data directory away, keep its key, and start it with "
-                + Setting.EXISTING_NETWORK);
+                + SettingName.EXISTING_NETWORK);
       }
       if (objection.isPresent()) {
         throw new NodeException(file(home) + ": " + objection.get() + REMEDY);

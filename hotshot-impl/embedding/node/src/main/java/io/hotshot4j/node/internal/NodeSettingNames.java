@@ -1,16 +1,16 @@
 package io.hotshot4j.node.internal;
 
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 
 /** The names of the settings that a node's log and error messages tell the operator to use. */
 public final class NodeSettingNames {
-  public static final Setting MEMBER_ENTRY =
-      new Setting("MEMBER_ENTRY", "ChangeFile.format(Seat.of(key))");
-  public static final Setting CHANGE_FILE = new Setting("CHANGE_FILE", "ChangeFile.write");
-  public static final Setting BACKUP_WITH_KEY =
-      new Setting("BACKUP_WITH_KEY", "ChainTools.backupWithKey");
-  public static final Setting IMPORT_CHECKPOINT =
-      new Setting("IMPORT_CHECKPOINT", "ChainTools.checkpoint", " at %s");
+  public static final SettingName MEMBER_ENTRY =
+      new SettingName("MEMBER_ENTRY", "ChangeFile.format(Seat.of(key))");
+  public static final SettingName CHANGE_FILE = new SettingName("CHANGE_FILE", "ChangeFile.write");
+  public static final SettingName BACKUP_WITH_KEY =
+      new SettingName("BACKUP_WITH_KEY", "ChainTools.backupWithKey");
+  public static final SettingName IMPORT_CHECKPOINT =
+      new SettingName("IMPORT_CHECKPOINT", "ChainTools.checkpoint", " at %s");
 
   private NodeSettingNames() {}
 }

@@ -101,7 +101,7 @@ public enum ChainFormat {
 
   /**
    * Returns whether a header has the flag that says its payload contains an L1 entry, a signed
-   * batch of L1 messages (rule W3 in doc/spec/committee.md). {@link L1EntryDelivery} validates that
+   * batch of L1 messages (rule W3 in doc/spec/committee.md). {@link L1EntryInclusionRules} validates that
    * claim.
    */
   boolean announcesEntry(BlockHeader header) {

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Wraps an application to add changes of members. The wrapped application validates payloads and
  * state commitments. This wrapper validates the membership data in headers and, through {@link
- * L1EntryDelivery}, the L1 content. The engine uses the methods for dispersed payloads only in a
+ * L1EntryInclusionRules}, the L1 content. The engine uses the methods for dispersed payloads only in a
  * network that has them.
  */
 class MembersApplication extends ForwardingApplication implements DispersedApplication {
@@ -74,7 +74,7 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
 
   private final Application inner;
   private final Host host;
-  private final L1EntryDelivery l1;
+  private final L1EntryInclusionRules l1;
   private EpochHistory epochs;
 
   /**
@@ -97,7 +97,7 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
     super(inner);
     this.inner = inner;
     this.host = host;
-    this.l1 = new L1EntryDelivery(host.genesis(), host.l1());
+    this.l1 = new L1EntryInclusionRules(host.genesis(), host.l1());
     host.format().requireSupport(inner);
     this.epochs = new Epochs(host.genesis(), Ed25519.quorumScheme());
     this.decided =
@@ -195,7 +195,7 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
             context.maxTransactions(),
             context.maxPayloadBytes(),
             context.timeLeft());
-    L1EntryDelivery.Plan plan = l1.plan(whole, parent, stamp.end().isPresent());
+    L1EntryInclusionRules.Plan plan = l1.plan(whole, parent, stamp.end().isPresent());
     boolean mustBeEmpty = stamp.end().isPresent() && parent.membership().hasSettlementTree();
     return inner
         .build(plan.rest(), stamp)

@@ -162,7 +162,7 @@ final class MembersStateLoader {
         Bytes rest = StoredRecords.attachment(record.get());
         return Optional.of(
             new StateAtHeight(
-                at.height().value(), MembersSnapshot.readRest(format, at, rest, epochs)));
+                at.height().value(), MembersSnapshotCodec.readRest(format, at, rest, epochs)));
       }
       StoredRecords.Snapshot snapshot = StoredRecords.snapshot(record.get());
       Block at = snapshot.block();
@@ -170,7 +170,7 @@ final class MembersStateLoader {
       if (epochs.at(at.height()).hasSettlementTree() && CertifiedSettlementTree.isIn(own)) {
         own = CertifiedSettlementTree.split(at, own, epochs).own();
       }
-      MembersState state = MembersSnapshot.split(format, at, own, epochs).state();
+      MembersState state = MembersSnapshotCodec.split(format, at, own, epochs).state();
       return Optional.of(new StateAtHeight(at.height().value(), state));
     } catch (IOException | DecodeException e) {
       // Continue without the unreadable snapshot: the engine reports it, and the blocks alone may

@@ -23,7 +23,7 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
 
   @Override
   public boolean canSnapshot(Block at) {
-    return MembersSnapshot.isPossibleAt(format, at) && inner.canSnapshot(at);
+    return MembersSnapshotCodec.isPossibleAt(format, at) && inner.canSnapshot(at);
   }
 
   /**
@@ -38,9 +38,9 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
 
   private Bytes completed(Block at, Bytes own) {
     try {
-      Bytes snapshot = MembersSnapshot.join(own, stateAt(at));
+      Bytes snapshot = MembersSnapshotCodec.join(own, stateAt(at));
       if (format == ChainFormat.GENERAL || own.isEmpty()) {
-        MembersSnapshot.split(format, at, snapshot, epochs());
+        MembersSnapshotCodec.split(format, at, snapshot, epochs());
       }
       return snapshot;
     } catch (DecodeException e) {
@@ -51,7 +51,7 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
   @Override
   public CompletionStage<Void> checkSnapshot(Block at, Bytes snapshot) {
     try {
-      return inner.checkSnapshot(at, MembersSnapshot.split(format, at, snapshot, epochs()).own());
+      return inner.checkSnapshot(at, MembersSnapshotCodec.split(format, at, snapshot, epochs()).own());
     } catch (DecodeException e) {
       return CompletableFuture.failedStage(e);
     }
@@ -60,7 +60,7 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
   @Override
   public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
     try {
-      MembersSnapshot.Decoded parts = MembersSnapshot.split(format, at, snapshot, epochs());
+      MembersSnapshotCodec.Decoded parts = MembersSnapshotCodec.split(format, at, snapshot, epochs());
       return inner
           .restore(at, parts.own())
           .thenApply(

@@ -29,8 +29,8 @@ final class StreamingMembersApplication extends MembersApplication
   public SnapshotChunks openSnapshot(DecidedBlock at) throws IOException {
     Bytes rest;
     try {
-      rest = MembersSnapshot.of(Bytes.EMPTY, stateAt(at.block()));
-      MembersSnapshot.readRest(format, at.block(), rest, epochs());
+      rest = MembersSnapshotCodec.of(Bytes.EMPTY, stateAt(at.block()));
+      MembersSnapshotCodec.readRest(format, at.block(), rest, epochs());
     } catch (DecodeException e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -56,7 +56,7 @@ final class StreamingMembersApplication extends MembersApplication
   public CompletionStage<Void> restore(Block at, SnapshotChunks chunks) {
     try {
       MembersState state =
-          MembersSnapshot.readRest(format, at, SnapshotWithAttachment.of(chunks), epochs());
+          MembersSnapshotCodec.readRest(format, at, SnapshotWithAttachment.of(chunks), epochs());
       return inner.restore(at, chunks).thenRun(() -> restored(at, state));
     } catch (DecodeException e) {
       return CompletableFuture.failedStage(e);

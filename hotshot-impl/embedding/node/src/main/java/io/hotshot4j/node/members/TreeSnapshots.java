@@ -23,7 +23,7 @@ public final class TreeSnapshots {
         epochs.latest().genesis().availability().isDispersed()
             ? CertifiedSettlementTree.split(at, snapshot, epochs).own()
             : snapshot;
-    return MembersSnapshot.split(ChainFormat.BLOCK_TREE, at, own, epochs).own();
+    return MembersSnapshotCodec.split(ChainFormat.BLOCK_TREE, at, own, epochs).own();
   }
 
   /**
@@ -42,6 +42,6 @@ public final class TreeSnapshots {
       LongFunction<Optional<Block>> copies)
       throws DecodeException {
     MembersStateLoader stored = new MembersStateLoader(ChainFormat.BLOCK_TREE, storage, copies);
-    return MembersSnapshot.of(tree, stored.stateAt(at, epochs));
+    return MembersSnapshotCodec.of(tree, stored.stateAt(at, epochs));
   }
 }

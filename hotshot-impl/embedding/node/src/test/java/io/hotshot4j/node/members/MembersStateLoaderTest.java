@@ -92,7 +92,7 @@ class MembersStateLoaderTest {
     history(
         () -> {
           Bytes snapshot = node.snapshot();
-          Bytes tree = MembersSnapshot.tree(snapshot);
+          Bytes tree = MembersSnapshotCodec.tree(snapshot);
           assertEquals(
               snapshot,
               TreeSnapshots.create(
@@ -192,7 +192,7 @@ class MembersStateLoaderTest {
     for (int number = 1; number <= 2; number++) {
       executed.carry(approved(executed.membership(), number, roster(0, 6 - number)));
       Bytes snapshot = executed.snapshot();
-      Bytes tree = MembersSnapshot.tree(snapshot);
+      Bytes tree = MembersSnapshotCodec.tree(snapshot);
       assertFalse(executed.newcomer().restores(tree), "a hidden change");
       SampleNode other = executed.newcomer();
       assertTrue(other.restores(snapshot));
@@ -220,8 +220,8 @@ class MembersStateLoaderTest {
   void anEmptySnapshotCarriesAChange() throws Exception {
     SampleNode bare = new SampleNode(genesis(0, 4), ChainFormat.EXECUTED);
     bare.carry(approved(bare.membership(), 1, roster(0, 5)));
-    Bytes snapshot = MembersSnapshot.join(Bytes.EMPTY, bare.application.stateAt(bare.tip()));
-    var parts = MembersSnapshot.split(bare.format, bare.tip(), snapshot, bare.epochs);
+    Bytes snapshot = MembersSnapshotCodec.join(Bytes.EMPTY, bare.application.stateAt(bare.tip()));
+    var parts = MembersSnapshotCodec.split(bare.format, bare.tip(), snapshot, bare.epochs);
     assertEquals(Bytes.EMPTY, parts.own());
     assertTrue(parts.state().due().isPresent());
   }

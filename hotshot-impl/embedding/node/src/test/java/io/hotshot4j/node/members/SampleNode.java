@@ -40,7 +40,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -344,7 +344,7 @@ final class SampleNode {
   /** Stores a snapshot of the latest block. */
   void keepSnapshot() throws IOException {
     storage.keepSnapshot(
-        SnapshotRecord.of(tip(), proof(tip()), Payload.EMPTY.encoded(), snapshot()).encoded());
+        SnapshotWithBlockRecord.of(tip(), proof(tip()), Payload.EMPTY.encoded(), snapshot()).encoded());
   }
 
   /** Returns another node that has this one's ends, can read no block, and has applied none. */

@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,11 +22,11 @@ import java.util.List;
 public final class Request {
   /** How far the expiry may be ahead of the time of the block that executes the request. */
   public static final Duration MAX_LIFETIME =
-      Duration.ofMillis(RequestEnvelope.MAX_LIFETIME_MILLIS);
+      Duration.ofMillis(SignedRequest.MAX_LIFETIME_MILLIS);
 
-  private final RequestEnvelope envelope;
+  private final SignedRequest envelope;
 
-  private Request(RequestEnvelope envelope) {
+  private Request(SignedRequest envelope) {
     this.envelope = envelope;
   }
 
@@ -40,7 +40,7 @@ public final class Request {
   public static Request sign(
       Genesis network, Signer client, long sequence, Instant expiry, Transaction transaction) {
     return new Request(
-        RequestEnvelope.sign(
+        SignedRequest.sign(
                 network.domain(), client, sequence, expiry.toEpochMilli(), List.of(transaction))
             .toCompletableFuture()
             .join());
@@ -61,7 +61,7 @@ public final class Request {
 
   /** Decodes the result of {@link #encoded}. The signature is checked when it is submitted. */
   public static Request decode(Bytes encoded) throws DecodeException {
-    RequestEnvelope envelope = RequestEnvelope.decode(Transaction.of(encoded));
+    SignedRequest envelope = SignedRequest.decode(Transaction.of(encoded));
     if (envelope.calls().size() != 1) {
       throw new DecodeException(
           "a request must have 1 transaction, not " + envelope.calls().size());

@@ -2,7 +2,7 @@ package io.hotshot4j.core.internal;
 
 /**
  * Counts the bytes that a slow link would still have to send. The count falls with time, and is at
- * most {@link TransitTime#PROMPT_BYTES} after {@link TransitTime#MAX_NANOS}. Not thread-safe.
+ * most {@link SlowLinkTransitTime#PROMPT_BYTES} after {@link SlowLinkTransitTime#MAX_NANOS}. Not thread-safe.
  */
 public final class InFlightBytesEstimator {
   private final long nanosPerByte;
@@ -12,8 +12,8 @@ public final class InFlightBytesEstimator {
 
   /** Creates a counter for a sender that gets {@code 1 / shares} of the link's bandwidth. */
   public InFlightBytesEstimator(int shares) {
-    nanosPerByte = shares * TransitTime.NANOS_PER_BYTE;
-    maxBytes = TransitTime.PROMPT_BYTES + TransitTime.MAX_NANOS / nanosPerByte;
+    nanosPerByte = shares * SlowLinkTransitTime.NANOS_PER_BYTE;
+    maxBytes = SlowLinkTransitTime.PROMPT_BYTES + SlowLinkTransitTime.MAX_NANOS / nanosPerByte;
   }
 
   /** Adds bytes that are sent now, and returns the new count. */

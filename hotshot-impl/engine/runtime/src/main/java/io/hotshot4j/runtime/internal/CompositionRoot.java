@@ -11,25 +11,25 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.safety.SafetyGuard;
-import io.hotshot4j.runtime.internal.apply.ApplicationContext;
+import io.hotshot4j.runtime.internal.apply.ApplicationCallDependencies;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplicationStatesByBlock;
-import io.hotshot4j.runtime.internal.apply.ApplyCursor;
-import io.hotshot4j.runtime.internal.apply.DivergenceCheck;
+import io.hotshot4j.runtime.internal.apply.DecidedBlockApplier;
+import io.hotshot4j.runtime.internal.apply.ApplicationDivergenceCheck;
 import io.hotshot4j.runtime.internal.apply.TransactionPreparer;
-import io.hotshot4j.runtime.internal.apply.WholeBlockExecution;
+import io.hotshot4j.runtime.internal.apply.FullReplicationBlockExecution;
 import io.hotshot4j.runtime.internal.attest.AttestationSender;
 import io.hotshot4j.runtime.internal.boundary.EpochSwitch;
-import io.hotshot4j.runtime.internal.boundary.LeavingMemberHandover;
+import io.hotshot4j.runtime.internal.boundary.HandoverReceiptCollector;
 import io.hotshot4j.runtime.internal.boundary.PastPayloadTakeover;
-import io.hotshot4j.runtime.internal.boundary.PendingEpochChange;
-import io.hotshot4j.runtime.internal.boundary.TransactionHandover;
+import io.hotshot4j.runtime.internal.boundary.PendingEpochChangeTracker;
+import io.hotshot4j.runtime.internal.boundary.RemovedMemberPoolDrainer;
 import io.hotshot4j.runtime.internal.commit.BlockLogWriter;
 import io.hotshot4j.runtime.internal.commit.PeerBlockRepair;
 import io.hotshot4j.runtime.internal.commit.RecentTransactionLoader;
-import io.hotshot4j.runtime.internal.commit.RepairRequests;
+import io.hotshot4j.runtime.internal.commit.BlockRepairRequestForwarder;
 import io.hotshot4j.runtime.internal.commit.SnapshotSync;
-import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
+import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.context.NetworkComponents;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
@@ -37,10 +37,10 @@ import io.hotshot4j.runtime.internal.context.PeerProgressClaims;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.custody.RetrievalSink;
-import io.hotshot4j.runtime.internal.epoch.EndingBlockPolicy;
+import io.hotshot4j.runtime.internal.epoch.EpochEndVotingPolicy;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.epoch.NextCommitteeQuery;
-import io.hotshot4j.runtime.internal.health.LocalSlownessMonitor;
+import io.hotshot4j.runtime.internal.health.SkippedLeaderTurnMonitor;
 import io.hotshot4j.runtime.internal.health.StallDetector;
 import io.hotshot4j.runtime.internal.history.HistoryBackfill;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
@@ -62,9 +62,9 @@ import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import io.hotshot4j.runtime.internal.start.ApplicationStartup;
 import io.hotshot4j.runtime.internal.start.StartupRecovery;
-import io.hotshot4j.runtime.internal.start.StartupStateCheck;
+import io.hotshot4j.runtime.internal.start.StartupAppStateChainCheck;
 import io.hotshot4j.runtime.internal.verify.EpochContext;
-import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
+import io.hotshot4j.runtime.internal.verify.EpochChangeMessageSink;
 import io.hotshot4j.runtime.internal.verify.FrameVerifier;
 import io.hotshot4j.runtime.internal.verify.InlineVerifyingInbox;
 import io.hotshot4j.runtime.internal.verify.ParallelVerifyingInbox;
@@ -98,13 +98,13 @@ final class CompositionRoot {
     final BlockLogReader log;
     final ReplicaLoop loop;
     final AttestationSender attestations;
-    final RepairRequests repairRequests;
+    final BlockRepairRequestForwarder repairRequests;
     final PayloadAndShareCache memory;
     final TransactionPool pool;
     final RecentTransactionLoader recentDecisions;
-    final TransactionHandover handover;
+    final RemovedMemberPoolDrainer handover;
     final TransactionForwarder forwarder;
-    final LocalSlownessMonitor slowMember;
+    final SkippedLeaderTurnMonitor slowMember;
 
     /**
      * Recovers the node's state from storage and creates these parts. The pool calls the
@@ -122,9 +122,9 @@ final class CompositionRoot {
       guard = resume.guard();
       log = resume.log();
       loop = new ReplicaLoop(node, EpochSwitch.newReplica(node, guard, resume.stored()));
-      node.epochs().ignore(view -> AbandonedViewRange.isGivenUp(view, node, loop.status()));
+      node.epochs().ignore(view -> ViewsAbandonedByRecovery.isGivenUp(view, node, loop.status()));
       attestations = new AttestationSender(node, loop, guard);
-      repairRequests = new RepairRequests(loop, node.reporter());
+      repairRequests = new BlockRepairRequestForwarder(loop, node.reporter());
 
       EpochContext epoch = node.epochs().current();
       if (log.lastDecided().equals(BlockHeight.GENESIS)
@@ -143,8 +143,8 @@ final class CompositionRoot {
       node.net().members().follow(pool::setMembers);
       recentDecisions = new RecentTransactionLoader(pool, ApplicationLane.effective(application));
       recentDecisions.read(log, node.reporter());
-      slowMember = new LocalSlownessMonitor(node, pool);
-      handover = new TransactionHandover(node, loop, pool, receipts);
+      slowMember = new SkippedLeaderTurnMonitor(node, pool);
+      handover = new RemovedMemberPoolDrainer(node, loop, pool, receipts);
       forwarder =
           new TransactionForwarder(
               epoch.membership(),
@@ -178,13 +178,13 @@ final class CompositionRoot {
 
   /** The parts that call the application or follow its state. */
   static final class Applying {
-    final AvailabilityStrategy mode;
-    final PendingEpochChange change;
+    final AvailabilityModeComponents mode;
+    final PendingEpochChangeTracker change;
     final ApplicationLane application;
     final VoteBackpressure votes;
     final StallDetector stalls;
-    final AppliedHeight applied;
-    final ApplyCursor cursor;
+    final AppliedHeightNotifier applied;
+    final DecidedBlockApplier cursor;
     final PeerProgressClaims positions;
     final ReadinessTracker readiness;
     final HistoryBackfill history;
@@ -199,7 +199,7 @@ final class CompositionRoot {
       ApplicationStatesByBlock states = new ApplicationStatesByBlock(log.last(), height);
       mode =
           own.assignment().isDispersed()
-              ? new DispersalStrategy(
+              ? new DaCommitteePayloadDelivery(
                       node,
                       (DispersedApplication) app,
                       log,
@@ -208,9 +208,9 @@ final class CompositionRoot {
                       base.pool,
                       base.startup.snapshots())
                   .assemble(height)
-              : AvailabilityStrategy.replicated(
+              : AvailabilityModeComponents.replicated(
                   node.net().outbound(),
-                  new WholeBlockExecution(
+                  new FullReplicationBlockExecution(
                       app,
                       base.startup.snapshots(),
                       states,
@@ -218,20 +218,20 @@ final class CompositionRoot {
                       app.screening()
                           .map(it -> new TransactionPreparer(it, lane, preparingLanes(node)))));
       var setting =
-          new StartupStateCheck(node, log).run(height, base.startup.knownCommitment(), lane);
-      var execution = new DivergenceCheck(mode.execution(), states, lane, setting);
+          new StartupAppStateChainCheck(node, log).run(height, base.startup.knownCommitment(), lane);
+      var execution = new ApplicationDivergenceCheck(mode.execution(), states, lane, setting);
 
       var named = new NextCommitteeQuery(app, own.crypto().verifier(), node.reporter()::trouble);
       change =
-          new PendingEpochChange(
+          new PendingEpochChangeTracker(
               node, base.loop, base.forwarder, base.guard, base.attestations, named);
       Consumer<EpochChangeMessage> broadcast =
           message -> node.net().outbound().send(Recipients.EVERYONE, message);
-      var endings = new EndingBlockPolicy(node.epochs().history(), named, change::book, broadcast);
+      var endings = new EpochEndVotingPolicy(node.epochs().history(), named, change::book, broadcast);
       Timing timing = own.options().timing();
       Duration delay = timing.minProposeTime().plus(timing.roundStartDelay());
       var context =
-          new ApplicationContext(
+          new ApplicationCallDependencies(
               app,
               lane,
               base.pool,
@@ -261,10 +261,10 @@ final class CompositionRoot {
               change::status,
               due -> change.book().proposal(due.committee()).isPresent());
       applied =
-          new AppliedHeight(node, application, stalls, change, votes, height, log.lastDecided());
+          new AppliedHeightNotifier(node, application, stalls, change, votes, height, log.lastDecided());
       boolean repairsPruned = base.startup.replacesLostSnapshot();
       cursor =
-          new ApplyCursor(
+          new DecidedBlockApplier(
               execution,
               log,
               base.repairRequests,
@@ -310,7 +310,7 @@ final class CompositionRoot {
     Consensus(NodeContext node, Base base, Applying applying) {
       ReplicaLoop loop = base.loop;
       ApplicationLane application = applying.application;
-      AvailabilityStrategy mode = applying.mode;
+      AvailabilityModeComponents mode = applying.mode;
       SnapshotManager snapshots = base.startup.snapshots();
       LongSupplier retainedFrom = () -> retainedFrom(node, applying.applied.get(), snapshots);
       epochSwitch =
@@ -319,7 +319,7 @@ final class CompositionRoot {
               loop,
               base.guard,
               applying.change,
-              new LeavingMemberHandover(node, loop, base.log, mode.scanner(), retainedFrom),
+              new HandoverReceiptCollector(node, loop, base.log, mode.scanner(), retainedFrom),
               new PastPayloadTakeover(
                   node, loop, base.log, applying.history, mode.scanner(), base.attestations));
       logWriter =
@@ -375,7 +375,7 @@ final class CompositionRoot {
                           new RestoredBlockCertifier(
                               node, loop, base.log, base.attestations, mode.scanner()),
                           epochSwitch));
-      EpochMessageSink epochs = recovery.isPresent() ? recovery.get() : epochSwitch;
+      EpochChangeMessageSink epochs = recovery.isPresent() ? recovery.get() : epochSwitch;
       verifyingInbox =
           newArrivals(
               node, base, mode.retrieval(), newRequests(node, base, applying.positions), epochs);
@@ -423,7 +423,7 @@ final class CompositionRoot {
       Base base,
       RetrievalSink retrieval,
       PeerRequestSink requests,
-      EpochMessageSink epochs) {
+      EpochChangeMessageSink epochs) {
     FrameVerifier.Shared shared =
         new FrameVerifier.Shared(
             node.epochs(),

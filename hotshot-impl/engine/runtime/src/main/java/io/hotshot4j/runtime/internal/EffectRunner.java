@@ -15,17 +15,17 @@ import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
-import io.hotshot4j.runtime.internal.apply.EmptyBlockFallback;
-import io.hotshot4j.runtime.internal.apply.LargePayloadBackoff;
+import io.hotshot4j.runtime.internal.apply.EmptyBlocksAfterDaFailure;
+import io.hotshot4j.runtime.internal.apply.LargePayloadDelayPolicy;
 import io.hotshot4j.runtime.internal.apply.PendingBuild;
 import io.hotshot4j.runtime.internal.attest.AttestationSender;
 import io.hotshot4j.runtime.internal.commit.BlockLogWriter;
 import io.hotshot4j.runtime.internal.commit.SnapshotSync;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
-import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
+import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings.Checkpoint;
 import io.hotshot4j.runtime.internal.event.StepTimer;
-import io.hotshot4j.runtime.internal.health.LocalSlownessMonitor;
+import io.hotshot4j.runtime.internal.health.SkippedLeaderTurnMonitor;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.loop.Timers;
 import io.hotshot4j.runtime.internal.loop.TransactionForwarder;
@@ -64,12 +64,12 @@ final class EffectRunner implements ReplicaLoop.Effects {
   private final VoteBackpressure votes;
   private final BlockLogWriter logWriter;
   private final TransactionForwarder forwarder;
-  private final LocalSlownessMonitor slownessMonitor;
+  private final SkippedLeaderTurnMonitor slownessMonitor;
   private final BiConsumer<View, Payload> disseminator;
   private final AttestationSender attestationSender;
   private final SnapshotSync snapshotSync;
-  private final EmptyBlockFallback attempts;
-  private final LargePayloadBackoff dispersals;
+  private final EmptyBlocksAfterDaFailure attempts;
+  private final LargePayloadDelayPolicy dispersals;
 
   private View currentView;
   private StepTimer.Span viewSpan = StepTimer.Span.NONE;
@@ -94,7 +94,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
       VoteBackpressure votes,
       BlockLogWriter logWriter,
       TransactionForwarder forwarder,
-      LocalSlownessMonitor slownessMonitor,
+      SkippedLeaderTurnMonitor slownessMonitor,
       BiConsumer<View, Payload> disseminator,
       AttestationSender attestationSender,
       SnapshotSync snapshotSync) {
@@ -111,8 +111,8 @@ final class EffectRunner implements ReplicaLoop.Effects {
     this.snapshotSync = snapshotSync;
     this.currentView = node.epochs().current().membership().root().view();
     this.attempts =
-        new EmptyBlockFallback(node.components().options().timing().viewTimeout(), node::nanoTime);
-    this.dispersals = new LargePayloadBackoff(node::nanoTime);
+        new EmptyBlocksAfterDaFailure(node.components().options().timing().viewTimeout(), node::nanoTime);
+    this.dispersals = new LargePayloadDelayPolicy(node::nanoTime);
   }
 
   /** Begins another epoch, and drops the build of the previous one. */

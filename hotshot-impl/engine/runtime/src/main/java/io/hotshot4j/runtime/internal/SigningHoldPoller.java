@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
+import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.start.ForcedRejoin;
@@ -28,7 +28,7 @@ final class SigningHoldPoller {
     loop = base.loop;
     BlockHeight decided = base.log.last().height();
     isFromBackups =
-        AbandonedViewRange.of(base.guard.record(), base.log.last(), Optional.empty()).isPresent()
+        ViewsAbandonedByRecovery.of(base.guard.record(), base.log.last(), Optional.empty()).isPresent()
             || node.components()
                 .recovery()
                 .filter(plan -> plan.isFromBackups() && !decided.isAfter(plan.height()))

@@ -1,7 +1,7 @@
 package io.hotshot4j.storage.internal;
 
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -307,6 +307,6 @@ final class ClosedSegmentIndex {
                 + " suspect the disk, verify the stored chain with {}",
             disk.describe(Segment.name(segment)),
             why.getMessage(),
-            Setting.CHECK);
+            SettingName.CHECK);
   }
 }

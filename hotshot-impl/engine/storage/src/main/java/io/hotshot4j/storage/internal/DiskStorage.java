@@ -30,7 +30,7 @@ public final class DiskStorage implements ConsensusStorage {
   private final Disk disk;
   private final BlockIndex index;
   private final RecordReader records;
-  private final SegmentedLog log;
+  private final SegmentedLogWriter log;
   private final EpochEndsFile ends;
   private final Supplier<WriteExecutor> writeExecutor;
   private @Nullable StorageWriter writer;
@@ -38,7 +38,7 @@ public final class DiskStorage implements ConsensusStorage {
   private boolean strict;
   private boolean closed;
 
-  private DiskStorage(Disk disk, SegmentedLog log, Supplier<WriteExecutor> writeExecutor) {
+  private DiskStorage(Disk disk, SegmentedLogWriter log, Supplier<WriteExecutor> writeExecutor) {
     this.disk = disk;
     this.index = new BlockIndex(disk);
     this.records = new RecordReader(disk);
@@ -75,7 +75,7 @@ public final class DiskStorage implements ConsensusStorage {
    */
   public static DiskStorage open(
       Disk disk, long segmentBytes, IntSupplier salts, Supplier<WriteExecutor> writeExecutor) {
-    return new DiskStorage(disk, new SegmentedLog(disk, segmentBytes, salts), writeExecutor);
+    return new DiskStorage(disk, new SegmentedLogWriter(disk, segmentBytes, salts), writeExecutor);
   }
 
   @Override

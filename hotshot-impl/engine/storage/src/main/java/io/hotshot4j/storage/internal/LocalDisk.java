@@ -3,7 +3,7 @@ package io.hotshot4j.storage.internal;
 import io.hotshot4j.support.internal.file.DirectoryLock;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.File;
 import java.io.IOException;
@@ -69,7 +69,7 @@ public final class LocalDisk implements Disk {
                   + " its network, because {} may have lost its latest files. To rejoin, start it"
                   + " once with {}",
               directory,
-              Setting.REJOIN);
+              SettingName.REJOIN);
     }
     return open(directory, windows);
   }

@@ -1,6 +1,6 @@
 package io.hotshot4j.storage.internal;
 
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ final class LogRecovery {
    * @return the sequence number of the safety record that was durable when the last frame was
    *     written
    */
-  long recoverInto(SegmentedLog log, long durable, Check beforeRepair) throws IOException {
+  long recoverInto(SegmentedLogWriter log, long durable, Check beforeRepair) throws IOException {
     durableSequence = durable;
     List<String> files = disk.list();
     List<String> names = files.stream().filter(Segment::isName).toList();
@@ -175,7 +175,7 @@ final class LogRecovery {
                 "ignoring an unusable index and rebuilding it: {}. If you suspect the disk,"
                     + " verify the stored chain with {}",
                 e.getMessage(),
-                Setting.CHECK);
+                SettingName.CHECK);
       }
       if (checkpoint != null) {
         for (String name : names.subList(0, i + 1)) {
@@ -356,7 +356,7 @@ final class LogRecovery {
             "a stored block in %s is damaged at offset %d and cannot be read"
                     .formatted(disk.describe(segment.name()), each.position())
                 + ". Check the disk, and verify the stored chain with "
-                + Setting.CHECK);
+                + SettingName.CHECK);
         return;
       }
     }

@@ -1,7 +1,7 @@
 package io.hotshot4j.storage.internal;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.Closeable;
 import java.io.IOException;
@@ -390,6 +390,6 @@ final class SafetyFile implements Closeable {
     return ("; the node may have voted and cannot vote safely without its record: start it once in"
             + " rejoin mode (%s, or %s if the others are not a quorum), which discards the record"
             + " and keeps the blocks, one member at a time")
-        .formatted(Setting.REJOIN, Setting.FORCE_REJOIN);
+        .formatted(SettingName.REJOIN, SettingName.FORCE_REJOIN);
   }
 }

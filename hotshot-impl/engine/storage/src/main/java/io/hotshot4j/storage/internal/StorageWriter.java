@@ -35,7 +35,7 @@ final class StorageWriter {
       CompletableFuture<Void> done) {}
 
   private final Disk disk;
-  private final SegmentedLog log;
+  private final SegmentedLogWriter log;
   private final SafetyFile safety;
   private final BlockIndex index;
   private final WriteExecutor writeExecutor;
@@ -53,7 +53,7 @@ final class StorageWriter {
 
   StorageWriter(
       Disk disk,
-      SegmentedLog log,
+      SegmentedLogWriter log,
       SafetyFile safety,
       BlockIndex index,
       WriteExecutor writeExecutor) {

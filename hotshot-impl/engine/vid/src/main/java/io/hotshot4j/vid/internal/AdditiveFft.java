@@ -11,7 +11,7 @@ package io.hotshot4j.vid.internal;
  */
 final class AdditiveFft {
   private final GaloisField field;
-  private final Multiplier[] factors;
+  private final BitPlaneConstantMultiplier[] factors;
 
   /**
    * Creates a transform for the first {@code points} points of the field, which must be a power of
@@ -19,9 +19,9 @@ final class AdditiveFft {
    */
   AdditiveFft(GaloisField field, int points) {
     this.field = field;
-    this.factors = new Multiplier[points];
+    this.factors = new BitPlaneConstantMultiplier[points];
     for (int i = 0; i < points; i++) {
-      factors[i] = Multiplier.by(field, field.point(i));
+      factors[i] = BitPlaneConstantMultiplier.by(field, field.point(i));
     }
   }
 
@@ -115,7 +115,7 @@ final class AdditiveFft {
 
   private void inverseFromLower(BitPlanes rows, int base, int k, int values, boolean zeroTail) {
     int half = 1 << k - 1;
-    Multiplier factor = factors[base >> k - 1];
+    BitPlaneConstantMultiplier factor = factors[base >> k - 1];
     for (int x = base + values; !zeroTail && x < base + half; x++) {
       rows.addProduct(x, factor, x + half);
     }

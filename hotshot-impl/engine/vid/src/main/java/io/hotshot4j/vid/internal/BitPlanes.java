@@ -124,7 +124,7 @@ final class BitPlanes {
   }
 
   /** {@code target += factor * source}, two different rows. */
-  void addProduct(int target, Multiplier factor, int source) {
+  void addProduct(int target, BitPlaneConstantMultiplier factor, int source) {
     if (zero[source]) {
       return;
     }

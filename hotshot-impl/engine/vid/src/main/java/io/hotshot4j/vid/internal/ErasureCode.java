@@ -126,10 +126,10 @@ public final class ErasureCode {
     boolean[] known = new boolean[1 << k];
     used.keySet().forEach(i -> known[i] = true);
     int[] logarithms = ErasureLocator.logarithms(field, known);
-    Multiplier[] factors = new Multiplier[1 << k];
+    BitPlaneConstantMultiplier[] factors = new BitPlaneConstantMultiplier[1 << k];
     for (int i = 0; i < 1 << k; i++) {
       int logarithm = known[i] ? logarithms[i] : field.order() - logarithms[i];
-      factors[i] = Multiplier.by(field, field.exponential(logarithm));
+      factors[i] = BitPlaneConstantMultiplier.by(field, field.exponential(logarithm));
     }
     int planeLength = length / bits;
     BitPlanes rows = planes(2 << k, planeLength);

@@ -76,7 +76,7 @@ class GaloisFieldTest {
     for (int i = 0; i < 1000; i++) {
       int constant = random.nextInt(1 << 16);
       int element = random.nextInt(1 << 16);
-      Multiplier multiplier = Multiplier.by(field, constant);
+      BitPlaneConstantMultiplier multiplier = BitPlaneConstantMultiplier.by(field, constant);
       int product = 0;
       for (int r = 0; r < 16; r++) {
         for (int source : multiplier.sources(r)) {

@@ -4,7 +4,7 @@ import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.UpgradeRequiredException;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import io.hotshot4j.support.internal.time.Backoff;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -56,8 +56,8 @@ public final class Follower implements AutoCloseable {
   private final Pass pass;
   private final Runnable onTick;
   private final Freshness freshness;
-  private final Worker feeder;
-  private final Worker ticker;
+  private final RepeatingTaskThread feeder;
+  private final RepeatingTaskThread ticker;
   private volatile String nodeProblem = "the rollup node has not been contacted yet";
   private volatile String heightFailure = "";
   private volatile Missing missing = new Missing(-1, "");
@@ -79,8 +79,8 @@ public final class Follower implements AutoCloseable {
     freshness = new Freshness(time.nanoTime());
     warnedAt = time.nanoTime() - WARNING_INTERVAL.toNanos();
     askedAt = time.nanoTime() - HEIGHT_CHECK.toNanos();
-    feeder = new Worker(time, "rollup-feed", this::round, this::failed);
-    ticker = new Worker(time, "rollup-heartbeat", this::tick, this::tickFailed);
+    feeder = new RepeatingTaskThread(time, "rollup-feed", this::round, this::failed);
+    ticker = new RepeatingTaskThread(time, "rollup-heartbeat", this::tick, this::tickFailed);
   }
 
   /** Starts the threads. Call at most once. */

@@ -22,12 +22,12 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.custody.RetrievalSink;
-import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.inbox.InboxFrame;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
-import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
+import io.hotshot4j.runtime.internal.verify.EpochChangeMessageSink;
 import io.hotshot4j.runtime.internal.verify.FrameVerifier;
 import io.hotshot4j.runtime.internal.verify.PeerRequestSink;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
@@ -143,7 +143,7 @@ final class FailedViews {
                       crypto.quorums(),
                       MemoryStorage.create(),
                       assignment,
-                      EpochSettings.defaults()),
+                      EpochChangeSettings.defaults()),
                   codec,
                   none,
                   crypto.verifier(),
@@ -153,7 +153,7 @@ final class FailedViews {
                   new RejectedFrameCounter(() -> 0),
                   () -> new ReplicaProgress(view, CERTIFIED, View.GENESIS, BlockHeight.GENESIS),
                   new NoRequests(),
-                  new EpochMessageSink() {}),
+                  new EpochChangeMessageSink() {}),
               max -> List.of());
     }
 

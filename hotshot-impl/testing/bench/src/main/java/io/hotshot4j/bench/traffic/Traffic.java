@@ -8,7 +8,7 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.core.message.Vote;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import java.util.HashMap;
 import java.util.Map;
@@ -58,7 +58,7 @@ public final class Traffic {
 
   void add(Bytes frame, int receivers, long nanos) {
     Count count = new Count(1, frame.length(), receivers, (long) receivers * frame.length(), nanos);
-    if (EpochMessageCodec.holdsOne(frame)) {
+    if (EpochChangeMessageCodec.holdsOne(frame)) {
       other = other.plus(count);
       return;
     }

@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
-import io.hotshot4j.runtime.internal.NodeRuntime;
+import io.hotshot4j.runtime.internal.DefaultHotShotNode;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
@@ -60,7 +60,7 @@ final class VirtualNodes {
     SimScheduling scheduling =
         new SimScheduling(universe, dice.split(), new NodeClock(universe, dice.split()), 0);
     Scheduling wrapped = wrap.apply(scheduling);
-    scheduling.onHostThread("start-" + index, () -> nodes.add(NodeRuntime.start(parts, wrapped)));
+    scheduling.onHostThread("start-" + index, () -> nodes.add(DefaultHotShotNode.start(parts, wrapped)));
     run(() -> nodes.size() > index, "node " + index + " started");
   }
 

@@ -12,7 +12,7 @@ import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import java.util.HashSet;
@@ -66,9 +66,9 @@ final class BoundaryGate {
     }
     Bytes frame = Bytes.wrap(payload);
     try {
-      if (EpochMessageCodec.holdsOne(frame)) {
+      if (EpochChangeMessageCodec.holdsOne(frame)) {
         return hold.get().step() != BoundaryStep.DUE
-            || !(EpochMessageCodec.decode(frame) instanceof EpochChangeMessage.Ready);
+            || !(EpochChangeMessageCodec.decode(frame) instanceof EpochChangeMessage.Ready);
       }
       return passes(hold.get(), node, codec.decode(frame));
     } catch (DecodeException e) {

@@ -53,10 +53,10 @@ public final class ChangesFuzz {
                 200,
                 input ->
                     Map.entry(
-                        MembersSnapshot.tree(input),
-                        MembersSnapshot.split(ChainFormat.BLOCK_TREE, CARRYING, input, EPOCHS)
+                        MembersSnapshotCodec.tree(input),
+                        MembersSnapshotCodec.split(ChainFormat.BLOCK_TREE, CARRYING, input, EPOCHS)
                             .state()),
-                read -> MembersSnapshot.of(read.getKey(), read.getValue()))
+                read -> MembersSnapshotCodec.of(read.getKey(), read.getValue()))
             .map(Map.Entry::getValue);
     Laws.require(
         restored.stream().allMatch(state -> state.due().equals(DUE.due())),
@@ -92,7 +92,7 @@ public final class ChangesFuzz {
         "header-ending",
         DUE.ending(NEXT).toByteArray(),
         "snapshot",
-        MembersSnapshot.of(EMPTY_TREE, DUE).toByteArray());
+        MembersSnapshotCodec.of(EMPTY_TREE, DUE).toByteArray());
   }
 
   private static Change otherScheme() {

@@ -27,7 +27,7 @@ import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.Fault;
@@ -304,8 +304,8 @@ public final class Watch {
     }
     Message message;
     try {
-      if (EpochMessageCodec.holdsOne(Bytes.wrap(frame))) {
-        EpochMessageCodec.decode(Bytes.wrap(frame));
+      if (EpochChangeMessageCodec.holdsOne(Bytes.wrap(frame))) {
+        EpochChangeMessageCodec.decode(Bytes.wrap(frame));
         // An altered frame may claim another epoch, and its receiver then asks for the ends.
         Violation.unless(
             boundary.succession().isPresent() || altered.getAsBoolean(),

@@ -6,7 +6,7 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.storage.internal.Disk;
@@ -72,8 +72,8 @@ public enum RuntimeMutant {
   public boolean withholds(ByteBuffer frame) {
     try {
       return this == SILENT_END
-          && EpochMessageCodec.holdsOne(Bytes.wrap(frame))
-          && EpochMessageCodec.decode(Bytes.wrap(frame)) instanceof EpochChangeMessage.Ends;
+          && EpochChangeMessageCodec.holdsOne(Bytes.wrap(frame))
+          && EpochChangeMessageCodec.decode(Bytes.wrap(frame)) instanceof EpochChangeMessage.Ends;
     } catch (DecodeException e) {
       return false;
     }

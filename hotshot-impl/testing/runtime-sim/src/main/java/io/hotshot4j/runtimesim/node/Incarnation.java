@@ -21,7 +21,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.StatementType;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.runtime.internal.NodeRuntime;
+import io.hotshot4j.runtime.internal.DefaultHotShotNode;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
 import io.hotshot4j.runtimesim.disk.SimDisk;
@@ -120,7 +120,7 @@ public final class Incarnation
   private void start(NodeComponents parts) {
     var forgotten = host.disk.takeMisread();
     try {
-      HotShotNode started = NodeRuntime.start(parts, scheduling);
+      HotShotNode started = DefaultHotShotNode.start(parts, scheduling);
       if (!killed) {
         node = started;
         startedAt = started.status().decidedHeight();

@@ -10,12 +10,12 @@ import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.SigningDomain;
-import io.hotshot4j.runtime.internal.NodeRuntime;
+import io.hotshot4j.runtime.internal.DefaultHotShotNode;
 import io.hotshot4j.runtime.internal.context.BlockRetentionPolicy;
-import io.hotshot4j.runtime.internal.context.JointRecoveryPlan;
+import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
-import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
 import io.hotshot4j.runtimesim.disk.DiskFaults;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.disk.SimDisk;
@@ -60,7 +60,7 @@ public final class SimProcess {
   private final SimTransport transport;
   private boolean forcesRejoin;
   private Optional<SigningHold> hold = Optional.empty();
-  private Optional<JointRecoveryPlan> recovery = Optional.empty();
+  private Optional<JointRecoveryConsent> recovery = Optional.empty();
   private Optional<BiPredicate<Block, Block>> history = Optional.empty();
   private UnaryOperator<ConsensusStorage> storageWrapper = UnaryOperator.identity();
   private Duration blockSpacing = Duration.ZERO;
@@ -90,7 +90,7 @@ public final class SimProcess {
   }
 
   /** Sets the joint recovery in which the node takes part. */
-  public void setRecovery(Optional<JointRecoveryPlan> plan) {
+  public void setRecovery(Optional<JointRecoveryConsent> plan) {
     recovery = plan;
   }
 
@@ -133,12 +133,12 @@ public final class SimProcess {
       int allowedVersion) {
     var storage = DiskStorage.open(disk, segmentBytes, () -> (int) dice.number(), () -> writing);
     var epochs =
-        new EpochSettings(
+        new EpochChangeSettings(
             SigningDomain.highestVersion(),
             allowedVersion,
-            EpochSettings.DEFAULT_CHANGE_TIMEOUT,
+            EpochChangeSettings.DEFAULT_CHANGE_TIMEOUT,
             Optional.empty());
-    return NodeRuntime.start(
+    return DefaultHotShotNode.start(
         new NodeComponents(
                 genesis,
                 crypto,

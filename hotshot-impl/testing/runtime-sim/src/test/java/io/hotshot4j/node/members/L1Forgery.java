@@ -36,7 +36,7 @@ public enum L1Forgery {
       BlockDraft draft, L1Entry entry, SimulatedInbox inbox, Committee committee, Dice dice) {
     L1Batch batch = entry.batch();
     List<L1Message> messages = new ArrayList<>(batch.messages());
-    List<Transaction> all = new ArrayList<>(L1EntryTransactions.of(entry).transactions());
+    List<Transaction> all = new ArrayList<>(ExpandedL1Entry.of(entry).transactions());
     L1Position position = batch.position();
     Bytes prefix = position.headerPrefix();
     Transaction other = new NamespacedTransaction(7, Bytes.ofUtf8("forged")).toTransaction();
@@ -81,12 +81,12 @@ public enum L1Forgery {
     return with(
         draft,
         entry.batch().position().headerPrefix(),
-        L1EntryTransactions.of(entry).transactions());
+        ExpandedL1Entry.of(entry).transactions());
   }
 
   private static BlockDraft with(BlockDraft draft, Bytes prefix, List<Transaction> all) {
     return new BlockDraft(
-        new L1EntryTransactions(all).addedTo(Payload.EMPTY),
+        new ExpandedL1Entry(all).addedTo(Payload.EMPTY),
         draft.stateCommitment(),
         ChainFormat.concat(prefix, L1Position.afterPrefix(draft.header())));
   }

@@ -5,7 +5,7 @@ import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.tcp.MeshOptions;
 import io.hotshot4j.transport.tcp.internal.pieces.AsyncErasureCoder;
 import io.hotshot4j.transport.tcp.internal.pieces.BroadcastSplitter;
-import io.hotshot4j.transport.tcp.internal.pieces.PieceTransport;
+import io.hotshot4j.transport.tcp.internal.pieces.PieceExchangeMeshAccess;
 import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
 import java.nio.ByteBuffer;
@@ -52,7 +52,7 @@ final class ByteCounts {
   }
 
   /** Each recipient passes its piece on to all the others. */
-  private final class Pieces implements PieceTransport {
+  private final class Pieces implements PieceExchangeMeshAccess {
     private final PeerId origin;
     private final List<PeerId> recipients;
 

@@ -21,7 +21,7 @@ import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.ethereum.internal.types.TreeCertificate;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.internal.CertifiedSettlementTree;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.transport.PeerId;
@@ -164,7 +164,7 @@ final class Liar extends Tap {
     if (stored.isEmpty()) {
       return;
     }
-    SnapshotRecord real = SnapshotRecord.decode(stored.get());
+    SnapshotWithBlockRecord real = SnapshotWithBlockRecord.decode(stored.get());
     Block at = real.block();
     CertifiedSettlementTree.SplitSnapshot parts =
         CertifiedSettlementTree.split(at, real.state(), site.engine().epochs());
@@ -173,7 +173,7 @@ final class Liar extends Tap {
             ? falseTree(at)
             : new CertifiedSettlementTree(originalsBelow(at), parts.tree().certificate());
     Bytes content =
-        SnapshotRecord.of(at, real.proof(), Bytes.EMPTY, tree.appendedTo(parts.own())).content();
+        SnapshotWithBlockRecord.of(at, real.proof(), Bytes.EMPTY, tree.appendedTo(parts.own())).content();
     var offer =
         new SnapshotResponse.Offer(at, real.proof(), content.length(), Sha256.hash(content));
     boolean isWanted = request.snapshot().equals(offer.hash());

@@ -2,7 +2,7 @@ package io.hotshot4j.runtimesim.committee;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.sim.kit.Violation;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,6 +55,6 @@ final class SnapshotProgress {
 
   private static long snapshotHeight(Site site) throws IOException, DecodeException {
     Optional<Bytes> stored = site.snapshot();
-    return stored.isEmpty() ? 0 : SnapshotRecord.decode(stored.get()).block().height().value();
+    return stored.isEmpty() ? 0 : SnapshotWithBlockRecord.decode(stored.get()).block().height().value();
   }
 }

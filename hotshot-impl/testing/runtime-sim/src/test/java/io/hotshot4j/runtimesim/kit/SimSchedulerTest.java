@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.support.internal.thread.Mutex;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +120,7 @@ class SimSchedulerTest {
         "exception",
         finding(
             time ->
-                new Worker(time, "worker", () -> Duration.parse("?"), any -> ofSeconds(1))
+                new RepeatingTaskThread(time, "worker", () -> Duration.parse("?"), any -> ofSeconds(1))
                     .start()));
     assertEquals(
         "thread",

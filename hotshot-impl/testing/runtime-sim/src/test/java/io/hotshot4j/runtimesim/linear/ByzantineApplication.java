@@ -21,7 +21,7 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.state.internal.app.StateApplication;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -122,7 +122,7 @@ final class ByzantineApplication extends ForwardingApplication {
     };
   }
 
-  private Optional<Transaction> pick(Set<Transaction> from, Predicate<RequestEnvelope> fits) {
+  private Optional<Transaction> pick(Set<Transaction> from, Predicate<SignedRequest> fits) {
     List<Transaction> all = from.stream().filter(each -> fits.test(open(each))).toList();
     return all.isEmpty() ? Optional.empty() : Optional.of(dice.pick(all));
   }
@@ -135,9 +135,9 @@ final class ByzantineApplication extends ForwardingApplication {
         return CompletableFuture.completedStage(copied);
       }
     }
-    RequestEnvelope old = open(request);
+    SignedRequest old = open(request);
     Signer forger = new Forger(old.client(), old.signature());
-    return RequestEnvelope.sign(
+    return SignedRequest.sign(
             cluster.genesis.domain(), forger, dice.number(), old.expiry(), old.calls())
         .toCompletableFuture()
         .join()

@@ -3,7 +3,7 @@ package io.hotshot4j.runtimesim.linear;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -92,7 +92,7 @@ class FailingBlocksTest extends TimedNetwork {
     nodes.get(0).additions =
         () ->
             List.of(
-                RequestEnvelope.sign(genesis.domain(), wallet, sequence++, expiry(), batch)
+                SignedRequest.sign(genesis.domain(), wallet, sequence++, expiry(), batch)
                     .toCompletableFuture()
                     .join()
                     .encoded());

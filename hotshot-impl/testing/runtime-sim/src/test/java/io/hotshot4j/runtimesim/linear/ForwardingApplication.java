@@ -10,7 +10,7 @@ import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.app.StateApplication;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -22,9 +22,9 @@ abstract class ForwardingApplication implements StreamingSnapshotApplication {
     this.real = real;
   }
 
-  static RequestEnvelope open(Transaction request) {
+  static SignedRequest open(Transaction request) {
     try {
-      return RequestEnvelope.decode(request);
+      return SignedRequest.decode(request);
     } catch (DecodeException e) {
       throw new IllegalArgumentException(e);
     }

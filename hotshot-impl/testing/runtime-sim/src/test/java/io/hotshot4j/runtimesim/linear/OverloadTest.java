@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.request.RequestException;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +120,7 @@ class OverloadTest extends TimedNetwork {
     start(1, 2);
     for (int second = 0; second < 50; second++) {
       for (int i = 0; i < 3 * CAPACITY; i++) {
-        RequestEnvelope.sign(
+        SignedRequest.sign(
                 genesis.domain(),
                 newWallet(5 + (int) sequence),
                 sequence++,

@@ -20,7 +20,7 @@ import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.state.internal.app.StateApplication;
 import io.hotshot4j.state.internal.exec.UnsupportedVersionFailure;
-import io.hotshot4j.state.internal.exec.VersionRegime;
+import io.hotshot4j.state.internal.exec.ExecutionVersions;
 import io.hotshot4j.state.internal.front.FrontendContext;
 import io.hotshot4j.state.internal.front.RequestFrontend;
 import io.hotshot4j.state.internal.store.BackendException;
@@ -250,7 +250,7 @@ final class Server {
   }
 
   /** Approves the switch after a regime, if this member has that regime and the code. */
-  void approveEndOf(VersionRegime regime) {
+  void approveEndOf(ExecutionVersions regime) {
     if (frontend != null
         && engine != null
         && running != null

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.state.StateRules;
-import io.hotshot4j.state.internal.exec.VersionRegime;
+import io.hotshot4j.state.internal.exec.ExecutionVersions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,26 +21,26 @@ import java.util.TreeMap;
  * Each step waits for a confirmed write, so the history has writes on both sides of each switch.
  */
 final class Upgrades {
-  private static final VersionRegime SECOND_RULES = new VersionRegime(2, 1, false);
-  private static final VersionRegime MIGRATING = new VersionRegime(2, 2, true);
-  private static final VersionRegime MIGRATED = new VersionRegime(2, 2, false);
+  private static final ExecutionVersions SECOND_RULES = new ExecutionVersions(2, 1, false);
+  private static final ExecutionVersions MIGRATING = new ExecutionVersions(2, 2, true);
+  private static final ExecutionVersions MIGRATED = new ExecutionVersions(2, 2, false);
 
   private final Cluster cluster;
   private final Dice dice;
-  private final VersionRegime first;
-  private final VersionRegime last;
+  private final ExecutionVersions first;
+  private final ExecutionVersions last;
   private final boolean needsApproval;
 
   /** The regime after each block. */
-  private final TreeMap<BlockHeight, VersionRegime> regimes = new TreeMap<>();
+  private final TreeMap<BlockHeight, ExecutionVersions> regimes = new TreeMap<>();
 
-  private final Set<VersionRegime> withWrites = new HashSet<>();
+  private final Set<ExecutionVersions> withWrites = new HashSet<>();
 
   Upgrades(Cluster cluster, long seed, Dice dice) {
     this.cluster = cluster;
     this.dice = dice;
-    this.first = seed % 4 == 2 ? SECOND_RULES : VersionRegime.FIRST;
-    this.last = seed % 4 == 0 ? VersionRegime.FIRST : MIGRATED;
+    this.first = seed % 4 == 2 ? SECOND_RULES : ExecutionVersions.FIRST;
+    this.last = seed % 4 == 0 ? ExecutionVersions.FIRST : MIGRATED;
     this.needsApproval = dice.chance(0.4);
     regimes.put(BlockHeight.GENESIS, first);
   }
@@ -49,11 +49,11 @@ final class Upgrades {
     return first.equals(SECOND_RULES) ? StateRules.second(genesis) : genesis;
   }
 
-  private VersionRegime current() {
+  private ExecutionVersions current() {
     return regimes.lastEntry().getValue();
   }
 
-  private VersionRegime of(BlockHeight block) {
+  private ExecutionVersions of(BlockHeight block) {
     return regimes.lowerEntry(block).getValue();
   }
 
@@ -69,7 +69,7 @@ final class Upgrades {
       if (current().equals(SECOND_RULES) && outdated.isPresent()) {
         outdated.get().machineVersion = 2;
         outdated.get().crash(false);
-      } else if (current().equals(VersionRegime.FIRST) || needsApproval) {
+      } else if (current().equals(ExecutionVersions.FIRST) || needsApproval) {
         cluster.honest.forEach(server -> server.approveEndOf(current()));
       }
     }
@@ -77,8 +77,8 @@ final class Upgrades {
   }
 
   /** Is told of each block that an honest node has applied. */
-  void onApplied(Server server, BlockHeight height, VersionRegime after) {
-    VersionRegime known = regimes.putIfAbsent(height, after);
+  void onApplied(Server server, BlockHeight height, ExecutionVersions after) {
+    ExecutionVersions known = regimes.putIfAbsent(height, after);
     if (known != null && !known.equals(after)) {
       cluster.universe.found("agreement", server + " has " + after + " at " + height, null);
     }
@@ -122,13 +122,13 @@ final class Upgrades {
 
   /** Requires the switches of this seed, in order, with writes before and after each. */
   void verify() {
-    List<VersionRegime> all = List.of(VersionRegime.FIRST, SECOND_RULES, MIGRATING, MIGRATED);
-    List<VersionRegime> planned = all.subList(all.indexOf(first), all.indexOf(last) + 1);
-    long steps = regimes.values().stream().filter(VersionRegime::isMigrating).count();
+    List<ExecutionVersions> all = List.of(ExecutionVersions.FIRST, SECOND_RULES, MIGRATING, MIGRATED);
+    List<ExecutionVersions> planned = all.subList(all.indexOf(first), all.indexOf(last) + 1);
+    long steps = regimes.values().stream().filter(ExecutionVersions::isMigrating).count();
     Violation.unless(
         regimes.values().stream().distinct().toList().equals(planned)
             && planned.stream().allMatch(each -> each.isMigrating() || withWrites.contains(each))
-            && (last.equals(VersionRegime.FIRST) || steps >= Registers.MIGRATION_BLOCKS),
+            && (last.equals(ExecutionVersions.FIRST) || steps >= Registers.MIGRATION_BLOCKS),
         "upgrades",
         () -> "expected " + planned + ", but saw " + regimes + " and writes under " + withWrites);
   }

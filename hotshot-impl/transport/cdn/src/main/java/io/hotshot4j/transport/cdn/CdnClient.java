@@ -69,8 +69,8 @@ public final class CdnClient implements AutoCloseable {
    */
   public static Transport connect(LocalNode node, CdnClientOptions options, CdnStartup startup) {
     CdnAddress server = options.address();
-    CdnConnectionMonitor connection =
-        new CdnConnectionMonitor(node, options, startup, System::nanoTime);
+    CdnStartupGate connection =
+        new CdnStartupGate(node, options, startup, System::nanoTime);
     CdnClient client = create(options, connection);
     try {
       return connection.open(client.network, client.transport());
@@ -156,10 +156,10 @@ public final class CdnClient implements AutoCloseable {
 
     @Override
     public void onNotice(Notice cause, String text) {
-      if (listener instanceof CdnConnectionMonitor connection) {
+      if (listener instanceof CdnStartupGate connection) {
         connection.onNotice(cause, text);
       } else {
-        listener.onNotice(CdnConnectionMonitor.describe(cause, text));
+        listener.onNotice(CdnStartupGate.describe(cause, text));
       }
     }
 

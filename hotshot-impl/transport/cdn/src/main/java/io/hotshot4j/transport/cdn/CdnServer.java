@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.SigningDomain;
-import io.hotshot4j.transport.cdn.internal.server.ClientVerifiers;
+import io.hotshot4j.transport.cdn.internal.server.ClientVerificationConfig;
 import io.hotshot4j.transport.cdn.internal.server.FrameMemory;
 import io.hotshot4j.transport.cdn.internal.server.RelayServer;
 import io.hotshot4j.transport.cdn.internal.server.ServerStatus;
@@ -47,16 +47,16 @@ public final class CdnServer implements AutoCloseable {
    * @param verifier the verifier for the network's signature scheme
    */
   public static Builder builder(CdnServerOptions options, Verifier verifier) {
-    return new Builder(options, ClientVerifiers.of(verifier));
+    return new Builder(options, ClientVerificationConfig.of(verifier));
   }
 
   /** Configures a server beyond its options. Not thread-safe. */
   public static final class Builder {
     private final CdnServerOptions options;
-    private ClientVerifiers verifiers;
+    private ClientVerificationConfig verifiers;
     private int protocolVersion;
 
-    private Builder(CdnServerOptions options, ClientVerifiers verifiers) {
+    private Builder(CdnServerOptions options, ClientVerificationConfig verifiers) {
       this.options = options;
       this.verifiers = verifiers;
       this.protocolVersion = options.defaultVersion();
@@ -64,7 +64,7 @@ public final class CdnServer implements AutoCloseable {
 
     /** Sets the network's quorum scheme. The default is a list of the verifier's signatures. */
     public Builder quorumScheme(QuorumScheme quorums) {
-      verifiers = new ClientVerifiers(verifiers.verifier(), quorums, verifiers.checkpoint());
+      verifiers = new ClientVerificationConfig(verifiers.verifier(), quorums, verifiers.checkpoint());
       return this;
     }
 
@@ -81,7 +81,7 @@ public final class CdnServer implements AutoCloseable {
             "a checkpoint needs a genesis; set it with CdnServerOptions.withGenesis");
       }
       verifiers =
-          new ClientVerifiers(verifiers.verifier(), verifiers.quorums(), Optional.of(endingBlock));
+          new ClientVerificationConfig(verifiers.verifier(), verifiers.quorums(), Optional.of(endingBlock));
       return this;
     }
 

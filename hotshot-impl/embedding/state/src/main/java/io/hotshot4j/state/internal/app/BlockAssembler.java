@@ -17,7 +17,7 @@ import io.hotshot4j.state.internal.exec.SpeculativeState;
 import io.hotshot4j.state.internal.store.LruCache;
 import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -98,7 +98,7 @@ final class BlockAssembler<R> {
       BuildContext context)
       throws DecodeException {
     quarantine.onProposing(blockContext);
-    Map<Boolean, List<RequestEnvelope>> isBarrier =
+    Map<Boolean, List<SignedRequest>> isBarrier =
         inOrder(context.pending()).stream()
             .collect(Collectors.partitioningBy(each -> each.calls().isEmpty()));
     Job job =
@@ -121,7 +121,7 @@ final class BlockAssembler<R> {
         Payload.of(
             Stream.concat(
                     job.entry.map(L1EntryCodec::encode).stream(),
-                    job.taken.stream().map(RequestEnvelope::encoded))
+                    job.taken.stream().map(SignedRequest::encoded))
                 .toList());
     return new Draft<>(payload, Bytes.wrap(job.skipped.toByteArray()), layer);
   }
@@ -131,7 +131,7 @@ final class BlockAssembler<R> {
    * took on this node, and reports that to {@code requestAdmission}.
    */
   void onExecuted(
-      BlockContext blockContext, BlockExecutor<R> run, List<RequestEnvelope> requests, long nanos) {
+      BlockContext blockContext, BlockExecutor<R> run, List<SignedRequest> requests, long nanos) {
     if (requests.stream().anyMatch(request -> !request.calls().isEmpty())) {
       Genesis limits = blockContext.epoch().genesis();
       requestAdmission.onExecuted(
@@ -148,7 +148,7 @@ final class BlockAssembler<R> {
    * offers only requests that fit, so a block of half the size may already lack space for more.
    */
   private static boolean isLarge(
-      List<RequestEnvelope> requests, int maxTransactions, int maxBytes) {
+      List<SignedRequest> requests, int maxTransactions, int maxBytes) {
     return requests.size() >= Math.min(maxTransactions - 1, RequestQuarantine.MAX_REQUESTS)
         || requests.stream().mapToLong(it -> Payload.encodedLength(it.encoded())).sum()
             > maxBytes / 2;
@@ -158,8 +158,8 @@ final class BlockAssembler<R> {
    * Decodes the pending requests, and returns them in the order in which to try them for a block.
    * The order is kept when {@code RequestQuarantine} later splits them into groups.
    */
-  private List<RequestEnvelope> inOrder(List<Transaction> pending) throws DecodeException {
-    List<RequestEnvelope> requests = new ArrayList<>(pending.size());
+  private List<SignedRequest> inOrder(List<Transaction> pending) throws DecodeException {
+    List<SignedRequest> requests = new ArrayList<>(pending.size());
     for (Transaction each :
         requestAdmission.inOrder(
             pending, nanoTime.getAsLong(), it -> passedOver.get(it.hash()) == null)) {
@@ -169,7 +169,7 @@ final class BlockAssembler<R> {
   }
 
   private final class Job {
-    final List<RequestEnvelope> taken = new ArrayList<>();
+    final List<SignedRequest> taken = new ArrayList<>();
     final BitSet skipped = new BitSet();
     final Map<PublicKey, Long> nanosOfClient = new HashMap<>();
     final Function<BooleanSupplier, BlockExecutor<R>> begin;
@@ -238,7 +238,7 @@ final class BlockAssembler<R> {
       }
     }
 
-    private boolean hasRoomFor(RequestEnvelope request) {
+    private boolean hasRoomFor(SignedRequest request) {
       return transactionsLeft > 0
           && weightLeft > 0
           && Payload.encodedLength(request.encoded()) <= bytesLeft
@@ -249,7 +249,7 @@ final class BlockAssembler<R> {
      * Adds up to {@code limit} of the requests that fit and can run to the block, and returns their
      * number.
      */
-    int take(List<RequestEnvelope> requests, int limit) {
+    int take(List<SignedRequest> requests, int limit) {
       int count = 0;
       for (int i = 0; i < requests.size() && count < limit && !isFull(); i++) {
         boolean hasRoom = hasRoomFor(requests.get(i));
@@ -278,7 +278,7 @@ final class BlockAssembler<R> {
       return hasCalled && now - deadlineNanos > 0;
     }
 
-    private boolean offer(RequestEnvelope request) {
+    private boolean offer(SignedRequest request) {
       long start = nanoTime.getAsLong();
       skipped.or(quarantine.skips(request));
       hasRefused = false;
@@ -306,7 +306,7 @@ final class BlockAssembler<R> {
      * node, the block is executed again with that call skipped; the call comes back later in a
      * request of its own.
      */
-    private boolean execute(RequestEnvelope request) {
+    private boolean execute(SignedRequest request) {
       for (boolean isFirst = true; ; isFirst = false) {
         try {
           return run.add(request, call -> skips(request, call)).isEmpty();
@@ -333,7 +333,7 @@ final class BlockAssembler<R> {
       }
     }
 
-    private boolean skips(RequestEnvelope request, int call) {
+    private boolean skips(SignedRequest request, int call) {
       long now = nanoTime.getAsLong();
       if (skipped.get(call) || run.isOverLimit() || (running >= 0 || hasRefused) && isTimeUp(now)) {
         skipped.set(call);

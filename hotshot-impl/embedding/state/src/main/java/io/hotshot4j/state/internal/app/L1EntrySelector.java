@@ -12,7 +12,7 @@ import io.hotshot4j.l1.internal.L1Step;
 import io.hotshot4j.state.internal.exec.BlockContext;
 import io.hotshot4j.state.internal.exec.L1ProgressTable;
 import io.hotshot4j.state.internal.exec.NodeLocalFailure;
-import io.hotshot4j.state.internal.exec.VersionRegime;
+import io.hotshot4j.state.internal.exec.ExecutionVersions;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
@@ -181,7 +181,7 @@ public final class L1EntrySelector {
    * Reloads the L1 position and the skipped messages from the applied state. Call it whenever they
    * or the state rules may have changed.
    */
-  void onDecided(Trie state, VersionRegime regime) {
+  void onDecided(Trie state, ExecutionVersions regime) {
     hasFirstRules = regime.rules() == 1;
     hasThirdRules = regime.hasThirdRules();
     if (hasFirstRules) {
@@ -206,7 +206,7 @@ public final class L1EntrySelector {
     if (!isFollowing() || limits.maxTransactions() == 0) {
       return Optional.empty();
     }
-    VersionRegime regime = VersionRegime.of(parent);
+    ExecutionVersions regime = ExecutionVersions.of(parent);
     if (regime.rules() == 1) {
       alert(needsSecondRules(), null);
     }

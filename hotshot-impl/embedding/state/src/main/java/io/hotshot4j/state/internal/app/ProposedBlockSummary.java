@@ -2,7 +2,7 @@ package io.hotshot4j.state.internal.app;
 
 import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.state.internal.exec.BlockContext;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.Optional;
 record ProposedBlockSummary(
     BlockContext slot,
     boolean hasMessages,
-    List<RequestEnvelope> requests,
+    List<SignedRequest> requests,
     BitSet skipped,
     boolean isOwn) {
   ProposedBlockSummary {

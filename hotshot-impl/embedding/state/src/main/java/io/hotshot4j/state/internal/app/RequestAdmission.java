@@ -10,16 +10,16 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.internal.Recipients;
 import io.hotshot4j.state.internal.exec.KeyChangeTracker;
 import io.hotshot4j.state.internal.exec.ReadOnlyStateView;
-import io.hotshot4j.state.internal.exec.VersionRegime;
+import io.hotshot4j.state.internal.exec.ExecutionVersions;
 import io.hotshot4j.state.internal.store.StateVersion;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
-import io.hotshot4j.support.internal.chain.TimeLimitedBlockBuilder;
+import io.hotshot4j.support.internal.chain.SelfTimedBuildMarker;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  * them. No result affects the validity of a block. May be called on any thread except the replica
  * thread.
  */
-public final class RequestAdmission implements Screening, TimeLimitedBlockBuilder {
+public final class RequestAdmission implements Screening, SelfTimedBuildMarker {
   /**
    * The time after which a waiting request that another node has forwarded is stale, and ranks
    * behind new requests. A sender that limits its queueing delay never has one wait this long.
@@ -57,7 +57,7 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
   private final StateMachine<?> machine;
   private final VersionedStore versions;
   private final RequestSignatureCache signatures;
-  private final Supplier<VersionRegime> regime;
+  private final Supplier<ExecutionVersions> regime;
   private final Function<Transaction, Optional<String>> objections;
   private final Predicate<PublicKey> heavyClients;
   private final boolean isChecking;
@@ -102,7 +102,7 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
      */
     private int pendingRound;
 
-    AdmissionState(RequestEnvelope request) {
+    AdmissionState(SignedRequest request) {
       this.id = request.id();
       this.expiry = request.expiry();
       this.priority = request.calls().isEmpty() ? Long.MAX_VALUE : 0;
@@ -113,7 +113,7 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
     }
   }
 
-  private record Checked(RequestEnvelope request, long priority) {}
+  private record Checked(SignedRequest request, long priority) {}
 
   private record Ranked(Transaction request, int group, long priority, boolean isLate) {}
 
@@ -126,7 +126,7 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
       StateMachine<?> machine,
       VersionedStore versions,
       RequestSignatureCache signatures,
-      Supplier<VersionRegime> regime,
+      Supplier<ExecutionVersions> regime,
       Function<Transaction, Optional<String>> objections,
       Predicate<PublicKey> heavyClients) {
     this.machine = machine;
@@ -217,7 +217,7 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
         StateVersion state = pin.version();
         // During a migration, accept all calls unchecked: no version of the state machine can read
         // a half-migrated state.
-        if (!VersionRegime.of(state.trie()).isMigrating()) {
+        if (!ExecutionVersions.of(state.trie()).isMigrating()) {
           return calls.stream()
               .map(
                   call ->
@@ -247,7 +247,7 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
   }
 
   /** Sets the priority with which this node includes a verified request in its blocks. */
-  public void prioritize(RequestEnvelope request, long priority) {
+  public void prioritize(SignedRequest request, long priority) {
     AdmissionState admissionState =
         isChecking && !request.calls().isEmpty() ? signatures.standing(request.encoded()) : null;
     if (admissionState != null) {
@@ -278,7 +278,7 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
 
   private Optional<Checked> accepted(Transaction forwarded) {
     try {
-      RequestEnvelope request = RequestEnvelope.decode(forwarded);
+      SignedRequest request = SignedRequest.decode(forwarded);
       if (regime.get().objectionTo(request).isPresent()) {
         return Optional.empty();
       }
@@ -368,7 +368,7 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
    * Checks a call again and returns whether the machine now refuses it, in which case a leader must
    * skip it. Also updates the request's priority.
    */
-  boolean refuses(RequestEnvelope request, int call) {
+  boolean refuses(SignedRequest request, int call) {
     if (!isChecking) {
       return false;
     }
@@ -380,7 +380,7 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
   }
 
   /** Notes that this node has tried a request as a leader, and it could not run. */
-  void onPostponed(RequestEnvelope request) {
+  void onPostponed(SignedRequest request) {
     AdmissionState admissionState = signatures.standing(request.encoded());
     if (admissionState != null) {
       admissionState.isPostponed = true;
@@ -388,7 +388,7 @@ public final class RequestAdmission implements Screening, TimeLimitedBlockBuilde
   }
 
   /** Returns whether this node has tried a request as a leader, and it could not run. */
-  public boolean isPostponed(RequestEnvelope request) {
+  public boolean isPostponed(SignedRequest request) {
     AdmissionState admissionState = signatures.standing(request.encoded());
     return admissionState != null && admissionState.isPostponed;
   }

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.state.internal.exec.BlockContext;
 import io.hotshot4j.state.internal.store.LruCache;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -145,13 +145,13 @@ final class RequestQuarantine {
    * class of requests (fresh, from failed blocks, or from slow clients) that was tried least
    * recently comes first.
    */
-  List<Map.Entry<Group, List<RequestEnvelope>>> groups(List<RequestEnvelope> pending) {
+  List<Map.Entry<Group, List<SignedRequest>>> groups(List<SignedRequest> pending) {
     if (awaitsDecision()) {
       return List.of();
     }
     boolean mayTry = nanoTime.getAsLong() - nextTrialNanos >= 0;
-    Map<Group, List<RequestEnvelope>> groups = new LinkedHashMap<>();
-    for (RequestEnvelope request : pending) {
+    Map<Group, List<SignedRequest>> groups = new LinkedHashMap<>();
+    for (SignedRequest request : pending) {
       Group group = group(request);
       if ((mayTry || !group.isTrial()) && !isExcluded(request)) {
         groups.computeIfAbsent(group, first -> new ArrayList<>()).add(request);
@@ -168,7 +168,7 @@ final class RequestQuarantine {
         .toList();
   }
 
-  private Group group(RequestEnvelope request) {
+  private Group group(SignedRequest request) {
     FailureHistory history = histories.get(request.id());
     if (history != null && history.failuresAlone > 0) {
       return new Group(Lane.SUSPECT, 1, true);
@@ -189,7 +189,7 @@ final class RequestQuarantine {
     return since != null && nanoTime.getAsLong() - since < HEAVY_NANOS;
   }
 
-  boolean isExcluded(RequestEnvelope request) {
+  boolean isExcluded(SignedRequest request) {
     FailureHistory history = histories.get(request.id());
     return history != null && history.excluded.nextClearBit(0) >= request.calls().size();
   }
@@ -199,7 +199,7 @@ final class RequestQuarantine {
    * given up proposing, or all but one if failed blocks have restricted the request to a block of
    * its own.
    */
-  BitSet skips(RequestEnvelope request) {
+  BitSet skips(SignedRequest request) {
     BitSet skips = new BitSet();
     FailureHistory history = histories.get(request.id());
     if (history != null && history.limit == 1) {
@@ -302,11 +302,11 @@ final class RequestQuarantine {
       l1.onFailed(block); // If its requests are at fault, they fail again without the messages.
       return;
     }
-    for (RequestEnvelope request : block.requests()) {
+    for (SignedRequest request : block.requests()) {
       FailureHistory history = history(request);
       history.limit = Math.min(history.limit, Math.max(1, block.requests().size() / 2));
     }
-    RequestEnvelope first = block.requests().get(0);
+    SignedRequest first = block.requests().get(0);
     if (block.isOwn()
         && block.requests().stream().allMatch(it -> it.client().equals(first.client()))) {
       onHeavy(first.client());
@@ -327,7 +327,7 @@ final class RequestQuarantine {
   }
 
   private void onFailedTrial(
-      ProposedBlockSummary block, RequestEnvelope request, FailureHistory history) {
+      ProposedBlockSummary block, SignedRequest request, FailureHistory history) {
     nextTrialNanos = nanoTime.getAsLong() + TRIAL_PAUSE_NANOS;
     Optional<String> known = cause(request.id());
     if (++history.ownTrials >= TRIALS || known.isPresent()) {
@@ -342,7 +342,7 @@ final class RequestQuarantine {
    * Excludes a call from this node's future proposals, because this node cannot execute it or get
    * it decided.
    */
-  void exclude(RequestEnvelope request, int call, String cause, @Nullable Throwable failure) {
+  void exclude(SignedRequest request, int call, String cause, @Nullable Throwable failure) {
     history(request).excluded.set(call);
     causes.put(request.id(), cause);
     if (isExcluded(request)) {
@@ -367,7 +367,7 @@ final class RequestQuarantine {
     requests.forEach(request -> causes.put(request, cause));
   }
 
-  private FailureHistory history(RequestEnvelope request) {
+  private FailureHistory history(SignedRequest request) {
     FailureHistory history =
         Objects.requireNonNullElseGet(histories.get(request.id()), FailureHistory::new);
     histories.put(request.id(), history);

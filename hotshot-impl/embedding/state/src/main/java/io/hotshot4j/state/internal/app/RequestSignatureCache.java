@@ -11,7 +11,7 @@ import io.hotshot4j.ethereum.internal.types.SignerCache;
 import io.hotshot4j.state.internal.app.RequestAdmission.AdmissionState;
 import io.hotshot4j.state.internal.store.LruCache;
 import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -48,18 +48,18 @@ public final class RequestSignatureCache {
   }
 
   /** Returns the request in a transaction, if its client has signed it for this network. */
-  public RequestEnvelope open(Transaction transaction) throws DecodeException {
+  public SignedRequest open(Transaction transaction) throws DecodeException {
     AdmissionState known = standing(transaction);
     if (known != null) {
-      return RequestEnvelope.decodeAgain(transaction, known.id());
+      return SignedRequest.decodeAgain(transaction, known.id());
     }
-    RequestEnvelope request = RequestEnvelope.decode(transaction);
+    SignedRequest request = SignedRequest.decode(transaction);
     verify(request);
     return request;
   }
 
   /** Throws unless the client has signed a request for this network. */
-  public void verify(RequestEnvelope request) throws DecodeException {
+  public void verify(SignedRequest request) throws DecodeException {
     if (standing(request.encoded()) == null && !verifyAll(List.of(request))) {
       throw new DecodeException(
           request + " is not signed by its client for the network " + domain.genesis());
@@ -67,7 +67,7 @@ public final class RequestSignatureCache {
   }
 
   /** Verifies requests together, which is faster, and returns whether all are signed. */
-  public boolean verifyAll(List<RequestEnvelope> requests) {
+  public boolean verifyAll(List<SignedRequest> requests) {
     boolean areSigned = true;
     for (int from = 0; from < requests.size(); from += PER_TASK) {
       areSigned &= verifyBatch(requests.subList(from, Math.min(requests.size(), from + PER_TASK)));
@@ -79,13 +79,13 @@ public final class RequestSignatureCache {
    * Verifies a batch of requests, waits for those that another thread is already verifying, and
    * returns whether all are signed. A voter may have to wait for a batch, so it must be short.
    */
-  private boolean verifyBatch(List<RequestEnvelope> requests) {
+  private boolean verifyBatch(List<SignedRequest> requests) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    List<RequestEnvelope> own = new ArrayList<>();
-    List<RequestEnvelope> elsewhere = new ArrayList<>();
+    List<SignedRequest> own = new ArrayList<>();
+    List<SignedRequest> elsewhere = new ArrayList<>();
     boolean areSigned;
     try {
-      for (RequestEnvelope each : requests) {
+      for (SignedRequest each : requests) {
         if (standing(each.encoded()) == null) {
           (running.putIfAbsent(each.encoded().hash(), done) == null ? own : elsewhere).add(each);
         }
@@ -99,9 +99,9 @@ public final class RequestSignatureCache {
     return verifyNew(elsewhere) && areSigned;
   }
 
-  private boolean verifyNew(List<RequestEnvelope> candidates) {
+  private boolean verifyNew(List<SignedRequest> candidates) {
     // Another thread may have finished some of them meanwhile.
-    List<RequestEnvelope> requests =
+    List<SignedRequest> requests =
         candidates.stream().filter(each -> standing(each.encoded()) == null).toList();
     List<Claim> claims =
         requests.stream()
@@ -111,7 +111,7 @@ public final class RequestSignatureCache {
     BitSet confirmed = claims.isEmpty() ? new BitSet() : clients.verifyAll(claims);
     int claim = 0;
     boolean areSigned = true;
-    for (RequestEnvelope request : requests) {
+    for (SignedRequest request : requests) {
       if (request.isEthereum()
           ? Eip712RequestCodec.isSigned(domain.genesis(), request, wallets)
           : confirmed.get(claim++)) {
@@ -145,9 +145,9 @@ public final class RequestSignatureCache {
 
   private void openAll(List<Transaction> requests, AtomicBoolean isInvalid) {
     try {
-      List<RequestEnvelope> decoded = new ArrayList<>();
+      List<SignedRequest> decoded = new ArrayList<>();
       for (int i = 0; i < requests.size() && !isInvalid.get(); i++) {
-        decoded.add(RequestEnvelope.decode(requests.get(i)));
+        decoded.add(SignedRequest.decode(requests.get(i)));
       }
       if (!verifyAll(decoded)) {
         isInvalid.set(true);

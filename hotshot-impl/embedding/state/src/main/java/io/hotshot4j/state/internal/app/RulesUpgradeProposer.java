@@ -4,9 +4,9 @@ import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.l1.internal.EndSigning;
 import io.hotshot4j.state.internal.exec.BlockContext;
-import io.hotshot4j.state.internal.exec.FailedMigration;
-import io.hotshot4j.state.internal.exec.ForbiddenOperation;
-import io.hotshot4j.state.internal.exec.MemberDeclaration;
+import io.hotshot4j.state.internal.exec.MigrationFailedException;
+import io.hotshot4j.state.internal.exec.ForbiddenOperationKind;
+import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
 import io.hotshot4j.state.internal.exec.NodeLocalFailure;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
 import io.hotshot4j.state.internal.trie.Trie;
@@ -31,7 +31,7 @@ public final class RulesUpgradeProposer {
    */
   private static final long ROUNDS_BETWEEN_ATTEMPTS = 4;
 
-  private final Map<ForbiddenOperation, Long> counts = new EnumMap<>(ForbiddenOperation.class);
+  private final Map<ForbiddenOperationKind, Long> counts = new EnumMap<>(ForbiddenOperationKind.class);
   private final AtomicLong tolerated = new AtomicLong();
   private volatile int approvedRules;
   private volatile EndSigning ends = () -> false;
@@ -113,7 +113,7 @@ public final class RulesUpgradeProposer {
     return rules > 0
         && !mustWait()
         && blockContext.height().value() >= nextAttemptHeight
-        && MemberDeclaration.allowRules(
+        && OnChainMemberConsent.allowRules(
             rules, state, blockContext.millis(), blockContext.epoch().committee());
   }
 
@@ -122,7 +122,7 @@ public final class RulesUpgradeProposer {
    */
   void onFailed(BlockHeight height, Exception thrown) {
     Throwable cause = thrown instanceof NodeLocalFailure ? thrown.getCause() : thrown;
-    if (cause instanceof FailedMigration) {
+    if (cause instanceof MigrationFailedException) {
       failedHeight = height;
       failure = Optional.ofNullable(cause.getMessage());
     }
@@ -146,7 +146,7 @@ public final class RulesUpgradeProposer {
    * Counts operations that later rules would refuse, and logs a warning whenever the count of their
    * kind reaches the next power of two.
    */
-  private void report(ForbiddenOperation what, long times, BlockHeight height) {
+  private void report(ForbiddenOperationKind what, long times, BlockHeight height) {
     tolerated.addAndGet(times);
     long count = counts.merge(what, times, Long::sum);
     if (Long.highestOneBit(count) > count - times) {

@@ -21,7 +21,7 @@ import io.hotshot4j.state.internal.store.StateVersion;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.internal.wire.RulesUpgradeCodec;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -186,7 +186,7 @@ final class SpeculativeExecutor<R> {
       Bytes header,
       @Nullable ValidationBudget budget)
       throws DecodeException {
-    if (header.length() > RequestEnvelope.MAX_CALLS / Byte.SIZE) {
+    if (header.length() > SignedRequest.MAX_CALLS / Byte.SIZE) {
       throw new DecodeException("the header skips more calls than a request can have");
     }
     BitSet skipped = BitSet.valueOf(header.toByteArray());
@@ -199,7 +199,7 @@ final class SpeculativeExecutor<R> {
           budget);
     }
     quarantine.onExecuting(blockContext);
-    List<RequestEnvelope> requests = new ArrayList<>(payload.size());
+    List<SignedRequest> requests = new ArrayList<>(payload.size());
     for (Transaction each : payload) {
       requests.add(signatures.open(each));
     }
@@ -208,7 +208,7 @@ final class SpeculativeExecutor<R> {
     return StackOverflowRetry.ifNeeded(() -> run(blockContext, entry, requests, skipped, null));
   }
 
-  private List<RequestEnvelope> openForVote(
+  private List<SignedRequest> openForVote(
       BlockContext blockContext,
       Optional<L1Entry> entry,
       List<Transaction> payload,
@@ -216,7 +216,7 @@ final class SpeculativeExecutor<R> {
       ValidationBudget budget)
       throws DecodeException {
     quarantine.onProposing(blockContext);
-    List<RequestEnvelope> requests = new ArrayList<>(payload.size());
+    List<SignedRequest> requests = new ArrayList<>(payload.size());
     for (Transaction each : payload) {
       budget.beforeRequest(requests.size());
       requests.add(signatures.open(each));
@@ -234,7 +234,7 @@ final class SpeculativeExecutor<R> {
   private SpeculativeState<R> run(
       BlockContext blockContext,
       Optional<L1Entry> entry,
-      List<RequestEnvelope> requests,
+      List<SignedRequest> requests,
       BitSet skippedOfLast,
       @Nullable ValidationBudget budget)
       throws DecodeException {
@@ -250,7 +250,7 @@ final class SpeculativeExecutor<R> {
     }
     long startNanos = nanoTime.getAsLong();
     for (int i = 0; i < requests.size(); i++) {
-      RequestEnvelope request = requests.get(i);
+      SignedRequest request = requests.get(i);
       IntPredicate skips = i == requests.size() - 1 ? skippedOfLast::get : call -> false;
       Optional<String> objection =
           budget == null ? run.add(request, skips) : budget.add(run, i, request, skips);

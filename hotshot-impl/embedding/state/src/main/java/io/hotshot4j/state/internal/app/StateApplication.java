@@ -39,13 +39,13 @@ import io.hotshot4j.state.internal.exec.ExecutedRequest;
 import io.hotshot4j.state.internal.exec.ReadOnlyStateView;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
 import io.hotshot4j.state.internal.exec.UnsupportedVersionFailure;
-import io.hotshot4j.state.internal.exec.VersionRegime;
+import io.hotshot4j.state.internal.exec.ExecutionVersions;
 import io.hotshot4j.state.internal.receipt.ReceiptLog;
 import io.hotshot4j.state.internal.store.BackendException;
 import io.hotshot4j.state.internal.store.VersionedStore;
-import io.hotshot4j.state.internal.trie.SnapshotChunkReader;
+import io.hotshot4j.state.internal.trie.SnapshotChunkVerifier;
 import io.hotshot4j.state.internal.trie.Trie;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.typed.Query;
@@ -104,12 +104,12 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private final ReceiptLog receipts;
   private final RequestSignatureCache signatures;
   private final RequestAdmission requestAdmission;
-  private final DecidedState<R> decided;
+  private final DecidedStateReader<R> decided;
   private final LongSupplier nanoTime;
   private final ArrayDeque<Runnable> postponed = new ArrayDeque<>();
   private final InitialStatePeerCheck initialStateCheck;
   private final InitialStateBuilder initial;
-  private final VersionRegimeTracker regime;
+  private final ExecutionVersionsTracker regime;
   private volatile @Nullable EpochHistory epochs;
   private volatile @Nullable Host<R> host;
   private volatile boolean isAhead;
@@ -160,7 +160,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
             l1,
             upgradeProposer,
             nanoTime);
-    this.decided = new DecidedState<>(versions);
+    this.decided = new DecidedStateReader<>(versions);
     this.machine = machine;
     this.initialStateCheck = new InitialStatePeerCheck(genesis, machine.machineVersion());
     this.receipts = new ReceiptLog(versions.records(), decided.height());
@@ -169,11 +169,11 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         new InitialStateBuilder(
             machine, verifier, genesis, versions, InitialStateBuilder.PART_BYTES);
     regime =
-        new VersionRegimeTracker(
+        new ExecutionVersionsTracker(
             versions,
             initial.isMissing()
-                ? VersionRegime.of(genesis)
-                : VersionRegime.of(versions.current().trie()));
+                ? ExecutionVersions.of(genesis)
+                : ExecutionVersions.of(versions.current().trie()));
   }
 
   /**
@@ -234,12 +234,12 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         .simulate(client, call);
   }
 
-  public DecidedState<R> decided() {
+  public DecidedStateReader<R> decided() {
     return decided;
   }
 
   /** Returns the rules and the version that are in force after the applied block. Any thread. */
-  public VersionRegime regime() {
+  public ExecutionVersions regime() {
     return regime.get();
   }
 
@@ -247,7 +247,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
    * Returns whether this node's state machine implements the version of the next upgrade.
    * Thread-safe.
    */
-  public boolean implementsNext(VersionRegime current) {
+  public boolean implementsNext(ExecutionVersions current) {
     return current.next().machineVersion() <= machine.machineVersion();
   }
 
@@ -273,7 +273,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   }
 
   /** Returns why blocks with a request have failed, if they have. Any thread. */
-  public Optional<String> quarantined(RequestEnvelope request) {
+  public Optional<String> quarantined(SignedRequest request) {
     return quarantine.cause(request.id());
   }
 
@@ -380,13 +380,13 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   @Override
   public Optional<String> objectionToPending(Transaction transaction) {
-    Predicate<RequestEnvelope> hasRun = request -> decided.trace(request).executed().isPresent();
+    Predicate<SignedRequest> hasRun = request -> decided.trace(request).executed().isPresent();
     return requestAdmission.objectionToPending(transaction, () -> objection(transaction, hasRun));
   }
 
-  private Optional<String> objection(Transaction transaction, Predicate<RequestEnvelope> hasRun) {
+  private Optional<String> objection(Transaction transaction, Predicate<SignedRequest> hasRun) {
     try {
-      RequestEnvelope request = signatures.open(transaction);
+      SignedRequest request = signatures.open(transaction);
       if (request.isExpiredAt(decided.millis())) {
         return Optional.of(request + " has expired");
       }
@@ -394,7 +394,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       // Reject a request with a distant expiry: it will become valid, but must not occupy the pool
       // until then.
       if (node != null
-          && request.isPrematureAt(node.nowMillis() + RequestEnvelope.MAX_LIFETIME_MILLIS)) {
+          && request.isPrematureAt(node.nowMillis() + SignedRequest.MAX_LIFETIME_MILLIS)) {
         return Optional.of(request + " expires too far in the future");
       }
       return hasRun.test(request) ? Optional.of(request + " has been executed") : Optional.empty();
@@ -527,7 +527,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         DivergenceDetector.check(block, () -> execute(block, decision.payload(), Optional.empty()));
     upgradeProposer.onDecided(layer);
     decided.remember(layer.executed());
-    VersionRegime before = regime();
+    ExecutionVersions before = regime();
     regime.expect(block.height(), layer.regime());
     receipts.append(
         decision.payload(),
@@ -542,7 +542,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     regime().requireImplementedBy(machine, block.height());
   }
 
-  private void onChanged(VersionRegime before) {
+  private void onChanged(ExecutionVersions before) {
     if (!regime().equals(before)) {
       LOG.get().info("in force after height {}: {}", decided.height(), regime());
     }
@@ -574,19 +574,19 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   @Override
   public SnapshotVerifier snapshotVerifier(Hash stateCommitment) {
-    return new SnapshotChunkReader(stateCommitment);
+    return new SnapshotChunkVerifier(stateCommitment);
   }
 
   @Override
   public CompletionStage<Void> restore(Block at, SnapshotChunks chunks) {
-    VersionRegime before = regime();
+    ExecutionVersions before = regime();
     try {
       if (at.height().isAfter(decided.height())) {
-        regime.expect(at.height(), VersionRegime.FIRST);
+        regime.expect(at.height(), ExecutionVersions.FIRST);
         versions.restore(
             at,
             chunks,
-            node -> VersionRegime.in(node).ifPresent(it -> regime.expect(at.height(), it)));
+            node -> ExecutionVersions.in(node).ifPresent(it -> regime.expect(at.height(), it)));
         receipts.skipTo(at.height());
         speculation.clear();
         isAhead = false;

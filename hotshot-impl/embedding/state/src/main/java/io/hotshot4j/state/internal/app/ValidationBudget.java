@@ -3,7 +3,7 @@ package io.hotshot4j.state.internal.app;
 import io.hotshot4j.api.app.VoteContext;
 import io.hotshot4j.state.internal.exec.BlockExecutor;
 import io.hotshot4j.state.internal.exec.ExecutionAbandoned;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -84,7 +84,7 @@ final class ValidationBudget {
    * call begins after the block has reached its work limit.
    */
   Optional<String> add(
-      BlockExecutor<?> run, int index, RequestEnvelope request, IntPredicate skips) {
+      BlockExecutor<?> run, int index, SignedRequest request, IntPredicate skips) {
     beforeRequest(index);
     Optional<String> objection =
         run.add(

@@ -41,7 +41,7 @@ final class ConnectionLease {
     changes.push(undo);
   }
 
-  void begin(boolean writes, PostgresConnectionGuard guard) throws SQLException {
+  void begin(boolean writes, PostgresSessionSafetyChecks guard) throws SQLException {
     inTransaction = !connection.getAutoCommit();
     if (dialect == SqlDialect.POSTGRESQL) {
       watched = guard.protect(this, writes);

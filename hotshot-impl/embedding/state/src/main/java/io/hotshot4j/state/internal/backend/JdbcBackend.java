@@ -120,7 +120,7 @@ public final class JdbcBackend implements StateBackend {
         loan -> {
           Connection connection = loan.connection();
           SqlDialect dialect = loan.dialect();
-          boolean isDurable = syncs && CommitDurability.request(loan, prefix);
+          boolean isDurable = syncs && DurableCommitEnforcer.request(loan, prefix);
           dialect.beforeWrite(connection);
           // Compare and swap the row that identifies the latest state. If an earlier attempt is
           // still committing, its lock on that row makes this wait for the outcome.

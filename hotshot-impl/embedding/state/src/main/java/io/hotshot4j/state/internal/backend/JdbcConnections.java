@@ -39,7 +39,7 @@ final class JdbcConnections {
 
   private final Source source;
   private final ConnectionWatchdog watchdog;
-  private final PostgresConnectionGuard guard;
+  private final PostgresSessionSafetyChecks guard;
   private final Deque<Connection> idle = new ArrayDeque<>();
 
   /**
@@ -64,7 +64,7 @@ final class JdbcConnections {
   JdbcConnections(Source source, String name, int silenceMillis) {
     this.source = source;
     this.watchdog = new ConnectionWatchdog(silenceMillis);
-    this.guard = new PostgresConnectionGuard(watchdog);
+    this.guard = new PostgresSessionSafetyChecks(watchdog);
     this.name = name;
   }
 

@@ -1,6 +1,6 @@
 package io.hotshot4j.state.internal.backend;
 
-import io.hotshot4j.support.internal.jdbc.PostgresSession;
+import io.hotshot4j.support.internal.jdbc.PostgresSessionInfo;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -56,7 +56,7 @@ enum SqlDialect {
   void beforeWrite(Connection connection) throws SQLException {
     if (this == POSTGRESQL) {
       int seconds = Math.max(MIN_STATEMENT_SECONDS, connection.getNetworkTimeout() / 1000 - 5);
-      String limits = PostgresSession.limits("LOCAL", seconds, IDLE_SECONDS);
+      String limits = PostgresSessionInfo.limits("LOCAL", seconds, IDLE_SECONDS);
       SqlTables.execute(connection, List.of(limits + "SET LOCAL enable_seqscan = off"));
     }
   }

@@ -17,7 +17,7 @@ import io.hotshot4j.l1.internal.L1Step;
 import io.hotshot4j.state.internal.trie.SubtreeRef;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.trie.TrieNodeLoader;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.machine.Outcome;
@@ -66,7 +66,7 @@ public final class BlockExecutor<R> {
   private final Supplier<List<Proposer>> missedLeaders;
   private final Trie parent;
   private final WriteOverlay state;
-  private final VersionRegime regime;
+  private final ExecutionVersions regime;
   private final WorkLimits limits;
   private final WorkMeter meter;
   private final WritableStore store;
@@ -79,7 +79,7 @@ public final class BlockExecutor<R> {
   private @Nullable List<Event> beginEvents;
 
   private Optional<DeliveredL1Batch> deliveredBatch = Optional.empty();
-  private VersionRegime nextRegime;
+  private ExecutionVersions nextRegime;
   private long lastMessage;
 
   private record Info(
@@ -126,7 +126,7 @@ public final class BlockExecutor<R> {
     this.keys = keys;
     this.blockContext = blockContext;
     this.parent = parent;
-    this.regime = VersionRegime.of(parent);
+    this.regime = ExecutionVersions.of(parent);
     regime.requireImplementedBy(machine, new BlockHeight(blockContext.height().value() - 1));
     this.nextRegime = regime;
     this.limits = regime.limits(machine);
@@ -154,7 +154,7 @@ public final class BlockExecutor<R> {
       TrieNodeLoader nodes,
       long partBytes,
       BiConsumer<Trie, List<SubtreeRef>> store) {
-    VersionRegime regime = VersionRegime.of(genesis);
+    ExecutionVersions regime = ExecutionVersions.of(genesis);
     regime.requireImplementedBy(machine, BlockHeight.GENESIS);
     WriteOverlay state = new WriteOverlay(new Trie(nodes, null));
     state.storeInParts(partBytes, store);
@@ -172,12 +172,12 @@ public final class BlockExecutor<R> {
 
   /** Switches to other state rules after this block, or returns why it cannot. */
   public Optional<String> switchRules(int rules) {
-    if (!MemberDeclaration.allowRules(
+    if (!OnChainMemberConsent.allowRules(
         rules, parent, blockContext.millis(), blockContext.epoch().committee())) {
       return Optional.of(
           "no quorum has approved a switch to state rules %s from %s".formatted(rules, regime));
     }
-    nextRegime = new VersionRegime(rules, regime.machineVersion(), false);
+    nextRegime = new ExecutionVersions(rules, regime.machineVersion(), false);
     return Optional.empty();
   }
 
@@ -235,7 +235,7 @@ public final class BlockExecutor<R> {
     work = WorkMeter.sum(work, meter.used());
     if (result.thrown() == null) {
       if (meter.used() > limits.perMessage()) {
-        store.count(ForbiddenOperation.MESSAGE_WORK);
+        store.count(ForbiddenOperationKind.MESSAGE_WORK);
       }
       return result;
     }
@@ -267,7 +267,7 @@ public final class BlockExecutor<R> {
    * @throws NodeLocalFailure if the JVM fails to execute it. After any exception, this executor is
    *     unusable
    */
-  public Optional<String> add(RequestEnvelope request, IntPredicate skips) {
+  public Optional<String> add(SignedRequest request, IntPredicate skips) {
     begin();
     Optional<String> objection = regime.objectionTo(request).or(() -> objection(request));
     if (objection.isPresent()) {
@@ -297,11 +297,11 @@ public final class BlockExecutor<R> {
     ExecutedRequest<R> done = new ExecutedRequest<>(request.id(), blockContext.height(), results);
     executed.add(done);
     ExecutedRequestTable.add(state, request, done, regime);
-    if (MemberDeclaration.completesSwitch(
+    if (OnChainMemberConsent.completesSwitch(
         request, state, regime, blockContext.epoch().committee())) {
       nextRegime = regime.next();
     }
-    MemberDeclaration.completedSkip(request, state, regime, blockContext.epoch().committee())
+    OnChainMemberConsent.completedSkip(request, state, regime, blockContext.epoch().committee())
         .ifPresent(index -> L1ProgressTable.addSkip(state, index));
     return Optional.empty();
   }
@@ -328,7 +328,7 @@ public final class BlockExecutor<R> {
     return Outcome.done(true);
   }
 
-  private Optional<String> objection(RequestEnvelope request) {
+  private Optional<String> objection(SignedRequest request) {
     if (request.isExpiredAt(blockContext.millis())) {
       return Optional.of("has expired");
     }
@@ -352,7 +352,7 @@ public final class BlockExecutor<R> {
         client);
   }
 
-  private CallResult<R> execute(RequestEnvelope request, Transaction call, Info info) {
+  private CallResult<R> execute(SignedRequest request, Transaction call, Info info) {
     CallResult<R> result =
         run(request, info, limits.perCall(), block -> machine.execute(store, call, block));
     work = WorkMeter.sum(work, meter.used());
@@ -423,19 +423,19 @@ public final class BlockExecutor<R> {
       // Rethrow as a NodeLocalFailure, because a decided block is then tried again with a larger
       // stack.
       throw new NodeLocalFailure(
-          String.valueOf(e.getMessage()), new FailedMigration(regime, blockContext, e));
+          String.valueOf(e.getMessage()), new MigrationFailedException(regime, blockContext, e));
     }
     if (result.thrown() != null) {
-      throw new FailedMigration(regime, blockContext, result.thrown());
+      throw new MigrationFailedException(regime, blockContext, result.thrown());
     }
     nextRegime =
-        new VersionRegime(
+        new ExecutionVersions(
             regime.rules(), regime.machineVersion(), !Objects.equals(result.result(), true));
     return result.events();
   }
 
   /** Returns whether the block's limits allow a request to begin. */
-  public boolean hasRoomFor(RequestEnvelope request) {
+  public boolean hasRoomFor(SignedRequest request) {
     return request.calls().size() <= callsLeft && !isFull();
   }
 

@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.state.internal.trie.Trie;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class ExecutedRequestTable {
   private ExecutedRequestTable() {}
 
-  static Bytes key(RequestEnvelope request) {
+  static Bytes key(SignedRequest request) {
     return key(request.expiry(), request.id());
   }
 
@@ -29,9 +29,9 @@ public final class ExecutedRequestTable {
    */
   static <R> void add(
       WriteOverlay state,
-      RequestEnvelope request,
+      SignedRequest request,
       ExecutedRequest<R> executed,
-      VersionRegime regime) {
+      ExecutionVersions regime) {
     List<CallResult<R>> results = executed.results();
     int count = results.size();
     while (count > 0 && results.get(count - 1).status() == CallResult.Status.DONE) {
@@ -52,11 +52,11 @@ public final class ExecutedRequestTable {
   }
 
   /** Returns what a state remembers of a request. */
-  public static <R> Optional<ExecutedRequest<R>> find(Trie state, RequestEnvelope request) {
+  public static <R> Optional<ExecutedRequest<R>> find(Trie state, SignedRequest request) {
     return state.get(key(request)).map(value -> decode(request, value));
   }
 
-  private static <R> ExecutedRequest<R> decode(RequestEnvelope request, Bytes value) {
+  private static <R> ExecutedRequest<R> decode(SignedRequest request, Bytes value) {
     List<CallResult<R>> results = new ArrayList<>();
     for (int at = Long.BYTES; results.size() < request.calls().size(); at++) {
       results.add(

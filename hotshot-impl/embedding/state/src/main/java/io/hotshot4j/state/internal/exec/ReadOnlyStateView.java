@@ -127,12 +127,12 @@ public class ReadOnlyStateView implements StateView {
 
   @Override
   public int machineVersion() {
-    return VersionRegime.decode(overlay.get(KeySpace.REGIME.prefix())).machineVersion();
+    return ExecutionVersions.decode(overlay.get(KeySpace.REGIME.prefix())).machineVersion();
   }
 
   /** Returns whether a migration has begun in this state, and has not ended. */
   public boolean isMigrating() {
-    return VersionRegime.decode(overlay.get(KeySpace.REGIME.prefix())).isMigrating();
+    return ExecutionVersions.decode(overlay.get(KeySpace.REGIME.prefix())).isMigrating();
   }
 
   @Override

@@ -26,5 +26,5 @@ public record SpeculativeState<R>(
     List<Event> beginEvents,
     Optional<DeliveredL1Batch> delivery,
     List<Event> endEvents,
-    VersionRegime regime,
-    Map<ForbiddenOperation, Integer> tolerated) {}
+    ExecutionVersions regime,
+    Map<ForbiddenOperationKind, Integer> tolerated) {}

@@ -24,11 +24,11 @@ final class WritableStore extends ReadOnlyStateView implements Store {
    * Counts the block's calls, L1 messages and hooks (such as {@code beginBlock}) that have done
    * something that later state rules refuse, by kind of operation.
    */
-  final Map<ForbiddenOperation, Integer> tolerated = new EnumMap<>(ForbiddenOperation.class);
+  final Map<ForbiddenOperationKind, Integer> tolerated = new EnumMap<>(ForbiddenOperationKind.class);
 
-  private final Set<ForbiddenOperation> toleratedInCall = EnumSet.noneOf(ForbiddenOperation.class);
+  private final Set<ForbiddenOperationKind> toleratedInCall = EnumSet.noneOf(ForbiddenOperationKind.class);
   private final CommitteeTable committees;
-  private final VersionRegime regime;
+  private final ExecutionVersions regime;
   private final List<Event> events = new ArrayList<>();
   private Optional<PublicKey> client = Optional.empty();
   private int keptEvents;
@@ -39,7 +39,7 @@ final class WritableStore extends ReadOnlyStateView implements Store {
       BlockHeight height,
       WorkMeter meter,
       CommitteeTable committees,
-      VersionRegime regime) {
+      ExecutionVersions regime) {
     super(overlay, height, meter);
     this.committees = committees;
     this.regime = regime;
@@ -75,11 +75,11 @@ final class WritableStore extends ReadOnlyStateView implements Store {
     return List.copyOf(events.subList(0, runsAgain ? 0 : keptEvents));
   }
 
-  void count(ForbiddenOperation what) {
+  void count(ForbiddenOperationKind what) {
     tolerated.merge(what, 1, Integer::sum);
   }
 
-  private void refuse(ForbiddenOperation what, Function<String, RuntimeException> exception) {
+  private void refuse(ForbiddenOperationKind what, Function<String, RuntimeException> exception) {
     if (regime.hasThirdRules()) {
       throw exception.apply("the state rules refuse " + what);
     }
@@ -161,7 +161,7 @@ final class WritableStore extends ReadOnlyStateView implements Store {
     meter.charge(WorkMeter.WITHDRAWAL);
     requireRoom();
     if (account.isBridge(to)) {
-      refuse(ForbiddenOperation.RECIPIENT, IllegalArgumentException::new);
+      refuse(ForbiddenOperationKind.RECIPIENT, IllegalArgumentException::new);
     }
     return account.withdraw(to, gwei).index();
   }
@@ -186,7 +186,7 @@ final class WritableStore extends ReadOnlyStateView implements Store {
     // Charge one write for each member, because validating a key takes about as long.
     next.members().forEach(member -> meter.write(0));
     if (committees.isOverridden(next)) {
-      refuse(ForbiddenOperation.COMMITTEE, IllegalStateException::new);
+      refuse(ForbiddenOperationKind.COMMITTEE, IllegalStateException::new);
     }
   }
 

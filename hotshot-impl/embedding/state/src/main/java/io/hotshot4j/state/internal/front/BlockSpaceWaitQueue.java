@@ -24,7 +24,7 @@ final class BlockSpaceWaitQueue<R> {
    */
   private static final long REFUSAL_NANOS = 125_000_000L;
 
-  private final FrontendScheduler scheduler;
+  private final FrontendEnvironment scheduler;
   private final QueueDelayEstimator delay;
   private final TokenBucket refusals;
   private long refusedPriority;
@@ -44,7 +44,7 @@ final class BlockSpaceWaitQueue<R> {
 
   record Position<R>(BlockSpaceWaitQueue<R> queue, long ticket, long priority, long number) {}
 
-  BlockSpaceWaitQueue(FrontendScheduler scheduler, CongestedTimeCounter congestion) {
+  BlockSpaceWaitQueue(FrontendEnvironment scheduler, CongestedTimeCounter congestion) {
     this.scheduler = scheduler;
     this.quickSubmittedNanos = scheduler.nanoTime();
     this.refusals = new TokenBucket(REFUSAL_NANOS, REFUSAL_NANOS, scheduler::nanoTime);

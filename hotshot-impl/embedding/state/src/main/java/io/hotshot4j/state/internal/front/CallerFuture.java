@@ -101,7 +101,7 @@ final class CallerFuture<T> extends CompletableFuture<T> {
    */
   private boolean mayDeliver() {
     return !isDone()
-        && (SystemFrontendScheduler.isCallbackThread()
+        && (SystemFrontendEnvironment.isCallbackThread()
             || origin == null && getNumberOfDependents() == 0);
   }
 

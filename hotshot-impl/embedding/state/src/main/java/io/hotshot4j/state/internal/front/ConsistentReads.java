@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.state.internal.exec.ReadOnlyStateView;
 import io.hotshot4j.state.internal.exec.UnsupportedVersionFailure;
-import io.hotshot4j.state.internal.exec.VersionRegime;
+import io.hotshot4j.state.internal.exec.ExecutionVersions;
 import io.hotshot4j.state.internal.store.BackendException;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.internal.trie.Trie;
@@ -125,7 +125,7 @@ public final class ConsistentReads {
 
   private <T> T prove(Optional<BlockHeight> height, Function<StateProofBuilder, T> proof) {
     try (VersionedStore.Pin pin = node.application().decided().pin(height)) {
-      if (VersionRegime.of(pin.version().trie()).isMigrating()) {
+      if (ExecutionVersions.of(pin.version().trie()).isMigrating()) {
         throw new Migrating(pin.version().height());
       }
       return proof.apply(new StateProofBuilder(pin, node.engine()));

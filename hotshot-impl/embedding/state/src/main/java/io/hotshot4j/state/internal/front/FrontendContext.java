@@ -5,7 +5,7 @@ import io.hotshot4j.api.PoolLimits;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.state.internal.app.StateApplication;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.time.Duration;
 
 /**
@@ -19,7 +19,7 @@ public record FrontendContext<R>(
     Signer signer,
     StateApplication<R> application,
     HotShotNode engine,
-    FrontendScheduler scheduler,
+    FrontendEnvironment scheduler,
     Duration lifetime,
     PoolLimits pool) {
   /** Estimates the time of the next block. */
@@ -38,6 +38,6 @@ public record FrontendContext<R>(
   /** Returns the space in a request for its length-prefixed transactions. */
   int maxCallBytes() {
     return Math.min(pool.transactionBytes(), genesis.maxBlockBytes() - 8)
-        - RequestEnvelope.OVERHEAD;
+        - SignedRequest.OVERHEAD;
   }
 }

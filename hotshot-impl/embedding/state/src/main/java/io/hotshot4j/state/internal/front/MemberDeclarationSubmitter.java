@@ -3,9 +3,9 @@ package io.hotshot4j.state.internal.front;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.state.internal.app.StateSettingNames;
-import io.hotshot4j.state.internal.exec.MemberDeclaration;
-import io.hotshot4j.state.internal.exec.VersionRegime;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
+import io.hotshot4j.state.internal.exec.ExecutionVersions;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.util.LinkedHashMap;
@@ -46,7 +46,7 @@ public final class MemberDeclarationSubmitter {
     if (machineVersion < 1) {
       throw new IllegalArgumentException("the version must be at least 1, not " + machineVersion);
     }
-    VersionRegime current = node.application().regime();
+    ExecutionVersions current = node.application().regime();
     if (machineVersion < current.next().machineVersion()) {
       return;
     }
@@ -116,7 +116,7 @@ public final class MemberDeclarationSubmitter {
   }
 
   void renew() {
-    VersionRegime current = node.application().regime();
+    ExecutionVersions current = node.application().regime();
     if (current.isMigrating()) {
       node.engine().requestBlock();
       return;
@@ -133,30 +133,30 @@ public final class MemberDeclarationSubmitter {
    * Returns the sequence numbers of the declarations to submit, each with a description for the log
    * of what it waits for.
    */
-  private Map<Long, String> pending(VersionRegime current) {
+  private Map<Long, String> pending(ExecutionVersions current) {
     Map<Long, String> all = new LinkedHashMap<>();
     if (current.rules() > 1 && node.application().implementsNext(current)) {
       all.put(
-          MemberDeclaration.READY.sequence(current),
+          OnChainMemberConsent.READY.sequence(current),
           "all members to be ready to switch to " + current.next());
     }
     if (current.next().machineVersion() == approved) {
       all.put(
-          MemberDeclaration.APPROVED.sequence(current),
+          OnChainMemberConsent.APPROVED.sequence(current),
           "a quorum to approve to switch to " + current.next());
     }
     int rules = node.application().switches().approvedRules();
     if (rules > current.rules()) {
-      all.put(MemberDeclaration.ofRules(rules), "a quorum to approve state rules " + rules);
+      all.put(OnChainMemberConsent.ofRules(rules), "a quorum to approve state rules " + rules);
     }
     for (long index : node.application().l1().openConsents()) {
-      all.put(MemberDeclaration.ofSkip(index), "a quorum to fail L1 message " + index);
+      all.put(OnChainMemberConsent.ofSkip(index), "a quorum to fail L1 message " + index);
     }
     return all;
   }
 
   private void declare(long sequence, String awaited) {
-    long expiry = MemberDeclaration.expiry(node.now());
+    long expiry = OnChainMemberConsent.expiry(node.now());
     Long last = submitted.get(sequence);
     if (last != null && last == expiry || node.application().switches().mustWait() || !isMember()) {
       return;
@@ -167,7 +167,7 @@ public final class MemberDeclarationSubmitter {
     submitted.put(sequence, expiry);
     CompletableFuture.completedStage(node.genesis().domain())
         .thenCompose(
-            domain -> RequestEnvelope.sign(domain, node.signer(), sequence, expiry, List.of()))
+            domain -> SignedRequest.sign(domain, node.signer(), sequence, expiry, List.of()))
         .thenCompose(tracker::submitBarrier)
         .whenCompleteAsync(
             (result, failure) -> {

@@ -1,9 +1,9 @@
 package io.hotshot4j.state.internal.front;
 
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.state.internal.app.DecidedState;
+import io.hotshot4j.state.internal.app.DecidedStateReader;
 import io.hotshot4j.state.internal.exec.KeyChangeTracker;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +27,8 @@ final class PendingRequest<R> {
   private final List<PendingCall<R>> calls;
   private final long expiry;
   private final long dueNanos;
-  private final AdmissionQueue.Entry<R> entry;
-  private @Nullable RequestEnvelope request;
+  private final AdmittedRequestEvictionQueue.Entry<R> entry;
+  private @Nullable SignedRequest request;
   private boolean isUnobserved;
   private long checkMark = CongestedTimeCounter.NEVER;
   private long submittedNanos;
@@ -43,7 +43,7 @@ final class PendingRequest<R> {
       List<PendingCall<R>> calls,
       long expiry,
       long dueNanos,
-      AdmissionQueue.Entry<R> entry) {
+      AdmittedRequestEvictionQueue.Entry<R> entry) {
     this.kind = kind;
     this.calls = calls;
     this.expiry = expiry;
@@ -91,11 +91,11 @@ final class PendingRequest<R> {
   }
 
   /** Records the signed form, once this node has created or verified the signature. */
-  void onSigned(RequestEnvelope signed) {
+  void onSigned(SignedRequest signed) {
     request = signed;
   }
 
-  void onLookedUp(DecidedState.Trace<R> trace) {
+  void onLookedUp(DecidedStateReader.Trace<R> trace) {
     isUnobserved |= trace.isExpired();
   }
 
@@ -125,7 +125,7 @@ final class PendingRequest<R> {
     return dueNanos;
   }
 
-  AdmissionQueue.Entry<R> entry() {
+  AdmittedRequestEvictionQueue.Entry<R> entry() {
     return entry;
   }
 
@@ -134,7 +134,7 @@ final class PendingRequest<R> {
   }
 
   /** Returns the signed form, or null before {@link #onSigned}. */
-  @Nullable RequestEnvelope request() {
+  @Nullable SignedRequest request() {
     return request;
   }
 

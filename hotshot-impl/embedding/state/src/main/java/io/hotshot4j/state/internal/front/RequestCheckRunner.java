@@ -3,10 +3,10 @@ package io.hotshot4j.state.internal.front;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.state.internal.app.DecidedState;
+import io.hotshot4j.state.internal.app.DecidedStateReader;
 import io.hotshot4j.state.internal.app.RequestAdmission;
 import io.hotshot4j.state.internal.exec.KeyChangeTracker;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.request.RequestException.Reason;
@@ -33,7 +33,7 @@ final class RequestCheckRunner<R> {
     void onChecked(PendingRequest<R> pending, List<Admission> answers);
 
     /** Reports that a caller's request has a valid signature, and is not refused. */
-    void onVerified(PendingRequest<R> pending, RequestEnvelope request, long priority);
+    void onVerified(PendingRequest<R> pending, SignedRequest request, long priority);
 
     /** Reports that a submitted request is still accepted. */
     void onRechecked(PendingRequest<R> pending, long priority);
@@ -65,7 +65,7 @@ final class RequestCheckRunner<R> {
    * verified together. It returns the second step, which yields the action that reports the result.
    */
   private interface Job {
-    Supplier<Runnable> begin(List<RequestEnvelope> toVerify);
+    Supplier<Runnable> begin(List<SignedRequest> toVerify);
   }
 
   /** Jobs that are passed to the checking threads a few at a time. */
@@ -119,7 +119,7 @@ final class RequestCheckRunner<R> {
           });
     }
 
-    private Supplier<Runnable> begin(Job job, List<RequestEnvelope> toVerify) {
+    private Supplier<Runnable> begin(Job job, List<SignedRequest> toVerify) {
       try {
         return job.begin(toVerify);
       } catch (RuntimeException e) {
@@ -131,7 +131,7 @@ final class RequestCheckRunner<R> {
     }
 
     private List<Runnable> run(List<Job> some) {
-      List<RequestEnvelope> toVerify = new ArrayList<>();
+      List<SignedRequest> toVerify = new ArrayList<>();
       List<Supplier<Runnable>> begun = some.stream().map(job -> job.begin(toVerify)).toList();
       try {
         node.application().signatures().verifyAll(toVerify);
@@ -210,7 +210,7 @@ final class RequestCheckRunner<R> {
    * that this node has answered, on which a new call may depend.
    */
   private boolean isReplaying() {
-    DecidedState<R> state = node.application().decided();
+    DecidedStateReader<R> state = node.application().decided();
     BlockHeight height = state.height();
     return state.notBeforeStart(height).isAfter(height);
   }
@@ -223,7 +223,7 @@ final class RequestCheckRunner<R> {
   }
 
   /** Queues a request that its caller has signed, until {@link #startRequests}. */
-  void addRequest(PendingRequest<R> pending, RequestEnvelope request, Runnable onEnd) {
+  void addRequest(PendingRequest<R> pending, SignedRequest request, Runnable onEnd) {
     requests.offer(pending, onEnd, toVerify -> examine(pending, request, toVerify));
   }
 
@@ -232,7 +232,7 @@ final class RequestCheckRunner<R> {
   }
 
   private Supplier<Runnable> examine(
-      PendingRequest<R> pending, RequestEnvelope request, List<RequestEnvelope> toVerify) {
+      PendingRequest<R> pending, SignedRequest request, List<SignedRequest> toVerify) {
     Optional<String> objection = node.application().regime().objectionTo(request);
     if (objection.isPresent()) {
       // Reject the request, but tell the caller that it may still run: this node may lag, or the
@@ -261,7 +261,7 @@ final class RequestCheckRunner<R> {
   }
 
   private Runnable verify(
-      PendingRequest<R> pending, RequestEnvelope request, List<Admission> answers) {
+      PendingRequest<R> pending, SignedRequest request, List<Admission> answers) {
     try {
       node.application().signatures().verify(request);
     } catch (DecodeException e) {
@@ -279,12 +279,12 @@ final class RequestCheckRunner<R> {
    * Returns whether the check has refused a request that has neither run nor expired. The state is
    * looked up after the check, which may have refused the request only because it had already run.
    */
-  private boolean isRefused(RequestEnvelope request, List<Admission> answers) {
+  private boolean isRefused(SignedRequest request, List<Admission> answers) {
     return RequestAdmission.isRefused(answers) && mayRun(request);
   }
 
-  private boolean mayRun(RequestEnvelope request) {
-    DecidedState.Trace<R> trace = node.application().decided().trace(request);
+  private boolean mayRun(SignedRequest request) {
+    DecidedStateReader.Trace<R> trace = node.application().decided().trace(request);
     return trace.executed().isEmpty() && !trace.isExpired();
   }
 
@@ -301,7 +301,7 @@ final class RequestCheckRunner<R> {
     rechecked = height;
     long now = node.scheduler().nanoTime();
     for (PendingRequest<R> pending : open) {
-      RequestEnvelope request = pending.request();
+      SignedRequest request = pending.request();
       if (request != null && pending.needsRecheck(now)) {
         rechecks.add(pending, () -> {}, none -> () -> recheck(pending, request));
       }
@@ -314,7 +314,7 @@ final class RequestCheckRunner<R> {
    * stays pending while any of its calls is accepted. A leader skips the other calls, which then
    * return to this node as postponed.
    */
-  private Runnable recheck(PendingRequest<R> pending, RequestEnvelope request) {
+  private Runnable recheck(PendingRequest<R> pending, SignedRequest request) {
     List<Admission> answers = check(pending, request.client());
     if (!isRefused(request, answers)) {
       requestAdmission.prioritize(request, RequestAdmission.priority(answers));

@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.app.StateApplication;
 import io.hotshot4j.state.internal.exec.ExecutedRequest;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.request.Applied;
 import io.hotshot4j.state.request.Request;
 import io.hotshot4j.state.request.RequestException;
@@ -47,7 +47,7 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
   private static final long OVERLOAD_TICK_MILLIS = 1_000;
 
   private final FrontendContext<R> node;
-  private final FrontendScheduler scheduler;
+  private final FrontendEnvironment scheduler;
 
   // Separate limits for unchecked calls and unchecked requests, so that they cannot crowd out each
   // other, or admitted requests.
@@ -120,9 +120,9 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
 
   /** Executes a request unless it has run before. */
   public CompletableFuture<Applied<R>> execute(Request signed) {
-    RequestEnvelope request;
+    SignedRequest request;
     try {
-      request = RequestEnvelope.decode(Transaction.of(signed.encoded()));
+      request = SignedRequest.decode(Transaction.of(signed.encoded()));
     } catch (DecodeException e) {
       return failed(Reason.INVALID, true, String.valueOf(e.getMessage()));
     }
@@ -235,7 +235,7 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
   }
 
   private int endOfBatch(List<PendingCall<R>> all, int from) {
-    int max = Math.min(RequestEnvelope.MAX_CALLS, node.genesis().maxTransactions());
+    int max = Math.min(SignedRequest.MAX_CALLS, node.genesis().maxTransactions());
     int free = Math.min(BATCH_BYTES, node.maxCallBytes()) - all.get(from).length();
     int until = from + 1;
     while (until < Math.min(all.size(), from + max) && all.get(until).length() <= free) {

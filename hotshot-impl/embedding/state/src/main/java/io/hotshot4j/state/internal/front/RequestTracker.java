@@ -6,12 +6,12 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.state.internal.app.DecidedState;
+import io.hotshot4j.state.internal.app.DecidedStateReader;
 import io.hotshot4j.state.internal.app.RequestAdmission;
 import io.hotshot4j.state.internal.exec.CallResult;
 import io.hotshot4j.state.internal.exec.ExecutedRequest;
 import io.hotshot4j.state.internal.front.PendingRequest.Kind;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.request.RequestException;
 import io.hotshot4j.state.request.RequestException.Reason;
@@ -69,7 +69,7 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
   private final SigningDomain domain;
   private final RequestAdmission requestAdmission;
   private final RequestCheckRunner<R> checker;
-  private final AdmissionQueue<R> admitted;
+  private final AdmittedRequestEvictionQueue<R> admitted;
   private final Set<PendingRequest<R>> open = new LinkedHashSet<>();
   private final Map<Hash, Set<PendingRequest<R>>> byRequest = new HashMap<>();
 
@@ -92,7 +92,7 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
     this.node = node;
     this.domain = node.genesis().domain();
     this.requestAdmission = node.application().admissions();
-    this.admitted = new AdmissionQueue<>(node);
+    this.admitted = new AdmittedRequestEvictionQueue<>(node);
     this.checker = new RequestCheckRunner<>(node, this, admitted::queueOf);
     this.seen = node.genesis().block();
     this.idleSince = node.scheduler().nanoTime();
@@ -167,13 +167,13 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
    * Submits a barrier (a request without calls) to the pool, without tracking its outcome.
    * Thread-safe.
    */
-  CompletionStage<SubmitResult> submitBarrier(RequestEnvelope barrier) {
+  CompletionStage<SubmitResult> submitBarrier(SignedRequest barrier) {
     return CompletableFuture.completedStage(barrier)
         .thenComposeAsync(request -> offer(request, EvictionRank.FIRST), node.scheduler()::execute);
   }
 
   /** Submits a request, and evicts lower-ranked ones while the pool is full. */
-  private CompletableFuture<SubmitResult> offer(RequestEnvelope request, EvictionRank rank) {
+  private CompletableFuture<SubmitResult> offer(SignedRequest request, EvictionRank rank) {
     while (true) {
       var answer = node.engine().submit(request.encoded()).toCompletableFuture();
       // The pool answers at once, so no other request takes the space that is freed here.
@@ -199,7 +199,7 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
   private PendingRequest<R> newRequest(Kind kind, List<PendingCall<R>> calls, long expiry) {
     long left = TimeUnit.MILLISECONDS.toNanos(Math.max(0, expiry - node.now()));
     long dueNanos = node.scheduler().nanoTime() + Math.min(left, node.lifetime().toNanos());
-    return new PendingRequest<>(kind, calls, expiry, dueNanos, new AdmissionQueue.Entry<>());
+    return new PendingRequest<>(kind, calls, expiry, dueNanos, new AdmittedRequestEvictionQueue.Entry<>());
   }
 
   private void sign(PendingRequest<R> pending, List<Transaction> transactions) {
@@ -207,7 +207,7 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
     CompletableFuture.completedStage(node.scheduler().nonce())
         .thenCompose(
             nonce ->
-                RequestEnvelope.sign(domain, node.signer(), nonce, pending.expiry(), transactions))
+                SignedRequest.sign(domain, node.signer(), nonce, pending.expiry(), transactions))
         .whenCompleteAsync(
             (request, failure) -> {
               if (failure != null) {
@@ -244,10 +244,10 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
   }
 
   /** A request that its caller has signed. */
-  record Signed<R>(PendingCall<R> call, RequestEnvelope request) {}
+  record Signed<R>(PendingCall<R> call, SignedRequest request) {}
 
   @Override
-  public void onVerified(PendingRequest<R> pending, RequestEnvelope request, long priority) {
+  public void onVerified(PendingRequest<R> pending, SignedRequest request, long priority) {
     if (!open.contains(pending)) {
       return;
     }
@@ -307,12 +307,12 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
     }
   }
 
-  private void track(PendingRequest<R> pending, RequestEnvelope request) {
+  private void track(PendingRequest<R> pending, SignedRequest request) {
     pending.onSigned(request);
     byRequest.computeIfAbsent(request.id(), first -> new LinkedHashSet<>()).add(pending);
   }
 
-  private void submit(PendingRequest<R> pending, RequestEnvelope request) {
+  private void submit(PendingRequest<R> pending, SignedRequest request) {
     pending.onSubmitted(node.scheduler().nanoTime(), seen.height().value());
     if (!isFollowedByOthers(pending, request)) {
       CompletableFuture<SubmitResult> answer = offer(request, pending.rank());
@@ -328,7 +328,7 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
    */
   private void onSubmitted(
       PendingRequest<R> pending,
-      RequestEnvelope request,
+      SignedRequest request,
       @Nullable SubmitResult result,
       @Nullable Throwable failure) {
     Throwable cause = failure == null ? null : FutureFailures.cause(failure);
@@ -344,7 +344,7 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
     }
   }
 
-  private void onPoolFull(PendingRequest<R> pending, RequestEnvelope request) {
+  private void onPoolFull(PendingRequest<R> pending, SignedRequest request) {
     if (pending.isBarrier()) {
       node.scheduler()
           .schedule(
@@ -363,7 +363,7 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
    * Returns whether another pending request has exactly the same encoding. Copies of a request can
    * differ in their signatures, and are then submitted separately.
    */
-  private boolean isFollowedByOthers(PendingRequest<R> pending, RequestEnvelope request) {
+  private boolean isFollowedByOthers(PendingRequest<R> pending, SignedRequest request) {
     return byRequest.getOrDefault(request.id(), Set.of()).stream()
         .anyMatch(
             other ->
@@ -375,9 +375,9 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
    * Answers a request's callers if the state records that it was executed at or below height {@code
    * upTo}.
    */
-  private void lookUp(PendingRequest<R> pending, RequestEnvelope request, long upTo) {
+  private void lookUp(PendingRequest<R> pending, SignedRequest request, long upTo) {
     try {
-      DecidedState.Trace<R> trace = node.application().decided().trace(request);
+      DecidedStateReader.Trace<R> trace = node.application().decided().trace(request);
       pending.onLookedUp(trace);
       trace
           .executed()
@@ -487,7 +487,7 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
    * or no longer awaited by any caller, and updates its place in the wait queues. An observer never
    * executes pending requests, so it can only tell from the waiting time that one is postponed.
    */
-  private void demote(PendingRequest<R> pending, RequestEnvelope request, long now) {
+  private void demote(PendingRequest<R> pending, SignedRequest request, long now) {
     boolean isPostponed = requestAdmission.isPostponed(request);
     boolean isOverdue = isLongAgo(now - pending.submittedNanos(), pending.submittedHeight());
     // If recent blocks had no calls, an overdue request is not waiting for block space, so it
@@ -570,7 +570,7 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
   /** Closes a request, and takes it out of the pool unless another caller waits for it. */
   private boolean abandon(PendingRequest<R> pending) {
     boolean wasOpen = close(pending);
-    RequestEnvelope request = pending.request();
+    SignedRequest request = pending.request();
     if (wasOpen && request != null && !isFollowedByOthers(pending, request)) {
       node.engine().withdraw(request.encoded());
     }
@@ -587,7 +587,7 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
    */
   private void answerEach(List<PendingCall<R>> calls, IntConsumer settle) {
     IntStream.range(0, calls.size()).forEach(settle);
-    FrontendScheduler scheduler = node.scheduler();
+    FrontendEnvironment scheduler = node.scheduler();
     scheduler.callBack(() -> calls.forEach(call -> scheduler.callBack(call.answer()::deliver)));
   }
 

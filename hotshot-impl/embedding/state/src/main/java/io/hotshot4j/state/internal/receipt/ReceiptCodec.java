@@ -13,7 +13,7 @@ import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.state.internal.exec.CallResult;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.receipt.BlockReceipt;
 import io.hotshot4j.state.receipt.CallReceipt;
@@ -148,7 +148,7 @@ final class ReceiptCodec {
     }
     List<CallReceipt> calls = new ArrayList<>();
     for (Transaction each : L1EntryCodec.requests(payload)) {
-      RequestEnvelope request = RequestEnvelope.decode(each);
+      SignedRequest request = SignedRequest.decode(each);
       for (Transaction call : request.calls()) {
         Ending how = endings.getOrDefault(messages.size() + calls.size(), PLAIN);
         calls.add(

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param flushBytes the heap size of the unwritten changes at which a flush begins
  * @param flushesPerSweep the number of flushes over which the deletion of a small state's obsolete
- *     records ({@link StaleRecordSweep}) is spread; with 1, each flush covers all record ids,
+ *     records ({@link StaleRecordSweepProgress}) is spread; with 1, each flush covers all record ids,
  *     whatever the state's size
  * @param idsPerRead the maximum number of records in one read
  */
@@ -53,6 +53,6 @@ public record BatchingSettings(long flushBytes, int flushesPerSweep, int idsPerR
    */
   int stripes(long stateBytes) {
     long flushes = flushesPerSweep == 1 ? 1 : Math.max(flushesPerSweep, stateBytes / SWEPT_BYTES);
-    return (int) Math.max(1, StaleRecordSweep.STRIPES / flushes);
+    return (int) Math.max(1, StaleRecordSweepProgress.STRIPES / flushes);
   }
 }

@@ -13,8 +13,8 @@ record FlushBatch(
     HeadRecord head,
     List<SubtreeRef> nodes,
     UnflushedChanges changes,
-    StaleRecordSweep before,
-    StaleRecordSweep after) {
+    StaleRecordSweepProgress before,
+    StaleRecordSweepProgress after) {
   /**
    * Collects the unsaved nodes of a trie, and gives them consecutive ids in the order of their
    * keys.

@@ -4,7 +4,7 @@ import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.state.internal.trie.SnapshotChunkReader;
+import io.hotshot4j.state.internal.trie.SnapshotChunkVerifier;
 import io.hotshot4j.state.internal.trie.SubtreeRef;
 import io.hotshot4j.state.internal.trie.TrieNode;
 import java.io.IOException;
@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotStaging {
   private static final int BATCH_BYTES = 4 << 20;
 
-  private final SnapshotChunkReader reader;
+  private final SnapshotChunkVerifier reader;
   private final Consumer<TrieNode> verified;
   private Map<Long, Bytes> batch = new TreeMap<>();
   private long nextId;
 
   SnapshotStaging(Hash commitment, long firstId, Consumer<TrieNode> verified) {
     this.verified = verified;
-    this.reader = new SnapshotChunkReader(commitment);
+    this.reader = new SnapshotChunkVerifier(commitment);
     this.nextId = firstId;
   }
 

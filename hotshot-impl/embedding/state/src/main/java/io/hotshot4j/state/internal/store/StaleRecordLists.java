@@ -53,7 +53,7 @@ final class StaleRecordLists {
    * it completes.
    */
   static List<Range> read(
-      CachingTrieNodeLoader records, StaleRecordSweep before, StaleRecordSweep after) {
+      CachingTrieNodeLoader records, StaleRecordSweepProgress before, StaleRecordSweepProgress after) {
     long until = after.newest();
     List<Range> ranges = new ArrayList<>();
     for (long first = before.oldest(); first < until; first += CachingTrieNodeLoader.BATCH) {

@@ -62,7 +62,7 @@ public final class VersionedStore {
   /** The backend's root record as of the last queued flush, which may not be written yet. */
   private HeadRecord head;
 
-  private StaleRecordSweep sweep;
+  private StaleRecordSweepProgress sweep;
 
   /**
    * How many further lists of obsolete records the next flush may start to delete. The limit works
@@ -152,7 +152,7 @@ public final class VersionedStore {
     }
     requireOwn("chain", "genesis", head.genesis(), genesis.hash());
     requireOwn("node", "key", head.owner(), owner);
-    sweep = new StaleRecordSweep(head.firstStale());
+    sweep = new StaleRecordSweepProgress(head.firstStale());
     writer = new BackendWriter(backend, nodes, stored, head);
   }
 
@@ -395,7 +395,7 @@ public final class VersionedStore {
     // If obsolete records are left from before a restart, delete from all stripes (partitions of
     // the ids) at once. Otherwise a node that restarts often would never reduce the backlog.
     boolean isBacklog = until < needed && sweep.oldest() == sweep.newest();
-    StaleRecordSweep after = sweep.advance(isBacklog ? StaleRecordSweep.STRIPES : stripes, until);
+    StaleRecordSweepProgress after = sweep.advance(isBacklog ? StaleRecordSweepProgress.STRIPES : stripes, until);
     sweepLists = 0;
     return new FlushBatch(
         head.next(version, firstId + created.size(), after.oldest(), nextStale),
@@ -465,7 +465,7 @@ public final class VersionedStore {
     synchronized (lock) {
       sweepLists += head.nextStale() - firstRetained();
       history.clear();
-      next = plan(version, firstId, changes, StaleRecordSweep.STRIPES);
+      next = plan(version, firstId, changes, StaleRecordSweepProgress.STRIPES);
     }
     writer.write(next);
     synchronized (lock) {

@@ -44,7 +44,7 @@ public final class Eip712RequestCodec {
   }
 
   /** Signs a request. */
-  public static RequestEnvelope sign(
+  public static SignedRequest sign(
       Hash genesis, EthereumKey key, long sequence, long expiry, String text) {
     Transaction call = Transaction.ofUtf8(text);
     if (!call.utf8().equals(text)) {
@@ -53,7 +53,7 @@ public final class Eip712RequestCodec {
     Hash hash = signingHash(genesis, key.address(), sequence, expiry, call);
     var signature = CompletableFuture.completedStage(new Signature(key.sign(hash).encoded()));
     var client = new PublicKey(key.address().bytes());
-    return RequestEnvelope.sign(VERSION, client, sequence, expiry, List.of(call), id -> signature)
+    return SignedRequest.sign(VERSION, client, sequence, expiry, List.of(call), id -> signature)
         .toCompletableFuture()
         .join();
   }
@@ -62,7 +62,7 @@ public final class Eip712RequestCodec {
    * Throws unless EIP-712 typed data can express the request (a 20-byte address and one UTF-8 call)
    * and its signature has the canonical encoding.
    */
-  static void requireWellFormed(RequestEnvelope request) throws DecodeException {
+  static void requireWellFormed(SignedRequest request) throws DecodeException {
     int length = request.client().encoded().length();
     if (length != EthereumAddress.LENGTH) {
       throw new DecodeException(
@@ -80,7 +80,7 @@ public final class Eip712RequestCodec {
   }
 
   /** Returns whether the client has signed a request of this form for a network. */
-  public static boolean isSigned(Hash genesis, RequestEnvelope request, SignerCache signers) {
+  public static boolean isSigned(Hash genesis, SignedRequest request, SignerCache signers) {
     var account = new EthereumAddress(request.client().encoded());
     Hash hash =
         signingHash(genesis, account, request.sequence(), request.expiry(), request.calls().get(0));

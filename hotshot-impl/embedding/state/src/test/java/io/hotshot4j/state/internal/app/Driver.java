@@ -32,8 +32,8 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.state.internal.exec.CallResult;
-import io.hotshot4j.state.internal.exec.MemberDeclaration;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.StateMachine;
 import java.time.Duration;
 import java.util.List;
@@ -138,9 +138,9 @@ public final class Driver {
     }
   }
 
-  RequestEnvelope request(int client, long expiry, String... calls) {
+  SignedRequest request(int client, long expiry, String... calls) {
     List<Transaction> all = Stream.of(calls).map(Transaction::ofUtf8).toList();
-    return join(RequestEnvelope.sign(genesis.domain(), signer(client), sequence++, expiry, all));
+    return join(SignedRequest.sign(genesis.domain(), signer(client), sequence++, expiry, all));
   }
 
   public Transaction request(String... calls) {
@@ -149,17 +149,17 @@ public final class Driver {
 
   /** Returns a quorum's approvals of the next switch. */
   public Transaction[] approvals() {
-    return declarations(MemberDeclaration.APPROVED.sequence(application.regime()), 0, 1, 2);
+    return declarations(OnChainMemberConsent.APPROVED.sequence(application.regime()), 0, 1, 2);
   }
 
   Transaction[] declarations(long approved, int... members) {
-    long expiry = MemberDeclaration.expiry(millis);
+    long expiry = OnChainMemberConsent.expiry(millis);
     return IntStream.of(members)
         .mapToObj(
             i ->
                 join(
-                    RequestEnvelope.sign(genesis.domain(), signer(i), approved, expiry, List.of())))
-        .map(RequestEnvelope::encoded)
+                    SignedRequest.sign(genesis.domain(), signer(i), approved, expiry, List.of())))
+        .map(SignedRequest::encoded)
         .toArray(Transaction[]::new);
   }
 
@@ -235,7 +235,7 @@ public final class Driver {
 
   /** Decides a block with one call. */
   CallResult<String> run(int client, String call) {
-    RequestEnvelope request = request(client, EXPIRY, call);
+    SignedRequest request = request(client, EXPIRY, call);
     next(request.encoded());
     return application.decided().trace(request).executed().orElseThrow().results().get(0);
   }

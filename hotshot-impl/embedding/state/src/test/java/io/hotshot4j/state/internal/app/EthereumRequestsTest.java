@@ -18,9 +18,9 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.EthereumSignature;
 import io.hotshot4j.state.StateRules;
-import io.hotshot4j.state.internal.exec.MemberDeclaration;
+import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
 import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -36,11 +36,11 @@ class EthereumRequestsTest {
       new BigInteger("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141", 16);
 
   private final Driver node = new Driver(0, new TestBackend(), GENESIS);
-  private final RequestEnvelope real = sign(GENESIS, -1, "add a 1; info");
+  private final SignedRequest real = sign(GENESIS, -1, "add a 1; info");
   private final Bytes call = real.calls().get(0).bytes();
   private final Bytes signature = real.signature().encoded();
 
-  private static RequestEnvelope sign(Genesis genesis, long sequence, String text) {
+  private static SignedRequest sign(Genesis genesis, long sequence, String text) {
     return Eip712RequestCodec.sign(genesis.hash(), KEY, sequence, EXPIRY, text);
   }
 
@@ -85,7 +85,7 @@ class EthereumRequestsTest {
     Bytes s = signature.slice(32, 32);
     Bytes high = Bytes.ofHex("%064x".formatted(ORDER.subtract(new BigInteger(1, s.toByteArray()))));
     int v = signature.get(64);
-    Bytes flipped = RequestEnvelope.decode(resigned(s, 55 - v)).signature().encoded();
+    Bytes flipped = SignedRequest.decode(resigned(s, 55 - v)).signature().encoded();
     Hash hash =
         Eip712RequestCodec.signingHash(
             GENESIS.hash(), KEY.address(), -1, EXPIRY, Transaction.of(call));
@@ -135,7 +135,7 @@ class EthereumRequestsTest {
 
   @Test
   void aMixedBatchGivesEachRequestItsOwnVerdict() {
-    List<RequestEnvelope> batch =
+    List<SignedRequest> batch =
         List.of(
             sign(Driver.GENESIS, 0, ""),
             new Driver(0).request(9, EXPIRY),
@@ -155,7 +155,7 @@ class EthereumRequestsTest {
       Transaction request = sign(genesis, 0, "add a 1").encoded();
       assertEquals(List.of(), old.next(request).transactions());
       old.application.switches().approve(3);
-      old.next(old.declarations(MemberDeclaration.ofRules(3), 0, 1, 2));
+      old.next(old.declarations(OnChainMemberConsent.ofRules(3), 0, 1, 2));
       mentions(forced(old, request), "needs state rules version 3");
       assertEquals(List.of(), old.application.admissions().admitted(List.of(request)));
       old.next();

@@ -21,7 +21,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.state.internal.exec.ExecutedRequestTable;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.request.Request;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -113,7 +113,7 @@ class ExecutionTest {
 
   @Test
   void aRequestIsRememberedUntilItExpiresAndIsRefusedFromThen() {
-    RequestEnvelope request = node.request(9, EXPIRY, "add a 1");
+    SignedRequest request = node.request(9, EXPIRY, "add a 1");
     node.millis = EXPIRY - 1;
     node.next(request.encoded());
     assertTrue(
@@ -130,7 +130,7 @@ class ExecutionTest {
 
   @Test
   void prematurePostponedAndExcessRequestsAreExcluded() {
-    long latest = node.millis + RequestEnvelope.MAX_LIFETIME_MILLIS;
+    long latest = node.millis + SignedRequest.MAX_LIFETIME_MILLIS;
     requireExcluded(
         "too far", node.request(9, latest).encoded(), node.request(9, latest + 1).encoded());
     requireExcluded("postponed", node.request("await b", "await c"));

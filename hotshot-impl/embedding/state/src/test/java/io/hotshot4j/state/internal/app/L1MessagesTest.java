@@ -29,7 +29,7 @@ import io.hotshot4j.l1.L1Entry;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.l1.L1Source;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -221,7 +221,7 @@ class L1MessagesTest {
     node.application.onStart(BlockHeight.GENESIS);
     old.send("add a 1");
     Transaction entry = L1EntryCodec.encode(old.entry(node));
-    mentions(assertThrows(DecodeException.class, () -> RequestEnvelope.decode(entry)), "version 2");
+    mentions(assertThrows(DecodeException.class, () -> SignedRequest.decode(entry)), "version 2");
     DecidedBlock block = node.block(node.tip, Payload.of(List.of(entry)), Hash.ZERO);
     mentions(assertInstanceOf(Verdict.Rejected.class, join(node.validate(block))), "state rules 1");
     mentions(node.application.l1().problem(), "StateRules.third");

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
@@ -45,19 +45,19 @@ class RequestCostTest {
             System.out.printf("%s: %.0f us%n", kind, sum / 1e3 / BATCH / (ROUNDS - ROUNDS / 2)));
   }
 
-  private RequestEnvelope ethereum() {
+  private SignedRequest ethereum() {
     EthereumKey key = EthereumKey.of(Bytes.ofHex("%064x".formatted(keys++)));
     return Eip712RequestCodec.sign(Driver.GENESIS.hash(), key, 0, EXPIRY, CALL);
   }
 
-  private void measure(String kind, int batch, Supplier<RequestEnvelope> signer)
+  private void measure(String kind, int batch, Supplier<SignedRequest> signer)
       throws DecodeException {
-    List<RequestEnvelope> signed = Stream.generate(signer).limit(BATCH).toList();
+    List<SignedRequest> signed = Stream.generate(signer).limit(BATCH).toList();
     long start = threads.getCurrentThreadCpuTime();
     for (int from = 0; from < BATCH; from += batch) {
-      List<RequestEnvelope> decoded = new ArrayList<>();
-      for (RequestEnvelope each : signed.subList(from, from + batch)) {
-        decoded.add(RequestEnvelope.decode(each.encoded()));
+      List<SignedRequest> decoded = new ArrayList<>();
+      for (SignedRequest each : signed.subList(from, from + batch)) {
+        decoded.add(SignedRequest.decode(each.encoded()));
       }
       assertTrue(node.application.signatures().verifyAll(decoded));
     }

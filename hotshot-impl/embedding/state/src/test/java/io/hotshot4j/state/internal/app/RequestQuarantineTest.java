@@ -15,7 +15,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.state.internal.exec.BlockContext;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -73,7 +73,7 @@ class RequestQuarantineTest {
 
   @Test
   void aDisputedRequestIsExcludedAfterOneOwnTrial() {
-    RequestEnvelope disputed = node.request(9, Driver.EXPIRY, "local");
+    SignedRequest disputed = node.request(9, Driver.EXPIRY, "local");
     node.vote(other.build(other.tip, disputed.encoded()), 0, false);
     assertEquals(1, propose(disputed.encoded()).size());
     recover();
@@ -83,7 +83,7 @@ class RequestQuarantineTest {
 
   @Test
   void withoutAKnownCauseARequestGetsThreeTrialsWithPauses() {
-    RequestEnvelope plain = node.request(9, Driver.EXPIRY, "add a 1");
+    SignedRequest plain = node.request(9, Driver.EXPIRY, "add a 1");
     assertEquals(1, propose(plain.encoded()).size());
     for (int i = 0; i < 3; i++) {
       recover();
@@ -123,7 +123,7 @@ class RequestQuarantineTest {
   @Test
   void longerBudgetIsForTheSameCallAndOncePerLeader() {
     RequestQuarantine quarantine = new RequestQuarantine(new L1EntrySelector(() -> 0), () -> 0);
-    RequestEnvelope batch = node.request(9, Driver.EXPIRY, "slow", "endless");
+    SignedRequest batch = node.request(9, Driver.EXPIRY, "slow", "endless");
     quarantine.onAttempt(lone(batch, 1, 0));
     quarantine.onProposing(lone(batch, 2, 0).slot());
     assertFalse(quarantine.hasHonestLeader(lone(batch, 2, 1)));
@@ -136,7 +136,7 @@ class RequestQuarantineTest {
   @Test
   void aCallOfABatchThatMayOnlyBeSlowIsRepeatedUntilItHasHadTheLongerBudget() {
     RequestQuarantine quarantine = new RequestQuarantine(new L1EntrySelector(() -> 0), () -> 0);
-    RequestEnvelope batch = node.request(9, Driver.EXPIRY, "slow", "slow");
+    SignedRequest batch = node.request(9, Driver.EXPIRY, "slow", "slow");
     quarantine.onAttempt(lone(batch, 1, 0));
     quarantine.onProposing(lone(batch, 2, 0).slot());
     assertEquals(lone(batch, 2, 0).skipped(), quarantine.skips(batch));
@@ -147,7 +147,7 @@ class RequestQuarantineTest {
     assertNotEquals(quarantine.skips(batch), quarantine.skips(batch));
   }
 
-  private static ProposedBlockSummary lone(RequestEnvelope batch, long view, int call) {
+  private static ProposedBlockSummary lone(SignedRequest batch, long view, int call) {
     BlockContext blockContext =
         new BlockContext(
             Hash.ZERO, new BlockHeight(1), 0, Membership.of(Driver.GENESIS), new View(view));

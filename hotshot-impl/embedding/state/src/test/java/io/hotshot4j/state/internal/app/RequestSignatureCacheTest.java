@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Signature;
 import io.hotshot4j.api.types.Statement;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -45,10 +45,10 @@ class RequestSignatureCacheTest {
 
   @Test
   void aLongListIsVerifiedInShortBatchesAndEachValidRequestOnce() throws DecodeException {
-    RequestEnvelope forged = client.request(8, Driver.EXPIRY);
-    List<RequestEnvelope> valid =
+    SignedRequest forged = client.request(8, Driver.EXPIRY);
+    List<SignedRequest> valid =
         Stream.generate(() -> client.request(9, Driver.EXPIRY)).limit(70).toList();
-    List<RequestEnvelope> all = new ArrayList<>(List.of(forged));
+    List<SignedRequest> all = new ArrayList<>(List.of(forged));
     all.addAll(valid);
     all.add(valid.get(69));
 

@@ -13,8 +13,8 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.state.internal.exec.MemberDeclaration;
-import io.hotshot4j.state.internal.exec.VersionRegime;
+import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
+import io.hotshot4j.state.internal.exec.ExecutionVersions;
 import io.hotshot4j.state.internal.wire.RulesUpgradeCodec;
 import io.hotshot4j.storage.GenesisFile;
 import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** The switch to state rules version 3, and the start of a chain under them. */
 class RulesSwitchTest {
-  private static final long THIRD = MemberDeclaration.ofRules(3);
+  private static final long THIRD = OnChainMemberConsent.ofRules(3);
   private final L1Chain chain = new L1Chain(L1Chain.GENESIS);
   private final Driver node = chain.validator(0);
 
@@ -44,7 +44,7 @@ class RulesSwitchTest {
       other.decide(leader.next(leader.declarations(THIRD, 0, 1, 2)));
       assertTrue(leader.application.switches().isDue());
       other.decide(leader.next());
-      assertEquals(new VersionRegime(3, 1, false), other.application.regime());
+      assertEquals(new ExecutionVersions(3, 1, false), other.application.regime());
       assertFalse(leader.application.switches().isDue());
     }
   }
@@ -54,18 +54,18 @@ class RulesSwitchTest {
     node.next(node.declarations(THIRD, 0, 1, 2, 3));
     node.machine.version = 2;
     node.next(node.approvals());
-    assertEquals(new VersionRegime(2, 2, true), node.application.regime());
+    assertEquals(new ExecutionVersions(2, 2, true), node.application.regime());
     mentions(forced(3), "no quorum", "migrating");
   }
 
   @Test
   void aSwitchNeedsTheCurrentConsentOfAQuorumToThatVersion() {
     node.next(node.declarations(THIRD, 0, 1, 9));
-    node.next(node.declarations(MemberDeclaration.ofRules(4), 2));
-    node.next(node.declarations(MemberDeclaration.ofRules(2), 0, 1, 2));
+    node.next(node.declarations(OnChainMemberConsent.ofRules(4), 2));
+    node.next(node.declarations(OnChainMemberConsent.ofRules(2), 0, 1, 2));
     List.of(2, 3, 4, -1).forEach(rules -> mentions(forced(rules), "no quorum"));
     node.next(node.declarations(THIRD, 2));
-    node.millis = MemberDeclaration.expiry(node.millis) - 1;
+    node.millis = OnChainMemberConsent.expiry(node.millis) - 1;
     assertInstanceOf(Verdict.Accepted.class, forced(3));
     node.millis++;
     mentions(forced(3), "no quorum");
@@ -99,7 +99,7 @@ class RulesSwitchTest {
   @Test
   void unknownRulesAreNamedAfterASwitchAndInASnapshot() {
     node.application.switches().approve(4);
-    node.next(node.declarations(MemberDeclaration.ofRules(4), 0, 1, 2));
+    node.next(node.declarations(OnChainMemberConsent.ofRules(4), 0, 1, 2));
     DecidedBlock last = node.accept(node.build(node.tip));
     Driver.failure(node.application.onDecide(last), "state rules version 4", "later release");
     node.tip = last.block();

@@ -17,7 +17,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.state.internal.exec.ExecutedRequest;
-import io.hotshot4j.state.internal.trie.SnapshotChunkReader;
+import io.hotshot4j.state.internal.trie.SnapshotChunkVerifier;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
@@ -47,7 +47,7 @@ class StoredStateTest {
     for (int i = 0; i < 20; i++) {
       driver.next();
     }
-    SnapshotChunkReader reader = new SnapshotChunkReader(driver.tip.header().stateCommitment());
+    SnapshotChunkVerifier reader = new SnapshotChunkVerifier(driver.tip.header().stateCommitment());
     AtomicInteger nodes = new AtomicInteger();
     try (SnapshotChunks chunks = driver.application.decided().openSnapshot()) {
       for (var chunk = chunks.next(); chunk.isPresent(); chunk = chunks.next()) {

@@ -16,7 +16,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.StateRules;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -124,7 +124,7 @@ class ValidationBudgetTest {
     Genesis second = StateRules.second(Driver.GENESIS);
     List<Transaction> calls = Collections.nCopies(10, Transaction.ofUtf8("work 240000"));
     Transaction batch =
-        join(RequestEnvelope.sign(second.domain(), Driver.signer(9), 0, Driver.EXPIRY, calls))
+        join(SignedRequest.sign(second.domain(), Driver.signer(9), 0, Driver.EXPIRY, calls))
             .encoded();
     Driver honest = new Driver(0, new TestBackend(), second);
     Driver member = new Driver(1, new TestBackend(), second);

@@ -10,7 +10,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.light.BlockTree;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.machine.WorkLimits;
 import java.util.HashMap;
@@ -125,8 +125,8 @@ class BridgeAccountTest {
     machine.version = 2;
     chain.block(
         IntStream.range(0, 3)
-            .mapToObj(member -> chain.declaration(member, MemberDeclaration.APPROVED))
-            .toArray(RequestEnvelope[]::new));
+            .mapToObj(member -> chain.declaration(member, OnChainMemberConsent.APPROVED))
+            .toArray(SignedRequest[]::new));
     chain.block();
     assertAccount(4, 4);
     assertEquals(List.of(paid(3, 9, 1)), to(9, 0));

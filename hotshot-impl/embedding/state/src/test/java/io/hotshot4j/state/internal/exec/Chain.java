@@ -19,7 +19,7 @@ import io.hotshot4j.state.internal.app.SimulatedL1Inbox;
 import io.hotshot4j.state.internal.trie.SubtreeRef;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.trie.TrieNode;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import java.util.List;
@@ -38,7 +38,7 @@ final class Chain {
               IntStream.range(0, 4).mapToObj(i -> Driver.signer(i).publicKey()).toList()));
   static final Genesis SECOND = StateRules.second(FIRST);
   static final Genesis THIRD = StateRules.third(FIRST, 1);
-  static final long EXPIRY = MemberDeclaration.expiry(0);
+  static final long EXPIRY = OnChainMemberConsent.expiry(0);
   static final int WALLET = 9;
   private static final Verifier KEYS = Ed25519.suite(Ed25519.insecureKeyPair(0)).verifier();
 
@@ -68,19 +68,19 @@ final class Chain {
     return Objects.requireNonNull(ref.unsaved());
   }
 
-  RequestEnvelope signed(int client, long sequence, long expiry, String... calls) {
+  SignedRequest signed(int client, long sequence, long expiry, String... calls) {
     List<Transaction> all = Stream.of(calls).map(Transaction::ofUtf8).toList();
-    return RequestEnvelope.sign(genesis.domain(), Driver.signer(client), sequence, expiry, all)
+    return SignedRequest.sign(genesis.domain(), Driver.signer(client), sequence, expiry, all)
         .toCompletableFuture()
         .join();
   }
 
-  RequestEnvelope request(String... calls) {
+  SignedRequest request(String... calls) {
     return signed(WALLET, height.value(), EXPIRY, calls);
   }
 
-  RequestEnvelope declaration(int member, MemberDeclaration what) {
-    return signed(member, what.sequence(VersionRegime.of(state)), EXPIRY);
+  SignedRequest declaration(int member, OnChainMemberConsent what) {
+    return signed(member, what.sequence(ExecutionVersions.of(state)), EXPIRY);
   }
 
   BlockExecutor<Object> begin(BooleanSupplier isAbandoned) {
@@ -90,18 +90,18 @@ final class Chain {
         machine, KEYS, state, blockContext, List::of, hasMembers, isAbandoned);
   }
 
-  SpeculativeState<Object> block(RequestEnvelope... requests) {
+  SpeculativeState<Object> block(SignedRequest... requests) {
     BlockExecutor<Object> run = begin(() -> false);
     inbox
         .entry(L1ProgressTable.position(state), genesis.committee())
         .ifPresent(entry -> assertEquals(Optional.empty(), run.deliver(entry)));
-    for (RequestEnvelope request : requests) {
+    for (SignedRequest request : requests) {
       assertEquals(Optional.empty(), run.add(request, call -> false));
     }
     SpeculativeState<Object> layer = run.finish();
     state = layer.trie();
     height = height.next();
-    assertEquals(VersionRegime.of(state), layer.regime());
+    assertEquals(ExecutionVersions.of(state), layer.regime());
     return layer;
   }
 

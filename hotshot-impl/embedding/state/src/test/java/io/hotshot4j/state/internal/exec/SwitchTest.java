@@ -12,7 +12,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.internal.app.Driver;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.BlockInfo;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
@@ -51,41 +51,41 @@ class SwitchTest {
     }
   }
 
-  private static VersionRegime declare(Chain chain, MemberDeclaration what, int... members) {
+  private static ExecutionVersions declare(Chain chain, OnChainMemberConsent what, int... members) {
     return chain
         .block(
             IntStream.of(members)
                 .mapToObj(i -> chain.declaration(i, what))
-                .toArray(RequestEnvelope[]::new))
+                .toArray(SignedRequest[]::new))
         .regime();
   }
 
   @Test
   void rulesSwitchOnlyWhenAQuorumApproves() {
     Chain chain = new Chain(Chain.FIRST, new Versioned(2));
-    assertEquals(VersionRegime.FIRST, declare(chain, MemberDeclaration.READY, 0, 1, 2, 3));
+    assertEquals(ExecutionVersions.FIRST, declare(chain, OnChainMemberConsent.READY, 0, 1, 2, 3));
     assertEquals(
-        VersionRegime.FIRST, declare(chain, MemberDeclaration.APPROVED, 0, 1, Chain.WALLET));
-    assertEquals(new VersionRegime(2, 1, false), declare(chain, MemberDeclaration.APPROVED, 3));
+        ExecutionVersions.FIRST, declare(chain, OnChainMemberConsent.APPROVED, 0, 1, Chain.WALLET));
+    assertEquals(new ExecutionVersions(2, 1, false), declare(chain, OnChainMemberConsent.APPROVED, 3));
     assertEquals(1, chain.run("x").get(0).result());
   }
 
   @Test
   void onlyEqualDeclarationsWithoutCallsCountTogether() {
     Chain chain = new Chain(Chain.SECOND, new Versioned(2));
-    VersionRegime before = declare(chain, MemberDeclaration.APPROVED, 0, 1);
-    long sequence = MemberDeclaration.APPROVED.sequence(before);
+    ExecutionVersions before = declare(chain, OnChainMemberConsent.APPROVED, 0, 1);
+    long sequence = OnChainMemberConsent.APPROVED.sequence(before);
     SpeculativeState<Object> layer =
         chain.block(
-            chain.signed(2, sequence, MemberDeclaration.expiry(Chain.EXPIRY)),
+            chain.signed(2, sequence, OnChainMemberConsent.expiry(Chain.EXPIRY)),
             chain.signed(2, sequence, Chain.EXPIRY, "a call that an outsider has chosen"),
-            chain.signed(2, MemberDeclaration.APPROVED.sequence(VersionRegime.FIRST), Chain.EXPIRY),
-            chain.declaration(2, MemberDeclaration.READY),
+            chain.signed(2, OnChainMemberConsent.APPROVED.sequence(ExecutionVersions.FIRST), Chain.EXPIRY),
+            chain.declaration(2, OnChainMemberConsent.READY),
             chain.signed(0, sequence, Chain.EXPIRY + 1),
             chain.signed(1, sequence, Chain.EXPIRY + 1),
             chain.signed(2, sequence, Chain.EXPIRY + 1));
-    assertEquals(new VersionRegime(2, 1, false), layer.regime());
-    assertEquals(new VersionRegime(2, 2, true), declare(chain, MemberDeclaration.APPROVED, 2));
+    assertEquals(new ExecutionVersions(2, 1, false), layer.regime());
+    assertEquals(new ExecutionVersions(2, 2, true), declare(chain, OnChainMemberConsent.APPROVED, 2));
   }
 
   @Test
@@ -93,14 +93,14 @@ class SwitchTest {
     Chain chain = new Chain(Chain.SECOND, new Versioned(3));
     for (int version = 2; version <= 3; version++) {
       assertEquals(
-          new VersionRegime(2, version - 1, false),
-          declare(chain, MemberDeclaration.READY, 0, 1, 2));
+          new ExecutionVersions(2, version - 1, false),
+          declare(chain, OnChainMemberConsent.READY, 0, 1, 2));
       SpeculativeState<Object> last =
-          chain.block(chain.declaration(3, MemberDeclaration.READY), chain.request("x"));
+          chain.block(chain.declaration(3, OnChainMemberConsent.READY), chain.request("x"));
       assertEquals(version - 1, last.executed().get(1).results().get(0).result());
       long hooks = chain.get("hooks");
       for (int step = 0; step < 3; step++) {
-        assertEquals(new VersionRegime(2, version, true), VersionRegime.of(chain.state));
+        assertEquals(new ExecutionVersions(2, version, true), ExecutionVersions.of(chain.state));
         assertTrue(chain.begin(() -> false).add(chain.request("y"), call -> false).isPresent());
         chain.block(chain.request());
       }
@@ -112,15 +112,15 @@ class SwitchTest {
   @Test
   void nothingSwitchesDuringAMigration() {
     Chain chain = new Chain(Chain.SECOND, new Versioned(3));
-    declare(chain, MemberDeclaration.APPROVED, 0, 1, 2);
+    declare(chain, OnChainMemberConsent.APPROVED, 0, 1, 2);
     assertEquals(
-        new VersionRegime(2, 2, true), declare(chain, MemberDeclaration.APPROVED, 0, 1, 2));
+        new ExecutionVersions(2, 2, true), declare(chain, OnChainMemberConsent.APPROVED, 0, 1, 2));
   }
 
   @Test
   void oldVersionExecutesTheSwitchAndThenNamesWhatItNeeds() {
     Chain chain = new Chain(Chain.SECOND, new Versioned(1));
-    declare(chain, MemberDeclaration.APPROVED, 0, 1, 2);
+    declare(chain, OnChainMemberConsent.APPROVED, 0, 1, 2);
     Driver.mentions(
         assertThrows(UnsupportedVersionFailure.class, chain::block),
         "after height 1",
@@ -131,7 +131,7 @@ class SwitchTest {
   void failedMigrationYieldsNoBlock() {
     Chain chain = new Chain(Chain.SECOND, new Versioned(2));
     chain.run("poison");
-    declare(chain, MemberDeclaration.APPROVED, 0, 1, 2);
+    declare(chain, OnChainMemberConsent.APPROVED, 0, 1, 2);
     Driver.mentions(
         assertThrows(HotShotException.class, chain::block), "migration to version 2", "a fault");
   }

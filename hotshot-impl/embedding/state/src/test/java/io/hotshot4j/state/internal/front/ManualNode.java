@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** An engine that only collects submissions, and a scheduler whose time the test advances. */
-final class ManualNode implements HotShotNode, FrontendScheduler {
+final class ManualNode implements HotShotNode, FrontendEnvironment {
   final List<Transaction> pool = new ArrayList<>();
   final CompletableFuture<Termination> termination = new CompletableFuture<>();
   SubmitResult answer = SubmitResult.ACCEPTED;

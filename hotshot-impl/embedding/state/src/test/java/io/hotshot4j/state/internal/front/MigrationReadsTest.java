@@ -14,8 +14,8 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.StateProof;
 import io.hotshot4j.state.internal.app.Driver;
-import io.hotshot4j.state.internal.exec.MemberDeclaration;
-import io.hotshot4j.state.internal.wire.RequestEnvelope;
+import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
+import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,16 +39,16 @@ class MigrationReadsTest {
           .reads();
 
   private static Transaction[] approvals(Driver of) {
-    long sequence = MemberDeclaration.APPROVED.sequence(of.application.regime());
+    long sequence = OnChainMemberConsent.APPROVED.sequence(of.application.regime());
     return IntStream.range(0, 3).mapToObj(i -> barrier(i, sequence)).toArray(Transaction[]::new);
   }
 
   private static Transaction barrier(int member, long sequence) {
-    return RequestEnvelope.sign(
+    return SignedRequest.sign(
             GENESIS.domain(),
             Driver.signer(member),
             sequence,
-            MemberDeclaration.expiry(0),
+            OnChainMemberConsent.expiry(0),
             List.of())
         .toCompletableFuture()
         .join()

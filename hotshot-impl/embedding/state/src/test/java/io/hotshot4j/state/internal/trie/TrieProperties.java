@@ -117,7 +117,7 @@ class TrieProperties {
     Trie trie = of(content);
     List<Bytes> chunks = chunks(trie);
     assertTrue(chunks.size() > 2);
-    SnapshotChunkReader reader = new SnapshotChunkReader(trie.commitment());
+    SnapshotChunkVerifier reader = new SnapshotChunkVerifier(trie.commitment());
     for (int i = 0; i < chunks.size(); i++) {
       Bytes chunk = chunks.get(i);
       Bytes other = chunks.get((i + 1) % chunks.size());
@@ -140,7 +140,7 @@ class TrieProperties {
   @Example
   void anEmptyTrieHasOneChunk() throws Exception {
     assertEquals(1, chunks(EMPTY).size());
-    assertTrue(new SnapshotChunkReader(EMPTY.commitment()).accept(chunks(EMPTY).get(0)));
+    assertTrue(new SnapshotChunkVerifier(EMPTY.commitment()).accept(chunks(EMPTY).get(0)));
   }
 
   @Example
@@ -153,7 +153,7 @@ class TrieProperties {
     }
     assertEquals(Store.MAX_KEY_BYTES + 1, TrieNode.MAX_KEY_BYTES);
     Trie trie = of(content);
-    SnapshotChunkReader reader = new SnapshotChunkReader(trie.commitment());
+    SnapshotChunkVerifier reader = new SnapshotChunkVerifier(trie.commitment());
     boolean isComplete = false;
     for (Bytes chunk : chunks(trie)) {
       assertTrue(chunk.length() <= StreamingSnapshotApplication.MAX_CHUNK_BYTES);

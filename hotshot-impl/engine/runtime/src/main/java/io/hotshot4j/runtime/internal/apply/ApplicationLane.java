@@ -29,17 +29,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls the application, one call at a time, and turns its answers into inputs for the replica. */
 public final class ApplicationLane {
-  private final ApplicationContext context;
+  private final ApplicationCallDependencies context;
   private final Lane lane;
   private final Scheduling scheduling;
   private final TransactionPool pool;
   private final Consumer<Input> replica;
   private final Consumer<String> trouble;
-  private final BlockExecution execution;
+  private final BlockExecutionStrategy execution;
   private final UnaryOperator<Payload> effective;
   private final BlockBuilder builder;
   private final ProtocolBlockChecks validator;
-  private final EpochEndRules epochs;
+  private final EpochEndEligibility epochs;
   private volatile PeerClockEstimator time;
   private final PoolRecheck recheck;
   private final PayloadAndShareCache memory;
@@ -64,10 +64,10 @@ public final class ApplicationLane {
    * @param replica takes verdicts, from any thread
    */
   public ApplicationLane(
-      ApplicationContext context,
-      BlockExecution execution,
+      ApplicationCallDependencies context,
+      BlockExecutionStrategy execution,
       Membership membership,
-      EpochEndRules epochs,
+      EpochEndEligibility epochs,
       Scheduling scheduling,
       PayloadAndShareCache memory,
       ApplicationStatesByBlock states,
@@ -116,7 +116,7 @@ public final class ApplicationLane {
   public PendingBuild build(
       Effect.Build effect,
       QuorumCertificate highQc,
-      EmptyBlockFallback attempts,
+      EmptyBlocksAfterDaFailure attempts,
       Consumer<ReplicaWorkItem> answer) {
     BlockBuilder.Job job = builder.job(effect, answer);
     lane.execute(
@@ -143,7 +143,7 @@ public final class ApplicationLane {
    * Returns the tracker of whether the application fails to build or validate even a block without
    * transactions. Thread-safe.
    */
-  public BuildOutage outage() {
+  public BuildOutageTracker outage() {
     return builder.drafts.outage;
   }
 
@@ -232,7 +232,7 @@ public final class ApplicationLane {
         (verdict, failure) -> {
           Hash before = parent.reference().commitment();
           var refusal =
-              DraftOutcome.Failed.of(block.header().stateCommitment(), before, verdict, failure);
+              BlockBuildOutcome.Failed.of(block.header().stateCommitment(), before, verdict, failure);
           if (refusal.isEmpty()) {
             builder.drafts.onProposalAccepted(block, parent.block());
           } else if (verdict != null || !vote.isOver()) {
@@ -354,7 +354,7 @@ public final class ApplicationLane {
 
   /**
    * Records decided blocks in the cache of application states, the pool and the submitters' pending
-   * receipts. They take effect in the order of the calls, at the latest when {@code ApplyCursor} is
+   * receipts. They take effect in the order of the calls, at the latest when {@code DecidedBlockApplier} is
    * notified that they are durable. Thread-safe.
    */
   public void decided(List<FinalBlock> blocks) {

@@ -16,9 +16,9 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
-import io.hotshot4j.runtime.internal.apply.DraftOutcome.Built;
-import io.hotshot4j.runtime.internal.apply.DraftOutcome.Cause;
-import io.hotshot4j.runtime.internal.apply.DraftOutcome.Failed;
+import io.hotshot4j.runtime.internal.apply.BlockBuildOutcome.Built;
+import io.hotshot4j.runtime.internal.apply.BlockBuildOutcome.Cause;
+import io.hotshot4j.runtime.internal.apply.BlockBuildOutcome.Failed;
 import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.verify.ReplicaWorkItem;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * commitment, although the block may change the state. The builder corrects such a header with the
  * commitment that {@code validate} returns.
  *
- * <p>While {@link EmptyBlockFallback} or rule W1 (an epoch's last block is empty) allows no
+ * <p>While {@link EmptyBlocksAfterDaFailure} or rule W1 (an epoch's last block is empty) allows no
  * payload, a draft with transactions is replaced by that empty block, with the end of the epoch if
  * one is due. Nothing of the draft is kept, because its state commitment and header may depend on
  * its payload in ways that validation cannot check.
@@ -55,7 +55,7 @@ final class BlockBuilder {
   static final int GUARDED_BUILDS = 64;
 
   final DraftRequester drafts;
-  private final ApplicationContext context;
+  private final ApplicationCallDependencies context;
   private final Optional<Screening> screening;
   private final Validation validation;
   private final Genesis genesis;
@@ -63,8 +63,8 @@ final class BlockBuilder {
   private final Supplier<PeerClockEstimator> time;
   private final UnfinishedCallbacks reads;
   private final DraftToBlockConverter maker;
-  private final EpochEndRules epochs;
-  private final CommitmentChangeTracker changes = new CommitmentChangeTracker();
+  private final EpochEndEligibility epochs;
+  private final CommitmentChangePredictor changes = new CommitmentChangePredictor();
 
   /**
    * The number of further builds that prepare their empty fallback block first. It starts at 1,
@@ -72,20 +72,20 @@ final class BlockBuilder {
    */
   private int guardedBuilds = 1;
 
-  /** Validates a block as {@link BlockExecution#validate} does. */
+  /** Validates a block as {@link BlockExecutionStrategy#validate} does. */
   @FunctionalInterface
   interface Validation {
     CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parentState);
   }
 
   BlockBuilder(
-      ApplicationContext context,
+      ApplicationCallDependencies context,
       Validation validation,
       Genesis genesis,
       Scheduling scheduling,
       PayloadAndShareCache memory,
       Supplier<PeerClockEstimator> time,
-      EpochEndRules epochs,
+      EpochEndEligibility epochs,
       UnfinishedCallbacks reads) {
     this.reads = reads;
     this.context = context;
@@ -186,7 +186,7 @@ final class BlockBuilder {
         BooleanSupplier hasParent,
         Optional<List<Payload>> undecided,
         QuorumCertificate highQc,
-        EmptyBlockFallback attempts,
+        EmptyBlocksAfterDaFailure attempts,
         Runnable onDraft) {
       var block = new Drafting(parent, hasParent, undecided, highQc, attempts, onDraft);
       prepareEmpty(block.empty, parent);
@@ -216,7 +216,7 @@ final class BlockBuilder {
           BooleanSupplier hasParent,
           Optional<List<Payload>> undecided,
           QuorumCertificate highQc,
-          EmptyBlockFallback attempts,
+          EmptyBlocksAfterDaFailure attempts,
           Runnable onDraft) {
         this.parent = parent;
         this.hasParent = hasParent;
@@ -254,7 +254,7 @@ final class BlockBuilder {
 
       @Override
       public void draft(
-          BuildTransactionOffer offer, boolean validates, Consumer<DraftOutcome> next) {
+          BuildTransactionOffer offer, boolean validates, Consumer<BlockBuildOutcome> next) {
         long called = scheduling.nanoTime();
         BuildContext building =
             new BuildContext(
@@ -266,7 +266,7 @@ final class BlockBuilder {
                 maxPayloadBytes,
                 Duration.ofNanos(Math.max(0, dueNanos - called)));
         BlockStamp stamp =
-            new DefaultBlockStamp(
+            new BlockInfoForBuild(
                 effect, membership, empty.timestampMillis(), end, undecided, highQc, offer);
         reads.timed(
             () -> context.application().build(building, stamp),
@@ -295,7 +295,7 @@ final class BlockBuilder {
        * Validates the block first if {@code validates} is set or its state commitment may need
        * correction.
        */
-      private void complete(BlockDraft draft, boolean validates, Consumer<DraftOutcome> next) {
+      private void complete(BlockDraft draft, boolean validates, Consumer<BlockBuildOutcome> next) {
         Payload payload = draft.payload();
         Optional<String> excess = maker.excess(payload, end);
         if (excess.isPresent()) {

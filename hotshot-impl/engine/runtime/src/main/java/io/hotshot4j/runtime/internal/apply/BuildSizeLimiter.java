@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
-import io.hotshot4j.support.internal.chain.TimeLimitedBlockBuilder;
+import io.hotshot4j.support.internal.chain.SelfTimedBuildMarker;
 import java.util.HashSet;
 import java.util.List;
 
@@ -101,10 +101,10 @@ final class BuildSizeLimiter {
    * Sets the target time for a block to 400 ms or the configured block interval, whichever is
    * longer.
    */
-  BuildSizeLimiter(ApplicationContext context) {
+  BuildSizeLimiter(ApplicationCallDependencies context) {
     targetNanos = Math.max(TARGET_NANOS, context.blockInterval().toNanos());
     limitsItself =
-        context.application().screening().orElse(null) instanceof TimeLimitedBlockBuilder;
+        context.application().screening().orElse(null) instanceof SelfTimedBuildMarker;
   }
 
   /**

@@ -8,9 +8,9 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Effect;
-import io.hotshot4j.runtime.internal.apply.DraftOutcome.Built;
-import io.hotshot4j.runtime.internal.apply.DraftOutcome.Cause;
-import io.hotshot4j.runtime.internal.apply.DraftOutcome.Failed;
+import io.hotshot4j.runtime.internal.apply.BlockBuildOutcome.Built;
+import io.hotshot4j.runtime.internal.apply.BlockBuildOutcome.Cause;
+import io.hotshot4j.runtime.internal.apply.BlockBuildOutcome.Failed;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,8 +50,8 @@ final class DraftRequester {
   private static final int ALL = Integer.MAX_VALUE;
 
   final BuildSizeLimiter size;
-  final BuildOutage outage;
-  private final ApplicationContext context;
+  final BuildOutageTracker outage;
+  private final ApplicationCallDependencies context;
   private final TransactionPool pool;
   private final LongSupplier nanoTime;
   private final CallbackFailureReporter reductions;
@@ -102,7 +102,7 @@ final class DraftRequester {
      * Calls the application's {@code build}, and validates the result if {@code validates} is set
      * or the header's state commitment may need correction.
      */
-    void draft(BuildTransactionOffer offer, boolean validates, Consumer<DraftOutcome> next);
+    void draft(BuildTransactionOffer offer, boolean validates, Consumer<BlockBuildOutcome> next);
 
     /** Returns whether the application still has the parent's state. */
     boolean isCurrent();
@@ -111,14 +111,14 @@ final class DraftRequester {
     void finish(@Nullable Built draft);
   }
 
-  private record Running(long lateNanos, Consumer<DraftOutcome> next) {}
+  private record Running(long lateNanos, Consumer<BlockBuildOutcome> next) {}
 
-  DraftRequester(ApplicationContext context, LongSupplier nanoTime) {
+  DraftRequester(ApplicationCallDependencies context, LongSupplier nanoTime) {
     this.context = context;
     this.pool = context.pool();
     this.nanoTime = nanoTime;
     size = new BuildSizeLimiter(context);
-    outage = new BuildOutage(context.trouble(), nanoTime);
+    outage = new BuildOutageTracker(context.trouble(), nanoTime);
     reductions = new CallbackFailureReporter(context.trouble(), nanoTime);
     skips = new CallbackFailureReporter(context.trouble(), nanoTime, MAX_NAMED);
   }
@@ -461,7 +461,7 @@ final class DraftRequester {
           });
     }
 
-    private void draft(BuildTransactionOffer offer, boolean isTrial, Consumer<DraftOutcome> next) {
+    private void draft(BuildTransactionOffer offer, boolean isTrial, Consumer<BlockBuildOutcome> next) {
       long began = nanoTime.getAsLong();
       // Give the test build of a suspect transaction 90% of the time allowed for a block, so that a
       // transaction is skipped as too slow only if it takes about all of that time.

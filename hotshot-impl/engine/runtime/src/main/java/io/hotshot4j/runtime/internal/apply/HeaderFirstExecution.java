@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The {@link BlockExecution} for dispersed payloads: the application gets each header first, and
+ * The {@link BlockExecutionStrategy} for dispersed payloads: the application gets each header first, and
  * its payload when that arrives.
  *
  * @param needsPayload whether a vote for a block requires the validation of its payload
@@ -38,7 +38,7 @@ public record HeaderFirstExecution(
     Consumer<BlockHeight> onCompleted,
     BiConsumer<FinalBlock, BlockHeight> afterHeader,
     Lane lane)
-    implements BlockExecution {
+    implements BlockExecutionStrategy {
 
   @Override
   public CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parentState) {

@@ -17,14 +17,14 @@ final class PoolRecheck {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(PoolRecheck.class);
   static final int AT_A_TIME = 250;
 
-  private final ApplicationContext context;
+  private final ApplicationCallDependencies context;
   private final Optional<Screening> screening;
   private Iterator<Transaction> round = Collections.emptyIterator();
   private boolean another;
   private boolean failed;
   private boolean suspended;
 
-  PoolRecheck(ApplicationContext context) {
+  PoolRecheck(ApplicationCallDependencies context) {
     this.context = context;
     this.screening = context.application().screening();
   }

@@ -22,7 +22,7 @@ import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.core.safety.Unsigned.UnsignedProposal;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
 import io.hotshot4j.core.safety.Unsigned.UnsignedTimeout;
-import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
+import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import java.util.ArrayDeque;
@@ -147,7 +147,7 @@ public final class AttestLane {
    */
   public void signResetVote(int self, Consumer<Vote> signed, Consumer<Throwable> unsigned) {
     Epoch epoch = guard.record().epoch();
-    AbandonedViewRange.resetVote(guard.record())
+    ViewsAbandonedByRecovery.resetVote(guard.record())
         .filter(any -> !failed && !rejoining)
         .ifPresent(
             vote ->

@@ -18,7 +18,7 @@ import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.Replica;
 import io.hotshot4j.core.ReplicaConfig;
-import io.hotshot4j.core.internal.ResponderSelector;
+import io.hotshot4j.core.internal.ResponderSubsetSelector;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.runtime.internal.apply.PayloadValidationPolicy;
@@ -29,7 +29,7 @@ import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.start.SecondBootstrapDetector;
 import io.hotshot4j.runtime.internal.verify.EpochContext;
-import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
+import io.hotshot4j.runtime.internal.verify.EpochChangeMessageSink;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.runtime.internal.wire.PayloadStorageReceipt;
 import io.hotshot4j.support.internal.time.Backoff;
@@ -49,7 +49,7 @@ import java.util.stream.Stream;
  * Replaces the replica when the durable chain has reached another epoch, and dispatches the peers'
  * messages about epochs. On the replica thread unless stated otherwise.
  */
-public final class EpochSwitch implements EpochMessageSink {
+public final class EpochSwitch implements EpochChangeMessageSink {
   private static final long FIRST_REPEAT_NANOS = 250_000_000L;
   private static final long MAX_REPEAT_NANOS = 8_000_000_000L;
   private static final String EARLIER_EPOCH = "it has not caught up with the latest epoch";
@@ -59,10 +59,10 @@ public final class EpochSwitch implements EpochMessageSink {
   private final EpochTable epochs;
   private final ReplicaLoop loop;
   private final SafetyGuard guard;
-  private final PendingEpochChange change;
+  private final PendingEpochChangeTracker change;
   private final SecondBootstrapDetector bootstrapDetector;
   private final NonMemberFreshnessCheck freshness;
-  private final LeavingMemberHandover handover;
+  private final HandoverReceiptCollector handover;
   private final PastPayloadTakeover takeover;
 
   /**
@@ -85,8 +85,8 @@ public final class EpochSwitch implements EpochMessageSink {
       NodeContext node,
       ReplicaLoop loop,
       SafetyGuard guard,
-      PendingEpochChange change,
-      LeavingMemberHandover handover,
+      PendingEpochChangeTracker change,
+      HandoverReceiptCollector handover,
       PastPayloadTakeover takeover) {
     this.node = node;
     this.epochs = node.epochs();
@@ -243,7 +243,7 @@ public final class EpochSwitch implements EpochMessageSink {
         membership.committee().indexOf(self).isPresent()
             ? membership.committee()
             : epochs.parts(membership.root().leaf().epoch()).membership().committee();
-    return ResponderSelector.include(
+    return ResponderSubsetSelector.include(
         members.size(), members.indexOf(self).orElse(-1), task, attempt);
   }
 

@@ -40,7 +40,7 @@ final class NonMemberFreshnessCheck {
 
   private final NodeContext node;
   private final ReplicaLoop loop;
-  private final PendingEpochChange change;
+  private final PendingEpochChangeTracker change;
 
   /** The stakes of the current members. Empty if this node is one of them. */
   private final Map<PeerId, Long> stakes = new LinkedHashMap<>();
@@ -65,7 +65,7 @@ final class NonMemberFreshnessCheck {
   private volatile boolean isWanted;
   private volatile Optional<Epoch> confirmed = Optional.empty();
 
-  NonMemberFreshnessCheck(NodeContext node, ReplicaLoop loop, PendingEpochChange change) {
+  NonMemberFreshnessCheck(NodeContext node, ReplicaLoop loop, PendingEpochChangeTracker change) {
     this.node = node;
     this.loop = loop;
     this.change = change;

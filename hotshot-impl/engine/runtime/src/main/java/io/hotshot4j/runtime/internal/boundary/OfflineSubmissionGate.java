@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
-import io.hotshot4j.support.internal.chain.OfflineSubmissionRule;
+import io.hotshot4j.support.internal.chain.IsolatedMemberSubmissionCutoff;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Keeps transactions out of the pool while this member has been {@linkplain OfflineSubmissionRule
+ * Keeps transactions out of the pool while this member has been {@linkplain IsolatedMemberSubmissionCutoff
  * out of contact} for so long that it may have been removed from the committee. Transactions
  * submitted right after startup wait for it to reach the other members instead of being refused.
  * Any thread.
@@ -56,7 +56,7 @@ public final class OfflineSubmissionGate {
   }
 
   private boolean isOld() {
-    return OfflineSubmissionRule.isTooLong(
+    return IsolatedMemberSubmissionCutoff.isTooLong(
         node.components().self(),
         node.epochs().history().latest().committee(),
         loop.status().decided(),
@@ -83,7 +83,7 @@ public final class OfflineSubmissionGate {
     PoolLimits limits = node.components().options().pool();
     int length = transaction.bytes().length();
     if (!isStarting || waiting.size() >= limits.transactions() || bytes + length > limits.bytes()) {
-      throw new NotAdmittedException(OfflineSubmissionRule.REFUSAL);
+      throw new NotAdmittedException(IsolatedMemberSubmissionCutoff.REFUSAL);
     }
     bytes += length;
     CompletableFuture<Void> turn = new CompletableFuture<>();

@@ -13,9 +13,9 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Effect;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
-import io.hotshot4j.runtime.internal.apply.ApplyCursor;
+import io.hotshot4j.runtime.internal.apply.DecidedBlockApplier;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
-import io.hotshot4j.runtime.internal.apply.UnreadableBlockSource;
+import io.hotshot4j.runtime.internal.apply.DamagedBlockFetcher;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.lane.CompletionStages;
@@ -23,7 +23,7 @@ import io.hotshot4j.runtime.internal.lane.OrderedContinuations;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ProofRecord;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -53,8 +53,8 @@ public final class BlockLogWriter {
   private final BlockLogReader log;
   private final PayloadAndShareCache memory;
   private final ApplicationLane application;
-  private final ApplyCursor cursor;
-  private final UnreadableBlockSource repair;
+  private final DecidedBlockApplier cursor;
+  private final DamagedBlockFetcher repair;
   private final Executor replicaThread;
   private final LongSupplier keptFrom;
   private final BiConsumer<Block, CommitProof> onDurable;
@@ -94,8 +94,8 @@ public final class BlockLogWriter {
       BlockLogReader log,
       PayloadAndShareCache memory,
       ApplicationLane application,
-      ApplyCursor cursor,
-      UnreadableBlockSource repair,
+      DecidedBlockApplier cursor,
+      DamagedBlockFetcher repair,
       Executor replicaThread,
       LongSupplier keptFrom,
       BiConsumer<Block, CommitProof> onDurable) {
@@ -333,7 +333,7 @@ public final class BlockLogWriter {
    *
    * @param then run once the restart is durable
    */
-  void beginAnew(SnapshotRecord record, Runnable then) {
+  void beginAnew(SnapshotWithBlockRecord record, Runnable then) {
     Block block = record.block();
     WriteBatch first = record.beginning();
     flush();

@@ -11,7 +11,7 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.range.BlockProofDeriver;
-import io.hotshot4j.runtime.internal.range.RangeSearch;
+import io.hotshot4j.runtime.internal.range.RangeFetchSession;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.repair.BlockSearch;
 import io.hotshot4j.runtime.internal.repair.FetchedBlockChainCheck;
@@ -101,7 +101,7 @@ public final class PeerBlockRepair {
       end(request);
       request.wanted().found().completeExceptionally(search.failure(request.wanted().why()));
     } else {
-      loop.after(RangeSearch.TICK_NANOS, () -> tick(request, ticks + 1));
+      loop.after(RangeFetchSession.TICK_NANOS, () -> tick(request, ticks + 1));
     }
   }
 
@@ -122,14 +122,14 @@ public final class PeerBlockRepair {
     if (isOpen(request) && !completeFromLatest(request)) {
       onLane(
           () -> {
-            for (RangeSearch.Answer answer : request.search().poll(node.nanoTime())) {
+            for (RangeFetchSession.Answer answer : request.search().poll(node.nanoTime())) {
               loop.execute(() -> onVerified(request, answer));
             }
           });
     }
   }
 
-  private void onVerified(Request request, RangeSearch.Answer answer) {
+  private void onVerified(Request request, RangeFetchSession.Answer answer) {
     int count = isOpen(request) ? request.chainCheck().count(answer.supplier(), answer.range()) : 0;
     if (count > 0) {
       latest = answer.range();

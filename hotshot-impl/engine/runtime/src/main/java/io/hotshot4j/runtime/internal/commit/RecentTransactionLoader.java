@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.runtime.internal.context.NodeEventReporter;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -71,13 +71,13 @@ public final class RecentTransactionLoader {
           "Transactions decided earlier may be accepted again: "
               + unreadable.element().why().getMessage()
               + ". Check the disk, and verify the stored chain with "
-              + Setting.CHECK);
+              + SettingName.CHECK);
     }
     newestLast.forEach(pool::remember);
   }
 
   /** Fetches the skipped blocks in the background, newest first, until one is not available. */
-  public void fetchUnreadable(RepairRequests repair) {
+  public void fetchUnreadable(BlockRepairRequestForwarder repair) {
     Unreadable next = unreadable.poll();
     if (next != null) {
       var unused =

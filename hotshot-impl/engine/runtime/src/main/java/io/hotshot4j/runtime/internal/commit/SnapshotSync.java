@@ -5,16 +5,16 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
-import io.hotshot4j.runtime.internal.apply.ApplyCursor;
+import io.hotshot4j.runtime.internal.apply.DecidedBlockApplier;
 import io.hotshot4j.runtime.internal.boundary.EpochSwitch;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.history.HistoryBackfill;
 import io.hotshot4j.runtime.internal.loop.LoopEvent;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
-import io.hotshot4j.runtime.internal.snapshot.SnapshotPeerSearch;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotDownloadCoordinator;
 import io.hotshot4j.runtime.internal.start.ApplicationStartup;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.transport.PeerId;
@@ -43,14 +43,14 @@ public final class SnapshotSync {
   private final ApplicationStartup startup;
   private final SnapshotManager snapshots;
   private final ApplicationLane application;
-  private final ApplyCursor cursor;
+  private final DecidedBlockApplier cursor;
   private final BlockLogWriter logWriter;
   private final ReplicaLoop loop;
   private final EpochSwitch epochSwitch;
   private final HistoryBackfill history;
   private final ReadinessTracker readiness;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
-  private volatile @Nullable SnapshotPeerSearch fetch;
+  private volatile @Nullable SnapshotDownloadCoordinator fetch;
 
   // On the replica thread.
   private boolean underway;
@@ -63,7 +63,7 @@ public final class SnapshotSync {
       NodeContext node,
       ApplicationStartup startup,
       ApplicationLane application,
-      ApplyCursor cursor,
+      DecidedBlockApplier cursor,
       BlockLogWriter logWriter,
       ReplicaLoop loop,
       EpochSwitch epochSwitch,
@@ -147,7 +147,7 @@ public final class SnapshotSync {
    * Passes a snapshot frame to the running search, and returns whether there is one. Any thread.
    */
   public boolean takes(PeerId from, Bytes frame) {
-    SnapshotPeerSearch waiting = fetch;
+    SnapshotDownloadCoordinator waiting = fetch;
     if (waiting == null) {
       return false;
     }
@@ -163,15 +163,15 @@ public final class SnapshotSync {
   // ---------------------------------------------------------------- on a thread of its own
 
   private void run(BlockHeight decided, CompletableFuture<?> needless) {
-    SnapshotPeerSearch search = startup.fetch(decided, false);
+    SnapshotDownloadCoordinator search = startup.fetch(decided, false);
     fetch = search;
     boolean found = false;
     try {
       search.start();
-      Optional<SnapshotRecord> own = own(decided);
+      Optional<SnapshotWithBlockRecord> own = own(decided);
       found = own.isPresent() && take(own.get(), decided);
       while (!found) {
-        CompletableFuture<Optional<SnapshotRecord>> next = search.next();
+        CompletableFuture<Optional<SnapshotWithBlockRecord>> next = search.next();
         await(CompletableFuture.anyOf(next, needless));
         if (!needless.isDone() && next.join().isEmpty()) {
           break;
@@ -197,7 +197,7 @@ public final class SnapshotSync {
   }
 
   /** The stored snapshot, if it covers a block in the node's own chain above this height. */
-  private Optional<SnapshotRecord> own(BlockHeight above) {
+  private Optional<SnapshotWithBlockRecord> own(BlockHeight above) {
     BlockHeight decided = loop.status().decided().height();
     return !decided.isAfter(above)
         ? Optional.empty()
@@ -208,7 +208,7 @@ public final class SnapshotSync {
   }
 
   /** Restores a snapshot, and returns whether the search is over. */
-  private boolean take(SnapshotRecord record, BlockHeight decided) throws IOException {
+  private boolean take(SnapshotWithBlockRecord record, BlockHeight decided) throws IOException {
     BlockHeight height = record.block().height();
     if (isFork(record)) {
       loop.execute(() -> restored(record));
@@ -219,7 +219,7 @@ public final class SnapshotSync {
       cursor.goOn(applied); // The blocks have come after all.
       return true;
     }
-    Optional<SnapshotRecord> own;
+    Optional<SnapshotWithBlockRecord> own;
     try {
       own = snapshots.replaceBy(record);
     } catch (IOException | RuntimeException e) {
@@ -270,7 +270,7 @@ public final class SnapshotSync {
    * Restarts the chain at the snapshot's block, unless the log already has that block. The future
    * completes once the restart is durable.
    */
-  private CompletableFuture<Void> begun(SnapshotRecord record) {
+  private CompletableFuture<Void> begun(SnapshotWithBlockRecord record) {
     CompletableFuture<Void> begun = new CompletableFuture<>();
     loop.execute(
         () -> {
@@ -294,13 +294,13 @@ public final class SnapshotSync {
   }
 
   /** Returns whether the snapshot is above the last decided block but cannot descend from it. */
-  private boolean isFork(SnapshotRecord record) {
+  private boolean isFork(SnapshotWithBlockRecord record) {
     Block decided = loop.status().decided();
     return record.block().height().isAfter(decided.height())
         && !record.block().view().isAfter(decided.view());
   }
 
-  private void restored(SnapshotRecord record) {
+  private void restored(SnapshotWithBlockRecord record) {
     loop.step(new Input.SnapshotRestored(record.block(), record.proof()));
   }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of a node, and the components to close when it ends. Any thread. */
 public final class Lifecycle {
-  private final Closers closers;
+  private final ReverseOrderCloser closers;
   private final Consumer<String> onStartStep;
   private final CompletableFuture<Void> halted = new CompletableFuture<>();
   private final CompletableFuture<Void> failure = new CompletableFuture<>();
@@ -31,7 +31,7 @@ public final class Lifecycle {
   /** Creates a lifecycle that tells the host what the start is waiting for. */
   public Lifecycle(Scheduling scheduling, Consumer<String> onStartStep) {
     this.onStartStep = onStartStep;
-    closers = new Closers(scheduling::await, scheduling::runBounded);
+    closers = new ReverseOrderCloser(scheduling::await, scheduling::runBounded);
   }
 
   /** Reports the present step of the start. Does nothing once the start is over. */
@@ -41,7 +41,7 @@ public final class Lifecycle {
     }
   }
 
-  public Closers closers() {
+  public ReverseOrderCloser closers() {
     return closers;
   }
 

@@ -8,7 +8,7 @@ import io.hotshot4j.runtime.internal.epoch.EpochEndExchange;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.epoch.RoundTripProbe;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
-import io.hotshot4j.runtime.internal.net.BlockRangeSendWindow;
+import io.hotshot4j.runtime.internal.net.NonMemberRangeSendWindow;
 import io.hotshot4j.runtime.internal.net.NonMemberSendLimits;
 import io.hotshot4j.runtime.internal.net.OutboundSender;
 import io.hotshot4j.runtime.internal.range.RangeFetcher;
@@ -24,7 +24,7 @@ public record NetworkComponents(
     PeerId self,
     ConnectedPeerSet peers,
     QuorumConnectivity connection,
-    MemberPeers members,
+    PeersTreatedAsMembers members,
     NonMemberSendLimits nonMembers,
     RejectedFrameCounter rejections,
     WireCodec codec,
@@ -42,7 +42,7 @@ public record NetworkComponents(
       Scheduling clocks) {
     LongSupplier nanoTime = clocks::nanoTime;
     var peers = new ConnectedPeerSet(connection);
-    var members = new MemberPeers(epochs);
+    var members = new PeersTreatedAsMembers(epochs);
     var nonMembers = new NonMemberSendLimits(epochs.current().peers(), nanoTime);
     members.follow(nonMembers::setMembers);
     var rejections = new RejectedFrameCounter(nanoTime);
@@ -81,7 +81,7 @@ public record NetworkComponents(
    */
   public void askForRange(PeerId peer, RangeRequest request) {
     if (nonMembers.appliesTo(self)) {
-      outbound.send(peer, BlockRangeSendWindow.ANNOUNCEMENT);
+      outbound.send(peer, NonMemberRangeSendWindow.ANNOUNCEMENT);
     }
     ranges.askForReplica(peer, request);
   }
@@ -96,8 +96,8 @@ public record NetworkComponents(
       if (!ranges.awaits(from)) {
         return true;
       }
-      if (frame.length() >= BlockRangeSendWindow.MIN_RANGE_BYTES && nonMembers.appliesTo(self)) {
-        outbound.send(from, BlockRangeSendWindow.ACKNOWLEDGMENT);
+      if (frame.length() >= NonMemberRangeSendWindow.MIN_RANGE_BYTES && nonMembers.appliesTo(self)) {
+        outbound.send(from, NonMemberRangeSendWindow.ACKNOWLEDGMENT);
       }
       return !ranges.onAnswer(from, (RangeResponse) codec.decode(frame), frame.length());
     } catch (DecodeException e) {

@@ -16,11 +16,11 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.internal.BlockPacing;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
-import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.verify.EpochContext;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.time.BlockSpacingCodec;
 import io.hotshot4j.transport.Transport;
 import java.time.Duration;
@@ -55,9 +55,9 @@ public record NodeComponents(
     PayloadAssignment assignment,
     VoteBroadcastPolicy voting,
     boolean forcesRejoin,
-    EpochSettings epochSettings,
+    EpochChangeSettings epochSettings,
     BlockPacing pacing,
-    Optional<JointRecoveryPlan> recovery,
+    Optional<JointRecoveryConsent> recovery,
     Optional<BlockRetentionPolicy> history) {
   /**
    * Creates components that store payloads or shares as the genesis specifies, with no limit on the
@@ -72,7 +72,7 @@ public record NodeComponents(
       NodeOptions options,
       VoteBroadcastPolicy voting,
       boolean forcesRejoin,
-      EpochSettings epochSettings) {
+      EpochChangeSettings epochSettings) {
     this(
         genesis,
         crypto,
@@ -106,7 +106,7 @@ public record NodeComponents(
         options,
         VoteBroadcastPolicy.DEFAULT,
         false,
-        EpochSettings.defaults());
+        EpochChangeSettings.defaults());
   }
 
   /** Returns a copy with this application. */
@@ -133,7 +133,7 @@ public record NodeComponents(
   /**
    * Returns a copy with this plan for a joint recovery, the coordinated restart of a halted chain.
    */
-  public NodeComponents withRecovery(Optional<JointRecoveryPlan> plan) {
+  public NodeComponents withRecovery(Optional<JointRecoveryConsent> plan) {
     return copy(transport, application, options, pacing, plan, history);
   }
 
@@ -147,7 +147,7 @@ public record NodeComponents(
       Application other,
       NodeOptions settings,
       BlockPacing pace,
-      Optional<JointRecoveryPlan> plan,
+      Optional<JointRecoveryConsent> plan,
       Optional<BlockRetentionPolicy> kept) {
     return new NodeComponents(
         genesis,
@@ -209,7 +209,7 @@ public record NodeComponents(
           application instanceof StreamingSnapshotApplication
               ? "its storage does not support streamed snapshots"
               : "its application does not support snapshots"
-                  + (retainsAll ? ", and " + Setting.RETENTION + " is not set" : ""));
+                  + (retainsAll ? ", and " + SettingName.RETENTION + " is not set" : ""));
     }
     if (assignment.isDispersed() && application instanceof StreamingSnapshotApplication) {
       return Optional.of("streamed snapshots are not supported with dispersed payloads");
@@ -229,10 +229,10 @@ public record NodeComponents(
                   + " with %s, %s or %s. Use %s, or remove %1$s if the recovery is over")
               .formatted(
                   recovery.get().setting(),
-                  Setting.REJOIN,
-                  Setting.FORCE_REJOIN,
-                  Setting.FIRST_START,
-                  Setting.EXISTING_NETWORK));
+                  SettingName.REJOIN,
+                  SettingName.FORCE_REJOIN,
+                  SettingName.FIRST_START,
+                  SettingName.EXISTING_NETWORK));
     }
     for (Member member : genesis.committee().members()) {
       if (!crypto.verifier().isValidKey(member.key())) {

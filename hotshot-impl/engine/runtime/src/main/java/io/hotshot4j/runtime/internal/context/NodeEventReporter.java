@@ -17,7 +17,7 @@ import io.hotshot4j.core.Homecoming;
 import io.hotshot4j.core.TraceEvent;
 import io.hotshot4j.runtime.internal.event.EventStream;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.time.LongWaitLogger;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.UncheckedIOException;
@@ -150,7 +150,7 @@ public final class NodeEventReporter {
     String what = equivocation.first() + " and " + equivocation.second();
     View view = equivocation.view();
     if (!warned.containsKey(equivocation.member())) {
-      proofs.add(EquivocationProofs.of(culprit, equivocation, domain));
+      proofs.add(EquivocationProofFactory.of(culprit, equivocation, domain));
     }
     if (view.isAfter(warned.getOrDefault(equivocation.member(), View.GENESIS))) {
       warned.put(equivocation.member(), view);
@@ -242,7 +242,7 @@ public final class NodeEventReporter {
         "cannot read a stored block: "
             + FailureText.message(failure)
             + ". Check the disk, and verify the stored chain with "
-            + Setting.CHECK);
+            + SettingName.CHECK);
   }
 
   public void warn(String what) {
@@ -285,11 +285,11 @@ public final class NodeEventReporter {
    */
   static String ifNew() {
     return "if the network is new, restart once with a declared first start (%s)"
-        .formatted(Setting.FIRST_START);
+        .formatted(SettingName.FIRST_START);
   }
 
   static String ifNoQuorum() {
     return "if the members have not changed since this node's epoch, the other members are not a"
-        + " quorum, so restart once with a forced rejoin (%s)".formatted(Setting.FORCE_REJOIN);
+        + " quorum, so restart once with a forced rejoin (%s)".formatted(SettingName.FORCE_REJOIN);
   }
 }

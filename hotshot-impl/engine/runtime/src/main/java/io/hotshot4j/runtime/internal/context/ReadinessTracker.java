@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.ReplicaStatus;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.transport.PeerId;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -48,10 +48,10 @@ public final class ReadinessTracker {
   private long minHeight;
   private long requiredHeight;
   private long prunedAbove = -1;
-  private DataCompleteness completeness = DataCompleteness.COMPLETE;
+  private StoredDataCompleteness completeness = StoredDataCompleteness.COMPLETE;
 
   /** Null until the node has learned how far the network is. */
-  private @Nullable ApplicationLag lag;
+  private @Nullable ApplicationLagDetector lag;
 
   public ReadinessTracker(
       PeerProgressClaims positions,
@@ -103,7 +103,7 @@ public final class ReadinessTracker {
   }
 
   /** The node is not ready while it retrieves the payloads that it has lost with its storage. */
-  public synchronized void require(DataCompleteness own) {
+  public synchronized void require(StoredDataCompleteness own) {
     completeness = own;
   }
 
@@ -158,7 +158,7 @@ public final class ReadinessTracker {
             && !replica.record().knowsNoStart()
             && recovery.isEmpty()
             && nanoClock.getAsLong() - decidedNanos >= HALTED_NANOS
-        ? Optional.of(JointRecoveryPlan.advice(JointRecoveryPlan.name(replica.decided())))
+        ? Optional.of(JointRecoveryConsent.advice(JointRecoveryConsent.name(replica.decided())))
         : Optional.empty();
   }
 
@@ -194,7 +194,7 @@ public final class ReadinessTracker {
       return NodeReadiness.of(
           Reason.CATCHING_UP,
           "catching up: at height %s, below the checkpoint at %s (%s)"
-              .formatted(status.appliedHeight(), requiredHeight, Setting.CHECKPOINT));
+              .formatted(status.appliedHeight(), requiredHeight, SettingName.CHECKPOINT));
     }
     if (status.decidedHeight().value() == prunedAbove) {
       return NodeReadiness.of(
@@ -202,7 +202,7 @@ public final class ReadinessTracker {
           ("catching up: at height %s, but no reachable member retains the next blocks; start a"
                   + " member that has them, let this node continue from a snapshot (%s), or import"
                   + " the chain. See doc/network/storage.md#pruning")
-              .formatted(prunedAbove, Setting.RETENTION));
+              .formatted(prunedAbove, SettingName.RETENTION));
     }
     if (lacksCertifiedBlock() && nanoClock.getAsLong() - lacksSinceNanos >= UNSUPPLIED_NANOS) {
       return NodeReadiness.of(
@@ -213,7 +213,7 @@ public final class ReadinessTracker {
     }
     update();
     long trailing = status.decidedHeight().value() - status.appliedHeight().value();
-    if (lag == null && trailing <= ApplicationLag.BEHIND_BLOCKS) {
+    if (lag == null && trailing <= ApplicationLagDetector.BEHIND_BLOCKS) {
       return NodeReadiness.of(
           Reason.PROGRESS_UNKNOWN,
           "just started or reconnected, asking the other nodes for their progress; at height "
@@ -280,7 +280,7 @@ public final class ReadinessTracker {
         && (isCurrent || positions.needsOthers())
         && knowsCertifiedBlock
         && positions.areCoveredBy(status.view(), status.certifiedHeight())) {
-      lag = new ApplicationLag(network, now);
+      lag = new ApplicationLagDetector(network, now);
     }
     if (lag != null) {
       lag.observe(applied.get().value(), network, now);

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.verify.RejectedFrameCounter;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Transport;
@@ -34,7 +34,7 @@ public final class SubmitterPolicy {
   private static final long LOG_PAUSE_NANOS = 1_000_000_000L;
 
   private final EpochTable epochs;
-  private final MemberPeers members;
+  private final PeersTreatedAsMembers members;
   private final Transport transport;
   private final RejectedFrameCounter rejectedFrameCounter;
   private final Scheduling clocks;
@@ -72,7 +72,7 @@ public final class SubmitterPolicy {
    */
   SubmitterPolicy(
       EpochTable epochs,
-      MemberPeers members,
+      PeersTreatedAsMembers members,
       Transport transport,
       RejectedFrameCounter rejectedFrameCounter,
       Scheduling clocks) {
@@ -150,7 +150,7 @@ public final class SubmitterPolicy {
         from,
         "transactions from key " + hex(from) + ", which " + why,
         "If it is your observer, admit it ("
-            + Setting.PEER_OBSERVERS
+            + SettingName.PEER_OBSERVERS
             + ") with a key that never was a member. Otherwise remove it from the peers, or deny"
             + " its key");
     return false;

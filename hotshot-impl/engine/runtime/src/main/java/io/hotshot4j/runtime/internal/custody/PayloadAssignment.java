@@ -253,12 +253,12 @@ public class PayloadAssignment {
   }
 
   /** Decodes the share in a message, if it verifies as that member's share of the commitment. */
-  public Optional<ProvenShare> proven(VidShare message) {
+  public Optional<VerifiedPayloadShare> proven(VidShare message) {
     try {
       VidCommon common = VidCommon.decode(message.common());
       io.hotshot4j.vid.VidShare share = io.hotshot4j.vid.VidShare.decode(message.share());
       return share.member() == message.member() && scheme().verify(message.vid(), common, share)
-          ? Optional.of(new ProvenShare(common, share))
+          ? Optional.of(new VerifiedPayloadShare(common, share))
           : Optional.empty();
     } catch (DecodeException e) {
       return Optional.empty();

@@ -37,5 +37,5 @@ public interface RetrievalSink {
   default void onBlock(PeerId from, Hash leaf, Optional<Payload> payload) {}
 
   /** A share has arrived and has been verified. */
-  default void onShare(VidShare message, ProvenShare share) {}
+  default void onShare(VidShare message, VerifiedPayloadShare share) {}
 }

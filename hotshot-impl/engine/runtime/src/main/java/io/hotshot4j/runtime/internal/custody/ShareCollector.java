@@ -47,13 +47,13 @@ public final class ShareCollector {
       if (shares.has(share.member()) || !scheme.verify(header.vidCommitment(), common, share)) {
         return false;
       }
-      shares.add(new ProvenShare(common, share));
+      shares.add(new VerifiedPayloadShare(common, share));
     }
     return shares.payload().filter(payload -> payload.encoded().isEmpty()).isPresent();
   }
 
   /** Adds a member's shares, unless they are there. */
-  public void add(ProvenShare proven) {
+  public void add(VerifiedPayloadShare proven) {
     if (shares.putIfAbsent(proven.share().member(), proven.share()) == null) {
       common = proven.common();
       count += scheme.shape().sharesOf(proven.share().member());

@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.safety.SafetyGuard;
-import io.hotshot4j.runtime.internal.context.DataCompleteness;
+import io.hotshot4j.runtime.internal.context.StoredDataCompleteness;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.lane.Turn;
@@ -26,11 +26,11 @@ import java.util.function.Supplier;
 /**
  * Restores the payloads and shares that a member has lost with its storage or skipped with a
  * snapshot, and copies those of past epochs that may exist on only one disk ({@link
- * UnreplicatedEpochs}). Once the member has rejoined, this reads the log in order and retrieves
+ * SingleCopyEpochs}). Once the member has rejoined, this reads the log in order and retrieves
  * whatever is missing, whether or not the application wants it. On the loop of the {@link
- * PayloadRetrieval}, except for {@link DataCompleteness}.
+ * PayloadRetrieval}, except for {@link StoredDataCompleteness}.
  */
-public final class PayloadBackfill implements DataCompleteness, PayloadRetrieval.Follower {
+public final class PayloadBackfill implements StoredDataCompleteness, PayloadRetrieval.Follower {
   /** The search of the log pauses while this many payloads are missing. */
   private static final int MAX_MISSING = 1_024;
 
@@ -60,8 +60,8 @@ public final class PayloadBackfill implements DataCompleteness, PayloadRetrieval
   private final NodeContext node;
   private final Dependencies dependencies;
   private final BackfillProgressMarker marker;
-  private final AbandonedPayloads abandoned = new AbandonedPayloads();
-  private final UnreplicatedEpochs unreplicatedEpochs;
+  private final AbandonedPayloadBackfills abandoned = new AbandonedPayloadBackfills();
+  private final SingleCopyEpochs unreplicatedEpochs;
   private final AtomicBoolean hasBegun;
 
   /**
@@ -118,7 +118,7 @@ public final class PayloadBackfill implements DataCompleteness, PayloadRetrieval
     this.node = node;
     this.dependencies = dependencies;
     this.marker = marker;
-    this.unreplicatedEpochs = new UnreplicatedEpochs(node);
+    this.unreplicatedEpochs = new SingleCopyEpochs(node);
     this.next = heights.orElse(Heights.ALL).first();
     this.last = heights.orElse(Heights.ALL).last();
     this.isComplete = heights.isEmpty();
@@ -130,7 +130,7 @@ public final class PayloadBackfill implements DataCompleteness, PayloadRetrieval
    * Begins a backfill of missing payloads if the node has no safety record, or resumes one that is
    * unfinished. Must be called before the replica starts, because that may store a new record.
    */
-  public static DataCompleteness open(
+  public static StoredDataCompleteness open(
       NodeContext node, SafetyGuard guard, Dependencies dependencies) {
     var marker =
         new BackfillProgressMarker(
@@ -351,7 +351,7 @@ public final class PayloadBackfill implements DataCompleteness, PayloadRetrieval
   }
 
   private boolean mayBeSoleCopy(Block block) {
-    return UnreplicatedEpochs.areIn(node.epochs().history().at(block.height()));
+    return SingleCopyEpochs.areIn(node.epochs().history().at(block.height()));
   }
 
   private PayloadAssignment assignment(Block block) {

@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
-import io.hotshot4j.runtime.internal.custody.ProvenShare;
+import io.hotshot4j.runtime.internal.custody.VerifiedPayloadShare;
 import io.hotshot4j.runtime.internal.custody.RetrievalSink;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
@@ -63,7 +63,7 @@ public final class PayloadRetrieval implements RetrievalSink {
 
   private static final long VOID_MEMORY_NANOS = 60_000_000_000L;
 
-  private final RetrievalRequests requests;
+  private final RetrievalRequestSender requests;
   private final BlockLogReader log;
 
   private final Function<PayloadAssignment, PayloadCheck> checks;
@@ -179,7 +179,7 @@ public final class PayloadRetrieval implements RetrievalSink {
       Destination destination,
       Consumer<PayloadRetrieval> moreWanted,
       Consumer<Throwable> onFailure) {
-    this.requests = new RetrievalRequests(epochs, outbound, present);
+    this.requests = new RetrievalRequestSender(epochs, outbound, present);
     this.log = log;
 
     this.checks = checks;
@@ -314,7 +314,7 @@ public final class PayloadRetrieval implements RetrievalSink {
   }
 
   @Override
-  public void onShare(VidShare message, ProvenShare share) {
+  public void onShare(VidShare message, VerifiedPayloadShare share) {
     execute(
         () -> {
           for (RetrievalAttempt each : List.copyOf(active.values())) {

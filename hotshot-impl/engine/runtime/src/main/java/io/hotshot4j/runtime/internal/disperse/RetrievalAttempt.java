@@ -6,9 +6,9 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
-import io.hotshot4j.runtime.internal.custody.ProvenShare;
+import io.hotshot4j.runtime.internal.custody.VerifiedPayloadShare;
 import io.hotshot4j.runtime.internal.custody.ShareCollector;
-import io.hotshot4j.runtime.internal.disperse.RetrievalRequests.Sent;
+import io.hotshot4j.runtime.internal.disperse.RetrievalRequestSender.Sent;
 import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.transport.PeerId;
@@ -150,7 +150,7 @@ final class RetrievalAttempt {
   }
 
   /** Sends the requests that are due, and returns the nanoseconds until the next ones. */
-  long sendDue(RetrievalRequests requests, long now) {
+  long sendDue(RetrievalRequestSender requests, long now) {
     if (isFinished) {
       return Turn.IDLE;
     }
@@ -171,7 +171,7 @@ final class RetrievalAttempt {
   }
 
   /** Returns for how much longer an answer may be on its way. */
-  private long nanosInTransit(RetrievalRequests requests, long now) {
+  private long nanosInTransit(RetrievalRequestSender requests, long now) {
     return unanswered.entrySet().stream()
         .filter(each -> requests.isPresent(each.getKey().peer()))
         .mapToLong(each -> each.getValue().expiryNanos() - now)
@@ -180,7 +180,7 @@ final class RetrievalAttempt {
   }
 
   /** Whether the last requests have timed out, and no answer can be on its way. */
-  boolean isIdle(RetrievalRequests requests, long now) {
+  boolean isIdle(RetrievalRequestSender requests, long now) {
     return hasTimedOut(now) && nanosInTransit(requests, now) <= 0;
   }
 
@@ -206,8 +206,8 @@ final class RetrievalAttempt {
     return !isFinished && now - askedNanos >= timeoutNanos;
   }
 
-  private void askKeeper(RetrievalRequests requests) {
-    PayloadHolders from = requests.holders(block);
+  private void askKeeper(RetrievalRequestSender requests) {
+    CandidatePayloadHolders from = requests.holders(block);
     OptionalInt keeper =
         from.choose(
             requests::isPresent,
@@ -232,7 +232,7 @@ final class RetrievalAttempt {
     }
   }
 
-  private void askForShare(RetrievalRequests requests, int member) {
+  private void askForShare(RetrievalRequestSender requests, int member) {
     PeerId peer = requests.holders(block).peer(member);
     long length = block.header().payloadLength();
     long bytes = length * assignment.sharesOf(member) / assignment.sharesNeeded();
@@ -245,7 +245,7 @@ final class RetrievalAttempt {
    * Records a request and returns true, unless the answer to an identical one may still be on its
    * way.
    */
-  private boolean mayAsk(RetrievalRequests requests, SentRequest request, long bytes) {
+  private boolean mayAsk(RetrievalRequestSender requests, SentRequest request, long bytes) {
     Sent before = unanswered.get(request);
     if (before != null && before.expiryNanos() - askedNanos > 0) {
       return false;
@@ -256,13 +256,13 @@ final class RetrievalAttempt {
     return true;
   }
 
-  private void askForShares(RetrievalRequests requests) {
+  private void askForShares(RetrievalRequestSender requests) {
     nextToAsk(requests.holders(block).memberCount())
         .forEach(member -> askForShare(requests, member));
   }
 
   /** Asks all members at once, so that silent ones cause no delay. */
-  private void askAllForShares(RetrievalRequests requests) {
+  private void askAllForShares(RetrievalRequestSender requests) {
     askedAll = true;
     asked = null;
     IntStream.range(0, requests.holders(block).memberCount())
@@ -300,7 +300,7 @@ final class RetrievalAttempt {
    * Records a peer's answer to a request for the whole payload. An answer without the payload makes
    * the next request due at once, but only if it comes from the peer that was asked last.
    */
-  void onAnswer(RetrievalRequests requests, PeerId from, boolean hasPayload, long now) {
+  void onAnswer(RetrievalRequestSender requests, PeerId from, boolean hasPayload, long now) {
     boolean isLate = !Objects.equals(from, asked);
     requests.onAnswer(isLate);
     Sent request = unanswered.remove(new SentRequest(from, false));
@@ -316,7 +316,7 @@ final class RetrievalAttempt {
     }
   }
 
-  void onSupplied(RetrievalRequests requests, long now) {
+  void onSupplied(RetrievalRequestSender requests, long now) {
     requests.onSupplied(sharesFirst, now - beganNanos);
     requests.onNeedless(outstandingBytes(now), now);
   }
@@ -325,7 +325,7 @@ final class RetrievalAttempt {
    * Marks the request for a member's share as answered, and records the transfer time if that share
    * completes the set.
    */
-  void onShare(RetrievalRequests requests, int member, long now) {
+  void onShare(RetrievalRequestSender requests, int member, long now) {
     Sent request = unanswered.remove(new SentRequest(requests.holders(block).peer(member), true));
     if (request != null && shareCollector.missing() <= assignment.sharesOf(member)) {
       requests.onTransferred(request, now);
@@ -333,7 +333,7 @@ final class RetrievalAttempt {
   }
 
   /** Adds a share, and returns the payload once the shares determine it. */
-  Optional<Payload> add(ProvenShare share) {
+  Optional<Payload> add(VerifiedPayloadShare share) {
     shareCollector.add(share);
     return shareCollector.payload();
   }
@@ -364,7 +364,7 @@ final class RetrievalAttempt {
   }
 
   /** Returns the possible holders that could not be asked, or have disconnected since. */
-  List<PeerId> absent(RetrievalRequests requests) {
+  List<PeerId> absent(RetrievalRequestSender requests) {
     return requests.holders(block).candidates().stream()
         .filter(peer -> !askedForPayload.contains(peer) || !requests.isPresent(peer))
         .toList();

@@ -1,6 +1,6 @@
 package io.hotshot4j.runtime.internal.disperse;
 
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 
 /**
  * Estimates how long the answers to a {@link PayloadRetrieval}'s requests take on this node's link,
@@ -11,12 +11,12 @@ final class TransferTimeEstimator {
    * The slowest transfer rate that is assumed. An answer that arrives at this rate or faster is
    * waited for.
    */
-  private static final double SLOWEST_NANOS_PER_BYTE = TransitTime.NANOS_PER_BYTE;
+  private static final double SLOWEST_NANOS_PER_BYTE = SlowLinkTransitTime.NANOS_PER_BYTE;
 
   private static final double FASTEST_NANOS_PER_BYTE = SLOWEST_NANOS_PER_BYTE / 16;
 
   /**
-   * The upper limit of all estimates. It is far above {@link TransitTime#MAX_NANOS}, because a
+   * The upper limit of all estimates. It is far above {@link SlowLinkTransitTime#MAX_NANOS}, because a
    * payload may be abandoned after this time.
    */
   private static final long MAX_NANOS = 300_000_000_000L;

@@ -9,7 +9,7 @@ import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ends;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.EndsRequest;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Piece;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public final class EpochEndExchange {
   private final BiConsumer<Recipients, EpochChangeMessage> outbound;
   private final BiConsumer<PeerId, String> rejections;
   private final LongSupplier nanoTime;
-  private final EpochEndFragments pieces;
+  private final EpochEndProofChunker pieces;
   private final Map<PeerId, Long> told = new HashMap<>();
   private final Map<PeerId, Long> asked = new HashMap<>();
   private final Map<PeerId, Answered> answered = new HashMap<>();
@@ -61,7 +61,7 @@ public final class EpochEndExchange {
     this.outbound = outbound;
     this.rejections = rejections;
     this.nanoTime = nanoTime;
-    this.pieces = new EpochEndFragments(epochs::isCertified);
+    this.pieces = new EpochEndProofChunker(epochs::isCertified);
     epochs.onEnd(end -> pieces.clear());
   }
 
@@ -159,8 +159,8 @@ public final class EpochEndExchange {
     long bytes = 0;
     for (EpochEnd end : epochs.history().ends(request.from(), Ends.MAX_PIECES)) {
       Piece piece =
-          EpochEndFragments.piece(end, answer.isEmpty() ? request.below() : BlockHeight.GENESIS);
-      bytes += EpochMessageCodec.encode(piece).length();
+          EpochEndProofChunker.piece(end, answer.isEmpty() ? request.below() : BlockHeight.GENESIS);
+      bytes += EpochChangeMessageCodec.encode(piece).length();
       if (!answer.isEmpty() && bytes > ANSWER_BYTES) {
         break;
       }

@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.core.Recipients;
-import io.hotshot4j.core.internal.ResponderSelector;
+import io.hotshot4j.core.internal.ResponderSubsetSelector;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.EndsRequest;
 import io.hotshot4j.transport.PeerId;
@@ -89,7 +89,7 @@ public final class RoundTripProbe {
   /** Starts a probe unless one is running. Called when a view takes longer than expected. */
   public void onOverdue() {
     if (stage == Stage.IDLE) {
-      ask(Stage.ASKED_FEW, ResponderSelector.FIRST);
+      ask(Stage.ASKED_FEW, ResponderSubsetSelector.FIRST);
       askAwaited();
     }
   }
@@ -109,7 +109,7 @@ public final class RoundTripProbe {
     awaited.clear();
     for (int i = 0; i < committee.size() && awaited.size() < most; i++) {
       int index =
-          next == Stage.ASKED_ALL ? i : ResponderSelector.scramble(draws++) % committee.size();
+          next == Stage.ASKED_ALL ? i : ResponderSubsetSelector.scramble(draws++) % committee.size();
       Member member = committee.member(index);
       PeerId peer = member.key().toPeerId();
       if (isPresent.test(peer) && lastNanos.putIfAbsent(peer, now) == null) {

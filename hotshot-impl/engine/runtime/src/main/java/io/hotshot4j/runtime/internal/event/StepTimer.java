@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
-import io.hotshot4j.support.internal.warmup.WarmUpThreads;
+import io.hotshot4j.support.internal.warmup.WarmUpThreadDetector;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
@@ -29,7 +29,7 @@ public final class StepTimer {
    * Whether this timer may emit JFR events. False without JFR, and for the temporary nodes of a
    * warm-up, whose events would hide those of the real node.
    */
-  private final boolean mayRecord = HAS_JFR && !WarmUpThreads.isCurrent();
+  private final boolean mayRecord = HAS_JFR && !WarmUpThreadDetector.isCurrent();
 
   private final String node;
   private final LongSupplier nanoTime;

@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.runtime.internal.apply.BuildOutage;
+import io.hotshot4j.runtime.internal.apply.BuildOutageTracker;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class StallDetector {
   private static final String CHANGE_IS_DUE = "a change of members or version is due";
 
   private final NodeContext node;
-  private final BuildOutage outage;
+  private final BuildOutageTracker outage;
   private final Supplier<Optional<EpochStatus.Change>> dueChange;
   private final Predicate<EpochStatus.Change> canTakePlace;
 
@@ -73,7 +73,7 @@ public final class StallDetector {
    */
   public StallDetector(
       NodeContext node,
-      BuildOutage outage,
+      BuildOutageTracker outage,
       Supplier<Optional<EpochStatus.Change>> dueChange,
       Predicate<EpochStatus.Change> canTakePlace) {
     this.node = node;

@@ -1,12 +1,12 @@
 package io.hotshot4j.runtime.internal.history;
 
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.range.BlockProofDeriver;
 import io.hotshot4j.runtime.internal.range.RangeFetcher;
-import io.hotshot4j.runtime.internal.range.RangeSearch;
-import io.hotshot4j.runtime.internal.range.RangeSearch.Answer;
+import io.hotshot4j.runtime.internal.range.RangeFetchSession;
+import io.hotshot4j.runtime.internal.range.RangeFetchSession.Answer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +50,7 @@ final class BackfillRangePipeline {
   private static final int RECENT_RANGES = 8;
 
   private final NodeContext node;
-  private final RangeSearch search;
+  private final RangeFetchSession search;
 
   /** The ranges that wait for the blocks above them, by first height. */
   private final TreeMap<Long, Answer> received = new TreeMap<>();
@@ -77,7 +77,7 @@ final class BackfillRangePipeline {
 
   private record Size(int blocks, int bytes) {}
 
-  BackfillRangePipeline(NodeContext node, RangeSearch search) {
+  BackfillRangePipeline(NodeContext node, RangeFetchSession search) {
     this.node = node;
     this.search = search;
   }
@@ -203,7 +203,7 @@ final class BackfillRangePipeline {
     received.forEach((first, answer) -> covered.put(first, above(answer)));
     int span = recent.stream().mapToInt(Size::blocks).max().orElse(RangeResponse.MAX_BLOCKS);
     int bytes = recent.stream().mapToInt(Size::bytes).max().orElse(RangeFetcher.RANGE_BYTES);
-    long patience = 2 * PROMPT_NANOS + TransitTime.nanos(bytes);
+    long patience = 2 * PROMPT_NANOS + SlowLinkTransitTime.nanos(bytes);
     long until = lowest;
     for (long left = Math.max(1, Math.min(window, MAX_BYTES / bytes));
         left > 0 && until > 1;

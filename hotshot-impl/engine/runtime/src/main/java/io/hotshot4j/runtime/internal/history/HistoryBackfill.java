@@ -5,13 +5,13 @@ import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.message.RangeResponse;
-import io.hotshot4j.runtime.internal.context.DataCompleteness;
+import io.hotshot4j.runtime.internal.context.StoredDataCompleteness;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Turn;
-import io.hotshot4j.runtime.internal.range.RangeSearch;
+import io.hotshot4j.runtime.internal.range.RangeFetchSession;
 import io.hotshot4j.runtime.internal.record.BackfillProgressMarker;
 import io.hotshot4j.runtime.internal.record.BackfillProgressMarker.Heights;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * payloads of those blocks. A new member begins as soon as a pending change puts it in the next
  * committee. Public methods are thread-safe.
  */
-public final class HistoryBackfill implements DataCompleteness {
+public final class HistoryBackfill implements StoredDataCompleteness {
   /** The pause after an error, and between the checks whether an observer has become a member. */
   private static final long PAUSE_NANOS = 500_000_000L;
 
@@ -91,9 +91,9 @@ public final class HistoryBackfill implements DataCompleteness {
   private final BlockLogReader log;
   private final SnapshotManager snapshots;
   private final Executor replicaThread;
-  private final DataCompleteness payloads;
+  private final StoredDataCompleteness payloads;
   private final BackfillProgressMarker marker;
-  private final RangeSearch search;
+  private final RangeFetchSession search;
   private final BackfillRangePipeline ranges;
 
   /** The former members that have offered older blocks. */
@@ -154,7 +154,7 @@ public final class HistoryBackfill implements DataCompleteness {
       BlockLogReader log,
       SnapshotManager snapshots,
       Executor replicaThread,
-      DataCompleteness payloads,
+      StoredDataCompleteness payloads,
       boolean isDue) {
     this.node = node;
     this.log = log;
@@ -162,7 +162,7 @@ public final class HistoryBackfill implements DataCompleteness {
     this.replicaThread = replicaThread;
     this.payloads = payloads;
     this.marker = marker(node);
-    this.search = new RangeSearch(node.net().ranges(), this::suppliers, false, this::wake);
+    this.search = new RangeFetchSession(node.net().ranges(), this::suppliers, false, this::wake);
     this.ranges = new BackfillRangePipeline(node, search);
     boolean isUnknown = !marker.isDurable() && node.components().storage().canPrepend();
     Optional<Heights> missing = isDue || isUnknown ? Optional.of(Heights.ALL) : marker.read();
@@ -360,7 +360,7 @@ public final class HistoryBackfill implements DataCompleteness {
       }
       return PAUSE_NANOS;
     }
-    return needsHistory() ? RangeSearch.TICK_NANOS : PAUSE_NANOS;
+    return needsHistory() ? RangeFetchSession.TICK_NANOS : PAUSE_NANOS;
   }
 
   private void step() {

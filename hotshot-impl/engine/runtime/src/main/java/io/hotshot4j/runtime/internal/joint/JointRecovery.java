@@ -17,17 +17,17 @@ import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.attest.AttestationSender;
-import io.hotshot4j.runtime.internal.boundary.PendingEpochChange;
-import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
-import io.hotshot4j.runtime.internal.context.JointRecoveryPlan;
+import io.hotshot4j.runtime.internal.boundary.PendingEpochChangeTracker;
+import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
+import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.NodeEventReporter;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
-import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
+import io.hotshot4j.runtime.internal.verify.EpochChangeMessageSink;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.time.LongWaitLogger;
 import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
@@ -44,7 +44,7 @@ import java.util.stream.IntStream;
  * this class wraps the sink for those and picks out its own. Runs on the replica thread unless
  * stated otherwise.
  */
-public final class JointRecovery implements EpochMessageSink {
+public final class JointRecovery implements EpochChangeMessageSink {
   private static final long TICK_NANOS = 250_000_000L;
 
   /**
@@ -54,14 +54,14 @@ public final class JointRecovery implements EpochMessageSink {
   private static final int USUAL_TICKS = 8;
 
   private final NodeContext node;
-  private final JointRecoveryPlan plan;
+  private final JointRecoveryConsent plan;
   private final ReplicaLoop loop;
   private final SafetyGuard guard;
   private final AttestationSender attestationSender;
-  private final PendingEpochChange change;
+  private final PendingEpochChangeTracker change;
   private final ReadinessTracker readiness;
   private final RestoredBlockCertifier restored;
-  private final EpochMessageSink others;
+  private final EpochChangeMessageSink others;
   private final LongWaitLogger log;
   private final Hash start;
   private final long startNanos;
@@ -74,20 +74,20 @@ public final class JointRecovery implements EpochMessageSink {
   private Hash nonce;
   private long roundTicks;
   private String roundResult = "asking the other members";
-  private Map<Integer, SafetySummary> previous = new TreeMap<>();
-  private Map<Integer, SafetySummary> round = new TreeMap<>();
+  private Map<Integer, SafetyRecordSummary> previous = new TreeMap<>();
+  private Map<Integer, SafetyRecordSummary> round = new TreeMap<>();
 
   /** Creates the recovery, which begins when the loop starts. */
   public JointRecovery(
       NodeContext node,
-      JointRecoveryPlan plan,
+      JointRecoveryConsent plan,
       ReplicaLoop loop,
       SafetyGuard guard,
       AttestationSender attestationSender,
-      PendingEpochChange change,
+      PendingEpochChangeTracker change,
       ReadinessTracker readiness,
       RestoredBlockCertifier restored,
-      EpochMessageSink others) {
+      EpochChangeMessageSink others) {
     this.node = node;
     this.plan = plan;
     this.loop = loop;
@@ -121,7 +121,7 @@ public final class JointRecovery implements EpochMessageSink {
       node.reporter()
           .info(
               "%s has no more effect, because the later block %s is decided"
-                  .formatted(plan.setting(), JointRecoveryPlan.name(loop.status().decided())));
+                  .formatted(plan.setting(), JointRecoveryConsent.name(loop.status().decided())));
       return;
     }
     answered.clear();
@@ -146,20 +146,20 @@ public final class JointRecovery implements EpochMessageSink {
    */
   private Optional<String> obstacle() {
     Block decided = loop.status().decided();
-    if (AbandonedViewRange.of(loop.status().record(), decided, Optional.empty()).isPresent()
+    if (ViewsAbandonedByRecovery.of(loop.status().record(), decided, Optional.empty()).isPresent()
         && !(plan.isFromBackups() && decided.commitment().equals(plan.leaf()))) {
       return Optional.of(
           "refused: this member has begun to recover with %s. To give that up, start it once with %s"
               .formatted(
-                  Setting.RECOVER_FROM_BACKUPS.with(JointRecoveryPlan.name(decided)),
-                  Setting.REJOIN));
+                  SettingName.RECOVER_FROM_BACKUPS.with(JointRecoveryConsent.name(decided)),
+                  SettingName.REJOIN));
     }
     if (!decided.height().equals(plan.height()) || !decided.commitment().equals(plan.leaf())) {
       return Optional.of(
           ("waiting for block %s:%s, but the last decided block is %s. If this lasts, check"
                   + " %s and the connections")
               .formatted(
-                  plan.height(), plan.leaf(), JointRecoveryPlan.name(decided), plan.setting()));
+                  plan.height(), plan.leaf(), JointRecoveryConsent.name(decided), plan.setting()));
     }
     Epoch epoch = membership().epoch();
     if (membership().isEndedBy(decided)
@@ -175,7 +175,7 @@ public final class JointRecovery implements EpochMessageSink {
             key ->
                 "the absent key %s is not that of another member of epoch %s".formatted(key, epoch))
         .or(() -> RecoveryRule.objection(committee, participants()))
-        .map(why -> "refused: " + why + " (" + Setting.RECOVER_WITHOUT + ")")
+        .map(why -> "refused: " + why + " (" + SettingName.RECOVER_WITHOUT + ")")
         .or(
             () ->
                 plan.isFromBackups()
@@ -204,21 +204,21 @@ public final class JointRecovery implements EpochMessageSink {
     } else if (++roundTicks > USUAL_TICKS) {
       roundResult =
           "waiting for %s to run with the same %s and %s"
-                  .formatted(names(missing()), plan.setting(), Setting.RECOVER_WITHOUT)
+                  .formatted(names(missing()), plan.setting(), SettingName.RECOVER_WITHOUT)
               + (plan.isFromBackups()
                   ? ". If they do, read their readiness, and compare the clocks"
                   : "");
     }
-    var request = new RecoveryMessage(planHash(), nonce, Optional.empty());
+    var request = new SafetySummaryMessage(planHash(), nonce, Optional.empty());
     for (int member : missing()) {
       asked.set(member);
-      send(key(member).toPeerId(), request, RecoveryMessage.UNSIGNED);
+      send(key(member).toPeerId(), request, SafetySummaryMessage.UNSIGNED);
     }
     return roundResult;
   }
 
   private String finishRound(SafetyRecord record) {
-    SafetySummary own = summary();
+    SafetyRecordSummary own = summary();
     round.put(self(), own);
     var step =
         plan.isFromBackups()
@@ -245,7 +245,7 @@ public final class JointRecovery implements EpochMessageSink {
   }
 
   private View clock() {
-    return AbandonedViewRange.floorAt(node.scheduling().wallMillis());
+    return ViewsAbandonedByRecovery.floorAt(node.scheduling().wallMillis());
   }
 
   /** Returns whether a verified message is for the recovery instead of the replica. */
@@ -268,11 +268,11 @@ public final class JointRecovery implements EpochMessageSink {
   public void onEpochMessage(PeerId from, EpochChangeMessage message) {
     others.onEpochMessage(from, message);
     if (message instanceof EpochChangeMessage.Ready frame && !isOver() && node.isMember()) {
-      RecoveryMessage.in(frame).ifPresent(content -> onMessage(from, content, frame));
+      SafetySummaryMessage.in(frame).ifPresent(content -> onMessage(from, content, frame));
     }
   }
 
-  private void onMessage(PeerId from, RecoveryMessage message, EpochChangeMessage.Ready frame) {
+  private void onMessage(PeerId from, SafetySummaryMessage message, EpochChangeMessage.Ready frame) {
     int member = node.epochs().current().peers().indexOf(from);
     if (member < 0 || plan.absent().contains(key(member)) || !message.plan().equals(planHash())) {
       return;
@@ -290,7 +290,7 @@ public final class JointRecovery implements EpochMessageSink {
           .verify(
               key(member),
               message.statement(membership().domain()),
-              RecoveryMessage.signature(frame))) {
+              SafetySummaryMessage.signature(frame))) {
         round.put(member, message.summary().get());
       } else {
         node.net().rejections().add(from, "standing failed verification");
@@ -298,7 +298,7 @@ public final class JointRecovery implements EpochMessageSink {
     }
   }
 
-  private void answer(PeerId peer, RecoveryMessage request) {
+  private void answer(PeerId peer, SafetySummaryMessage request) {
     Block decided = loop.status().decided();
     if (plan.height().isAfter(decided.height())) {
       // Fetch the plan's block from the peer, which has it. In a halted network, nothing else
@@ -308,7 +308,7 @@ public final class JointRecovery implements EpochMessageSink {
       SafetyRecord record = loop.status().record();
       node.net().outbound().send(peer, new Certificates(record.highQc(), record.highTc()));
       restored.ownVote().ifPresent(vote -> node.net().outbound().send(peer, vote));
-      var answer = new RecoveryMessage(request.plan(), request.nonce(), Optional.of(summary()));
+      var answer = new SafetySummaryMessage(request.plan(), request.nonce(), Optional.of(summary()));
       attestationSender
           .lane()
           .signReady(
@@ -318,14 +318,14 @@ public final class JointRecovery implements EpochMessageSink {
     }
   }
 
-  private void send(PeerId peer, RecoveryMessage message, Signature signature) {
+  private void send(PeerId peer, SafetySummaryMessage message, Signature signature) {
     node.net()
         .outbound()
         .send(Recipients.only(peer), message.frame(node.components().self(), signature));
   }
 
-  private SafetySummary summary() {
-    return SafetySummary.of(loop.status().record(), !guard.hasRecord(), start);
+  private SafetyRecordSummary summary() {
+    return SafetyRecordSummary.of(loop.status().record(), !guard.hasRecord(), start);
   }
 
   private Hash planHash() {

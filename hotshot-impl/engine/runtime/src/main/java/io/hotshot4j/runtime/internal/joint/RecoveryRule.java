@@ -5,9 +5,9 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
-import io.hotshot4j.runtime.internal.joint.SafetySummary.Kind;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
+import io.hotshot4j.runtime.internal.joint.SafetyRecordSummary.Kind;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,16 +53,16 @@ final class RecoveryRule {
    * limit. The limit grows with time, so that a lying member cannot push honest members beyond it
    * permanently.
    */
-  static boolean counts(SafetySummary other, SafetyRecord own, Duration sinceStart) {
+  static boolean counts(SafetyRecordSummary other, SafetyRecord own, Duration sinceStart) {
     return countsUpTo(
-        other, own, SafetySummary.certified(own).value() + VIEWS_AHEAD + sinceStart.toMillis());
+        other, own, SafetyRecordSummary.certified(own).value() + VIEWS_AHEAD + sinceStart.toMillis());
   }
 
   /**
    * Returns whether another participant's safety summary is acceptable: its quorum certificate is
    * not higher than this node's, and its views do not exceed {@code highestView}.
    */
-  static boolean countsUpTo(SafetySummary other, SafetyRecord own, long highestView) {
+  static boolean countsUpTo(SafetyRecordSummary other, SafetyRecord own, long highestView) {
     return !other.highQc().isAfter(own.highQc().view())
         && View.max(other.reached(), other.awaited()).value() <= highestView;
   }
@@ -84,9 +84,9 @@ final class RecoveryRule {
   static Step next(
       Committee committee,
       SafetyRecord record,
-      SafetySummary own,
-      Map<Integer, SafetySummary> previous,
-      Map<Integer, SafetySummary> round) {
+      SafetyRecordSummary own,
+      Map<Integer, SafetyRecordSummary> previous,
+      Map<Integer, SafetyRecordSummary> round) {
     long intact = intactStake(committee, round);
     long blocking = blockingStake(committee);
     if (intact < blocking) {
@@ -94,14 +94,14 @@ final class RecoveryRule {
           ("the members with intact safety records have a stake of %d, but %d is needed to rule out"
                   + " a fork; another member must take part with its original storage. If none has it, only"
                   + " %s continues the chain, and may lose decided blocks")
-              .formatted(intact, blocking, Setting.RECOVER_FROM_BACKUPS));
+              .formatted(intact, blocking, SettingName.RECOVER_FROM_BACKUPS));
     }
     if (own.kind() == Kind.LOST) {
       View reached =
           highest(
               round.values().stream()
                   .filter(it -> it.kind() == Kind.INTACT)
-                  .map(SafetySummary::reached));
+                  .map(SafetyRecordSummary::reached));
       return new Store(record.withFloor(reached.next()));
     }
     return stopAndSkip(record, own, previous, round, it -> it.kind() == Kind.LOST);
@@ -119,16 +119,16 @@ final class RecoveryRule {
       Block block,
       View clock,
       SafetyRecord record,
-      SafetySummary own,
-      Map<Integer, SafetySummary> previous,
-      Map<Integer, SafetySummary> round) {
-    Predicate<SafetySummary> needsReset =
-        it -> it.kind() == Kind.LOST || !AbandonedViewRange.isJump(block.view(), it.reached());
+      SafetyRecordSummary own,
+      Map<Integer, SafetyRecordSummary> previous,
+      Map<Integer, SafetyRecordSummary> round) {
+    Predicate<SafetyRecordSummary> needsReset =
+        it -> it.kind() == Kind.LOST || !ViewsAbandonedByRecovery.isJump(block.view(), it.reached());
     if (!needsReset.test(own)) {
       if (record.lastVote().isEmpty()) {
         return new Refuse(
             "this member has begun a forced rejoin; first start it once with %s alone"
-                .formatted(Setting.REJOIN));
+                .formatted(SettingName.REJOIN));
       }
       Step step = stopAndSkip(record, own, previous, round, needsReset);
       return step instanceof Skip && block.view().isAfter(own.highQc())
@@ -138,9 +138,9 @@ final class RecoveryRule {
     if (intactStake(epoch.committee(), round) >= blockingStake(epoch.committee())) {
       return new Refuse(
           "members with a third of the stake have their safety records, so no block need be lost; use %s instead"
-              .formatted(Setting.RECOVER_FROM));
+              .formatted(SettingName.RECOVER_FROM));
     }
-    if (!AbandonedViewRange.isJump(View.max(block.view(), own.reached()), clock)) {
+    if (!ViewsAbandonedByRecovery.isJump(View.max(block.view(), own.reached()), clock)) {
       return new Refuse(
           "the clock is behind the time of an earlier recovery or forced rejoin; correct it, or wait");
     }
@@ -158,21 +158,21 @@ final class RecoveryRule {
    */
   private static Step stopAndSkip(
       SafetyRecord record,
-      SafetySummary own,
-      Map<Integer, SafetySummary> previous,
-      Map<Integer, SafetySummary> round,
-      Predicate<SafetySummary> lacksFloor) {
-    View pause = highest(round.values().stream().map(SafetySummary::awaited));
+      SafetyRecordSummary own,
+      Map<Integer, SafetyRecordSummary> previous,
+      Map<Integer, SafetyRecordSummary> round,
+      Predicate<SafetyRecordSummary> lacksFloor) {
+    View pause = highest(round.values().stream().map(SafetyRecordSummary::awaited));
     List<Integer> lost = members(round, lacksFloor).toList();
-    if (!lost.isEmpty() || !pause.isAfter(SafetySummary.certified(record))) {
+    if (!lost.isEmpty() || !pause.isAfter(SafetyRecordSummary.certified(record))) {
       return new Wait(lost);
     }
     if (pause.isAfter(own.closed())) {
       return new Store(record.withPause(pause));
     }
     List<Integer> open = new ArrayList<>();
-    for (Map.Entry<Integer, SafetySummary> each : round.entrySet()) {
-      SafetySummary first = previous.get(each.getKey());
+    for (Map.Entry<Integer, SafetyRecordSummary> each : round.entrySet()) {
+      SafetyRecordSummary first = previous.get(each.getKey());
       // Check only the earlier answer, and that the member has not restarted since. Without a
       // restart, the view up to which it has stopped voting never falls.
       if (first == null
@@ -186,13 +186,13 @@ final class RecoveryRule {
   }
 
   private static Stream<Integer> members(
-      Map<Integer, SafetySummary> round, Predicate<SafetySummary> condition) {
+      Map<Integer, SafetyRecordSummary> round, Predicate<SafetyRecordSummary> condition) {
     return round.entrySet().stream()
         .filter(each -> condition.test(each.getValue()))
         .map(Map.Entry::getKey);
   }
 
-  private static long intactStake(Committee committee, Map<Integer, SafetySummary> round) {
+  private static long intactStake(Committee committee, Map<Integer, SafetyRecordSummary> round) {
     return stake(committee, members(round, it -> it.kind() == Kind.INTACT));
   }
 

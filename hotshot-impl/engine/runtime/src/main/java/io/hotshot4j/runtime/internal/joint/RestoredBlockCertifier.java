@@ -9,7 +9,7 @@ import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.votes.VoteCollector;
 import io.hotshot4j.runtime.internal.attest.AttestationSender;
-import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
+import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.disperse.StoredPayloadScanner;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
@@ -141,7 +141,7 @@ public final class RestoredBlockCertifier {
   boolean count(Vote vote) {
     SafetyRecord record = loop.status().record();
     if (!vote.epoch().equals(record.epoch())
-        || !AbandonedViewRange.resetVote(record)
+        || !ViewsAbandonedByRecovery.resetVote(record)
             .equals(Optional.of(new SafetyRecord.LeafChoice(vote.view(), vote.leaf())))) {
       return false;
     }

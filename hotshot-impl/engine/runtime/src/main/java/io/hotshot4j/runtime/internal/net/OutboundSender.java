@@ -7,7 +7,7 @@ import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.PeerId;
@@ -90,7 +90,7 @@ public final class OutboundSender {
 
   /** Sends a message about epochs. */
   public void send(Recipients to, EpochChangeMessage message) {
-    ByteBuffer frame = EpochMessageCodec.encode(message).toFrame();
+    ByteBuffer frame = EpochChangeMessageCodec.encode(message).toFrame();
     if (closed || !fits(message, frame)) {
       return;
     }

@@ -6,7 +6,7 @@ import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.time.TokenBucket;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.PeerId;
@@ -67,7 +67,7 @@ public final class RequestServer {
       new FairRequestQueue(NonMemberRateAccounts.MAX_ACCOUNTS, MEMBER_REQUESTS);
   private final FairRequestQueue ofRanges =
       new FairRequestQueue(NonMemberRateAccounts.MAX_ACCOUNTS, NON_MEMBER_REQUESTS);
-  private final BlockRangeSendWindow window;
+  private final NonMemberRangeSendWindow window;
   private final Loop loop;
 
   /**
@@ -91,18 +91,18 @@ public final class RequestServer {
     this.streamLimit =
         new TokenBucket(
             NonMemberSendLimits.BURST_BYTES, STREAM_BYTES_PER_SECOND, scheduling::nanoTime);
-    this.window = new BlockRangeSendWindow(scheduling::nanoTime);
+    this.window = new NonMemberRangeSendWindow(scheduling::nanoTime);
     this.loop = scheduling.loop("serve", this::turn, onFailure);
     loop.start();
   }
 
   /** Takes a request. Any thread. */
   public void onRequest(PeerId from, Message request) {
-    if (request.equals(BlockRangeSendWindow.ANNOUNCEMENT)) {
+    if (request.equals(NonMemberRangeSendWindow.ANNOUNCEMENT)) {
       window.onAnnounced(from);
       return;
     }
-    if (request.equals(BlockRangeSendWindow.ACKNOWLEDGMENT)) {
+    if (request.equals(NonMemberRangeSendWindow.ACKNOWLEDGMENT)) {
       window.onAcknowledged(from);
       loop.wake();
       return;
@@ -199,7 +199,7 @@ public final class RequestServer {
                   + " stored chain with {}",
               peer,
               FailureText.message(e),
-              Setting.CHECK);
+              SettingName.CHECK);
       answer = Optional.empty();
     }
     long bytes = REQUEST_WORK;

@@ -1,7 +1,7 @@
 package io.hotshot4j.runtime.internal.net;
 
 import io.hotshot4j.core.internal.InFlightBytesEstimator;
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.transport.PeerId;
@@ -51,7 +51,7 @@ final class ResponsesInTransit {
     Backlog backlog = backlogs.getOrDefault(peer, new Backlog());
     Arrival previous = backlog.arrivals.get(request);
     int repetitions = previous == null ? 0 : previous.repetitions() + 1;
-    long latest = now + TransitTime.nanos(backlog.bytes.add(bytes, now), repetitions);
+    long latest = now + SlowLinkTransitTime.nanos(backlog.bytes.add(bytes, now), repetitions);
     putNewest(backlog.arrivals, request, new Arrival(latest, repetitions));
     putNewest(backlogs, peer, backlog);
   }

@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.internal.InFlightBytesEstimator;
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.runtime.internal.pool.PendingTransaction.State;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import java.util.ArrayList;
@@ -101,7 +101,7 @@ final class ForwardQueue {
   private boolean newlyOverdue;
 
   /** All pending transactions of this node's clients, in forwarding order. */
-  private final ForwardOrder order = new ForwardOrder();
+  private final TransactionForwardingList order = new TransactionForwardingList();
 
   private List<PendingTransaction> batch = new ArrayList<>();
   private int batchBytes;
@@ -482,7 +482,7 @@ final class ForwardQueue {
     if (!pending.wasSentTo(recipient)) {
       return isLarge(pending) && pending.isInTransitAt(nanoTime.getAsLong());
     }
-    return pending.isInTransitAt(nanoTime.getAsLong() - TransitTime.nanos(pending.length()))
+    return pending.isInTransitAt(nanoTime.getAsLong() - SlowLinkTransitTime.nanos(pending.length()))
         || isLarge(pending) && isRepeating();
   }
 
@@ -493,7 +493,7 @@ final class ForwardQueue {
   private boolean isRepeating() {
     return repeated != null
         && repeated.inBlocks == 0
-        && nanoTime.getAsLong() - repeatedNanos < TransitTime.nanos(repeated.length(), 1);
+        && nanoTime.getAsLong() - repeatedNanos < SlowLinkTransitTime.nanos(repeated.length(), 1);
   }
 
   /**

@@ -3,7 +3,7 @@ package io.hotshot4j.runtime.internal.pool;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.internal.InFlightBytesEstimator;
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import java.util.stream.Stream;
 
 /**
@@ -68,7 +68,7 @@ final class LaggingLeaderThrottle {
    * withheld forever.
    */
   boolean hasRoom(int member, int queuedBytes, long nowNanos) {
-    return sent[member].at(nowNanos) + queuedBytes <= TransitTime.PROMPT_BYTES;
+    return sent[member].at(nowNanos) + queuedBytes <= SlowLinkTransitTime.PROMPT_BYTES;
   }
 
   void onSent(int member, int bytes, long nowNanos) {

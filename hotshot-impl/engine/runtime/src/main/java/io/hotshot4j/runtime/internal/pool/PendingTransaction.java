@@ -2,7 +2,7 @@ package io.hotshot4j.runtime.internal.pool;
 
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.runtime.internal.event.StepTimer;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +75,7 @@ final class PendingTransaction {
    */
   byte overdueTurns;
 
-  /** Its neighbours in the {@link ForwardOrder} of forwarding. */
+  /** Its neighbours in the {@link TransactionForwardingList} of forwarding. */
   @Nullable PendingTransaction before;
 
   @Nullable PendingTransaction after;
@@ -175,9 +175,9 @@ final class PendingTransaction {
    * backlogBytes} of earlier data.
    */
   void onTransit(long recipient, long nowNanos, long backlogBytes) {
-    repetitions += wasSentTo(recipient) && TransitTime.nanos(backlogBytes) > 0 ? 1 : 0;
+    repetitions += wasSentTo(recipient) && SlowLinkTransitTime.nanos(backlogBytes) > 0 ? 1 : 0;
     recipients |= recipient;
-    inTransitUntilNanos = nowNanos + TransitTime.nanos(backlogBytes, repetitions);
+    inTransitUntilNanos = nowNanos + SlowLinkTransitTime.nanos(backlogBytes, repetitions);
   }
 
   boolean wasSentTo(long recipient) {

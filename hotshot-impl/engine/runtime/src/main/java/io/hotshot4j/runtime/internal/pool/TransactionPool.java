@@ -255,10 +255,10 @@ public final class TransactionPool {
    * use in place of {@link #addForwarded}. From now on, new submissions are forwarded before those
    * that leaders keep leaving out.
    */
-  public synchronized ScreeningQueue screenForwards(
+  public synchronized ForwardScreeningQueue screenForwards(
       Screening screening, Executor lane, Runnable onChanged) {
     forwards.preferNew();
-    return new ScreeningQueue(
+    return new ForwardScreeningQueue(
         lane,
         this::quotaOf,
         (from, forward) -> {

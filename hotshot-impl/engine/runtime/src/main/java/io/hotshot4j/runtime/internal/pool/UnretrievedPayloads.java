@@ -33,7 +33,7 @@ public final class UnretrievedPayloads {
    */
   private final TreeSet<Long> requested = new TreeSet<>();
 
-  private final OverdueTransactionSearch search;
+  private final OverdueTransactionChainScan search;
   private final RetrievalProposalGate hold = new RetrievalProposalGate();
   private boolean knowsMissing;
   private long failures;
@@ -48,7 +48,7 @@ public final class UnretrievedPayloads {
   }
 
   UnretrievedPayloads(boolean retrieving, int remembered) {
-    this.search = new OverdueTransactionSearch(remembered);
+    this.search = new OverdueTransactionChainScan(remembered);
     this.retrieving = retrieving;
   }
 

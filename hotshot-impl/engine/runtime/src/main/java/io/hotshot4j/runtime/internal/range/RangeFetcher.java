@@ -1,7 +1,7 @@
 package io.hotshot4j.runtime.internal.range;
 
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.support.internal.time.Backoff;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Owns all of this node's open requests for ranges of decided blocks. It gives each answer to one
- * requester: a {@link RangeSearch}, or the replica. For the searches it also chooses the supplier,
+ * requester: a {@link RangeFetchSession}, or the replica. For the searches it also chooses the supplier,
  * repeats lost requests, times them out and verifies the answers.
  *
  * <p>An answer with blocks is matched by its supplier and first height. An empty answer names no
@@ -166,7 +166,7 @@ public final class RangeFetcher {
     this.isPresent = isPresent;
     this.nanoTime = nanoTime;
     this.timeoutNanos =
-        LATENCY_NANOS + Math.max(RANGE_BYTES, maxBlockBytes) * TransitTime.NANOS_PER_BYTE;
+        LATENCY_NANOS + Math.max(RANGE_BYTES, maxBlockBytes) * SlowLinkTransitTime.NANOS_PER_BYTE;
   }
 
   /** Sends a request whose answer goes to the replica, which has its own timeouts. */

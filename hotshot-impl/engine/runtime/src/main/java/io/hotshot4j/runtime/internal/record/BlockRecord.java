@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.runtime.internal.wire.FormatVersion;
+import io.hotshot4j.runtime.internal.wire.FormatVersionReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +102,7 @@ public record BlockRecord(
   /** Decodes the concatenation of the {@link #parts}. */
   public static BlockRecord decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
-    int version = FormatVersion.read(reader, "block record", VERSION_WITH_EVIDENCE);
+    int version = FormatVersionReader.read(reader, "block record", VERSION_WITH_EVIDENCE);
     Block block = Block.read(reader);
     int present = reader.u8();
     if (present > 1) {

@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
-import io.hotshot4j.runtime.internal.wire.FormatVersion;
+import io.hotshot4j.runtime.internal.wire.FormatVersionReader;
 
 /** The stored form of a commit proof. */
 public final class ProofRecord {
@@ -21,7 +21,7 @@ public final class ProofRecord {
   /** Decodes the result of {@link #encode}. */
   public static CommitProof decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
-    FormatVersion.read(reader, "proof record", VERSION);
+    FormatVersionReader.read(reader, "proof record", VERSION);
     CommitProof proof = CommitProof.read(reader);
     reader.end();
     return proof;

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.runtime.internal.wire.FormatVersion;
+import io.hotshot4j.runtime.internal.wire.FormatVersionReader;
 import io.hotshot4j.transport.PeerId;
 import java.util.Optional;
 
@@ -51,7 +51,7 @@ public record StoredSafety(
   /** Decodes the result of {@link #encoded}. */
   public static StoredSafety decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(encoded);
-    FormatVersion.read(reader, "safety state", VERSION);
+    FormatVersionReader.read(reader, "safety state", VERSION);
     Hash genesis = reader.hash();
     Bytes encodedKey = reader.bytes(PeerId.MAX_LENGTH, "length of a public key");
     if (encodedKey.isEmpty()) {

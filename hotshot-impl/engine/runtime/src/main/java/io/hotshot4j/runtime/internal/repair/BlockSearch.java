@@ -3,7 +3,7 @@ package io.hotshot4j.runtime.internal.repair;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.runtime.internal.range.RangeFetcher;
-import io.hotshot4j.runtime.internal.range.RangeSearch;
+import io.hotshot4j.runtime.internal.range.RangeFetchSession;
 import io.hotshot4j.runtime.internal.snapshot.SourcePeers;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.transport.PeerId;
@@ -34,7 +34,7 @@ public final class BlockSearch {
 
   public final BlockHeight height;
   private final Supplier<SourcePeers> sources;
-  private final RangeSearch search;
+  private final RangeFetchSession search;
   private final long sinceNanos;
   private final Set<PeerId> lacking = ConcurrentHashMap.newKeySet();
   private long repeatNanos;
@@ -51,7 +51,7 @@ public final class BlockSearch {
     this.sources = sources;
     this.sinceNanos = now;
     this.repeatNanos = now + REPEAT_NANOS;
-    this.search = new RangeSearch(fetcher, this::others, true, wake);
+    this.search = new RangeFetchSession(fetcher, this::others, true, wake);
     restart();
   }
 
@@ -66,8 +66,8 @@ public final class BlockSearch {
   }
 
   /** Returns the verified ranges that have arrived, or else sends the requests that are due. */
-  public List<RangeSearch.Answer> poll(long now) {
-    List<RangeSearch.Answer> answers = search.takeAnswers();
+  public List<RangeFetchSession.Answer> poll(long now) {
+    List<RangeFetchSession.Answer> answers = search.takeAnswers();
     others().stream().filter(it -> search.hasPruned(it, height.value())).forEach(lacking::add);
     if (now >= repeatNanos) {
       repeatNanos = now + REPEAT_NANOS;

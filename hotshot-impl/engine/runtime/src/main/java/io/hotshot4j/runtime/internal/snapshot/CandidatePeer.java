@@ -6,7 +6,7 @@ import io.hotshot4j.transport.PeerId;
 
 /**
  * A member that has offered an acceptable snapshot during one search. Used on the loop of {@link
- * SnapshotPeerSearch}.
+ * SnapshotDownloadCoordinator}.
  */
 final class CandidatePeer {
   /**

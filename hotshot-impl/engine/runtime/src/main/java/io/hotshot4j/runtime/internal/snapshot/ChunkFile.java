@@ -10,7 +10,7 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.runtime.internal.record.SnapshotFileName;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 
@@ -108,9 +108,9 @@ final class ChunkFile {
   }
 
   /** Syncs the complete file, and returns a record that refers to it. */
-  SnapshotRecord finish(Block block, CommitProof proof, Bytes payload) throws IOException {
+  SnapshotWithBlockRecord finish(Block block, CommitProof proof, Bytes payload) throws IOException {
     store.sync(name.toString());
-    return SnapshotRecord.streamed(
-        block, proof, payload, new SnapshotRecord.Chunks(name, position));
+    return SnapshotWithBlockRecord.streamed(
+        block, proof, payload, new SnapshotWithBlockRecord.Chunks(name, position));
   }
 }

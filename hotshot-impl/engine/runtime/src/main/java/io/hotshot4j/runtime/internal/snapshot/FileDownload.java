@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.verify.PayloadCheck;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.support.internal.chain.SnapshotWithAttachment;
 import java.io.IOException;
 import java.util.Objects;
@@ -101,7 +101,7 @@ final class FileDownload extends SnapshotDownload {
   }
 
   @Override
-  Optional<SnapshotRecord> advance() throws IOException, DecodeException {
+  Optional<SnapshotWithBlockRecord> advance() throws IOException, DecodeException {
     try {
       appendChunks();
       return file.isComplete() ? finish() : Optional.empty();
@@ -126,7 +126,7 @@ final class FileDownload extends SnapshotDownload {
     }
   }
 
-  private Optional<SnapshotRecord> finish() throws IOException, DecodeException {
+  private Optional<SnapshotWithBlockRecord> finish() throws IOException, DecodeException {
     Block block = candidate().offer().block();
     Optional<Bytes> attachment = attachment(file.position() + block.header().payloadLength());
     if (attachment.isEmpty() || !has(file.position(), block.header().payloadLength())) {

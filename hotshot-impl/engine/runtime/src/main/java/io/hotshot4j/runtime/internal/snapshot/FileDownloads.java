@@ -27,7 +27,7 @@ import java.util.function.ToLongFunction;
 final class FileDownloads extends SnapshotDownloads {
   private static final int MAX_FILES = 3;
 
-  private final StreamedSnapshotFiles files;
+  private final SnapshotChunkFileStore files;
   private final BlockHeight above;
   private final int pieceBytes;
   private final PayloadCheck payloads;
@@ -45,7 +45,7 @@ final class FileDownloads extends SnapshotDownloads {
   private int inquiries;
 
   FileDownloads(
-      StreamedSnapshotFiles files,
+      SnapshotChunkFileStore files,
       BlockHeight above,
       int pieceBytes,
       PayloadCheck payloads,

@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.core.message.SnapshotResponse;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import java.util.Optional;
 
 /**
@@ -65,7 +65,7 @@ final class InMemoryDownload extends SnapshotDownload {
   }
 
   @Override
-  Optional<SnapshotRecord> advance() throws DecodeException {
+  Optional<SnapshotWithBlockRecord> advance() throws DecodeException {
     if (!hasAll()) {
       return Optional.empty();
     }
@@ -77,6 +77,6 @@ final class InMemoryDownload extends SnapshotDownload {
     if (!Sha256.hash(whole).equals(offer.hash())) {
       throw new DecodeException("does not match the offered hash");
     }
-    return Optional.of(new SnapshotRecord(offer.block(), offer.proof(), whole, Optional.empty()));
+    return Optional.of(new SnapshotWithBlockRecord(offer.block(), offer.proof(), whole, Optional.empty()));
   }
 }

@@ -9,7 +9,7 @@ import java.util.function.IntConsumer;
 /**
  * Decides when to request each chunk of a download. As many requests are outstanding as chunks have
  * arrived in the last 1.5 round trips, plus one, so a long link is filled and a slow one is not
- * flooded. On the loop of {@link SnapshotPeerSearch}.
+ * flooded. On the loop of {@link SnapshotDownloadCoordinator}.
  */
 final class RequestWindow {
   /**

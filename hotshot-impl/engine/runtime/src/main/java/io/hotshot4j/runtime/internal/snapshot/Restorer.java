@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +32,7 @@ public record Restorer(
   }
 
   /** Restores a snapshot of a final block. Any thread; the application is called on its lane. */
-  public CompletableFuture<Outcome> restore(SnapshotRecord record) {
+  public CompletableFuture<Outcome> restore(SnapshotWithBlockRecord record) {
     Block block = record.block();
     Supplier<CompletionStage<Hash>> call;
     try {
@@ -70,7 +70,7 @@ public record Restorer(
    * Classifies a failed restore. A decoding error proves a snapshot that is one byte array invalid,
    * but not a streamed one, which was verified before it was stored.
    */
-  private static Outcome outcomeOf(SnapshotRecord record, @Nullable Throwable failure) {
+  private static Outcome outcomeOf(SnapshotWithBlockRecord record, @Nullable Throwable failure) {
     return failure instanceof DecodeException && record.chunks().isEmpty()
         ? Outcome.FALSE
         : Outcome.FAILED;

@@ -4,13 +4,13 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The transfer of one snapshot from one member. On the loop of {@link SnapshotPeerSearch}. */
+/** The transfer of one snapshot from one member. On the loop of {@link SnapshotDownloadCoordinator}. */
 abstract class SnapshotDownload {
   private final CandidatePeer candidate;
   private final long begunNanos;
@@ -143,5 +143,5 @@ abstract class SnapshotDownload {
    *
    * @throws DecodeException if the member has sent wrong content
    */
-  abstract Optional<SnapshotRecord> advance() throws IOException, DecodeException;
+  abstract Optional<SnapshotWithBlockRecord> advance() throws IOException, DecodeException;
 }

@@ -3,7 +3,7 @@ package io.hotshot4j.runtime.internal.snapshot;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * Creates and manages the downloads of one snapshot search, in the way that the snapshot format
- * (whole or streamed) requires. Used on the loop of {@link SnapshotPeerSearch}.
+ * (whole or streamed) requires. Used on the loop of {@link SnapshotDownloadCoordinator}.
  */
 public abstract class SnapshotDownloads {
   SnapshotDownloads() {}
@@ -23,10 +23,10 @@ public abstract class SnapshotDownloads {
    * and must pass {@code check}.
    */
   public static SnapshotDownloads whole(
-      int chunkBytes, long maxBytes, Function<SnapshotRecord, CompletableFuture<Boolean>> check) {
+      int chunkBytes, long maxBytes, Function<SnapshotWithBlockRecord, CompletableFuture<Boolean>> check) {
     return new SnapshotDownloads() {
       @Override
-      CompletableFuture<Boolean> accepts(SnapshotRecord record) {
+      CompletableFuture<Boolean> accepts(SnapshotWithBlockRecord record) {
         return check.apply(record);
       }
 
@@ -57,7 +57,7 @@ public abstract class SnapshotDownloads {
   abstract SnapshotDownload begin(CandidatePeer candidate, long queueNanos, long now);
 
   /** Whether a complete download may be stored. The result never fails. */
-  CompletableFuture<Boolean> accepts(SnapshotRecord record) {
+  CompletableFuture<Boolean> accepts(SnapshotWithBlockRecord record) {
     return CompletableFuture.completedFuture(true);
   }
 

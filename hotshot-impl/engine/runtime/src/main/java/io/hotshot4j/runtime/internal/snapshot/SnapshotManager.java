@@ -16,7 +16,7 @@ import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.util.Map;
@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Schedules snapshots of the application and keeps the record of the latest one in the storage. How
- * the state is taken, served, downloaded and restored depends on the format: {@link WholeSnapshots}
- * or {@link StreamedSnapshots}.
+ * the state is taken, served, downloaded and restored depends on the format: {@link InMemorySnapshotManager}
+ * or {@link StreamedSnapshotManager}.
  */
-public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSnapshots {
+public abstract sealed class SnapshotManager permits InMemorySnapshotManager, StreamedSnapshotManager {
   /**
    * The minimum time for which a snapshot is still served after a peer has asked for it, even if a
    * newer one exists.
@@ -212,10 +212,10 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
       BlockHeight above, PayloadCheck payloads, int maxBlockBytes);
 
   /** Throws unless the file that a stored record refers to is complete. */
-  abstract void requireFile(SnapshotRecord.Chunks file) throws IOException;
+  abstract void requireFile(SnapshotWithBlockRecord.Chunks file) throws IOException;
 
   /** Called with the record that the storage holds, after it has been read or written. */
-  void onStored(Optional<SnapshotRecord> record) {}
+  void onStored(Optional<SnapshotWithBlockRecord> record) {}
 
   /**
    * Returns how long a snapshot of this length stays available to a peer that has asked for it,
@@ -226,14 +226,14 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
   }
 
   /** Returns the stored snapshot, unless it is unusable. Any thread. */
-  public synchronized Optional<SnapshotRecord> load() {
-    Optional<SnapshotRecord> loaded = Optional.empty();
+  public synchronized Optional<SnapshotWithBlockRecord> load() {
+    Optional<SnapshotWithBlockRecord> loaded = Optional.empty();
     unreadable = false;
     reloadNanos = Long.MAX_VALUE;
     try {
       Optional<Bytes> stored = storage.snapshot();
       if (stored.isPresent()) {
-        SnapshotRecord record = SnapshotRecord.decode(stored.get());
+        SnapshotWithBlockRecord record = SnapshotWithBlockRecord.decode(stored.get());
         if (record.chunks().isPresent()) {
           requireFile(record.chunks().get());
         }
@@ -268,7 +268,7 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
     }
   }
 
-  private void store(SnapshotRecord record) throws IOException {
+  private void store(SnapshotWithBlockRecord record) throws IOException {
     Bytes encoded = record.encoded();
     Optional<SnapshotStore> disk = storage.snapshotStore();
     if (disk.isPresent() && record.chunks().isEmpty()) {
@@ -298,11 +298,11 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
   }
 
   /** Stores a snapshot without a check of free space. Any thread. */
-  public final synchronized void keep(SnapshotRecord record) throws IOException {
+  public final synchronized void keep(SnapshotWithBlockRecord record) throws IOException {
     keep(record, record.encoded());
   }
 
-  void keep(SnapshotRecord record, Bytes encoded) throws IOException {
+  void keep(SnapshotWithBlockRecord record, Bytes encoded) throws IOException {
     storage.keepSnapshot(encoded);
     reloadNanos = Long.MAX_VALUE;
     keptBytes = lengthOf(record);
@@ -336,8 +336,8 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
    * @return the previous snapshot, for {@link #putBack} if the application rejects this one
    * @throws IOException if it cannot be kept
    */
-  public synchronized Optional<SnapshotRecord> replaceBy(SnapshotRecord record) throws IOException {
-    Optional<SnapshotRecord> before = load();
+  public synchronized Optional<SnapshotWithBlockRecord> replaceBy(SnapshotWithBlockRecord record) throws IOException {
+    Optional<SnapshotWithBlockRecord> before = load();
     store(record);
     if (storage.snapshot().isEmpty()) {
       throw new IOException("the storage does not support snapshots");
@@ -362,7 +362,7 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
    *
    * @throws IOException if it cannot be kept
    */
-  public synchronized void putBack(Optional<SnapshotRecord> before) throws IOException {
+  public synchronized void putBack(Optional<SnapshotWithBlockRecord> before) throws IOException {
     replacedBy = NONE;
     keptHeight = heightOf(before);
     if (before.isPresent()) {
@@ -372,14 +372,14 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
     }
   }
 
-  private static long lengthOf(SnapshotRecord record) {
+  private static long lengthOf(SnapshotWithBlockRecord record) {
     return record
         .chunks()
-        .map(SnapshotRecord.Chunks::length)
+        .map(SnapshotWithBlockRecord.Chunks::length)
         .orElse((long) record.content().length());
   }
 
-  private long heightOf(Optional<SnapshotRecord> record) {
+  private long heightOf(Optional<SnapshotWithBlockRecord> record) {
     return record
         .map(kept -> kept.block().height().value())
         .filter(it -> it != distrusted)
@@ -491,7 +491,7 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
   }
 
   /** Stores a snapshot that this node has taken. Returns false if it was obsolete. */
-  final synchronized boolean write(SnapshotRecord record) {
+  final synchronized boolean write(SnapshotWithBlockRecord record) {
     BlockHeight height = record.block().height();
     if (height.value() < replacedBy) {
       // Drops this snapshot: the node has since switched to a peer's later one, and could not
@@ -515,7 +515,7 @@ public abstract sealed class SnapshotManager permits WholeSnapshots, StreamedSna
   }
 
   /** Returns the call that restores a snapshot and yields the commitment to the restored state. */
-  Supplier<CompletionStage<Hash>> restoration(SnapshotRecord record) throws DecodeException {
+  Supplier<CompletionStage<Hash>> restoration(SnapshotWithBlockRecord record) throws DecodeException {
     Bytes state = record.state();
     if (application instanceof SnapshotApplication able) {
       return () -> able.restore(record.block(), state);

@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.runtime.internal.record.SnapshotFileName;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,17 +52,17 @@ final class StreamedSnapshotServer {
 
   // Guarded by this.
   private final List<Held> held = new ArrayList<>();
-  private @Nullable SnapshotRecord latest;
+  private @Nullable SnapshotWithBlockRecord latest;
 
   /** The stored snapshot, while its file cannot be verified. */
-  private @Nullable SnapshotRecord withdrawn;
+  private @Nullable SnapshotWithBlockRecord withdrawn;
 
   private static final class Held {
-    final SnapshotRecord record;
+    final SnapshotWithBlockRecord record;
     long untilNanos;
     long limitNanos;
 
-    Held(SnapshotRecord record) {
+    Held(SnapshotWithBlockRecord record) {
       this.record = record;
     }
   }
@@ -82,7 +82,7 @@ final class StreamedSnapshotServer {
     return id(block.header().stateCommitment());
   }
 
-  static long length(SnapshotRecord record) {
+  static long length(SnapshotWithBlockRecord record) {
     return record.chunks().orElseThrow().length()
         + record.block().header().payloadLength()
         + trailerLength(record);
@@ -93,12 +93,12 @@ final class StreamedSnapshotServer {
    * its length prefix, or 0 if there is none. It is padded to at least one {@code LENGTH_UNIT}, so
    * that the offered length shows that an attachment exists.
    */
-  private static int trailerLength(SnapshotRecord record) {
+  private static int trailerLength(SnapshotWithBlockRecord record) {
     int length = record.attachment().length();
     return length == 0 ? 0 : (int) Math.max(LENGTH_UNIT, Integer.BYTES + length);
   }
 
-  synchronized void setLatest(Optional<SnapshotRecord> record) {
+  synchronized void setLatest(Optional<SnapshotWithBlockRecord> record) {
     latest = record.filter(each -> each.chunks().isPresent()).orElse(null);
     boolean isWithdrawn = latest != null && isIn(latest, withdrawnFile().orElse(null));
     withdrawn = isWithdrawn ? latest : null;
@@ -117,7 +117,7 @@ final class StreamedSnapshotServer {
     }
   }
 
-  private static boolean isIn(SnapshotRecord record, @Nullable SnapshotFileName file) {
+  private static boolean isIn(SnapshotWithBlockRecord record, @Nullable SnapshotFileName file) {
     return record.chunks().orElseThrow().name().equals(file);
   }
 
@@ -142,7 +142,7 @@ final class StreamedSnapshotServer {
   }
 
   /** The snapshots whose files are needed, oldest first. */
-  synchronized List<SnapshotRecord> available() {
+  synchronized List<SnapshotWithBlockRecord> available() {
     long now = nanoTime.getAsLong();
     held.removeIf(each -> now >= each.untilNanos);
     return Stream.concat(held.stream().map(each -> each.record), Stream.ofNullable(latest))
@@ -153,10 +153,10 @@ final class StreamedSnapshotServer {
    * Returns the requested snapshot, or else the newest one that can be kept for a peer, and extends
    * the time for which it is kept.
    */
-  synchronized Optional<SnapshotRecord> hold(Hash id) {
+  synchronized Optional<SnapshotWithBlockRecord> hold(Hash id) {
     long now = nanoTime.getAsLong();
     held.removeIf(each -> now >= each.untilNanos);
-    SnapshotRecord newest = latest;
+    SnapshotWithBlockRecord newest = latest;
     Optional<Held> found = find(id);
     if (found.isEmpty() && newest != null) {
       found = find(id(newest.block()));
@@ -183,7 +183,7 @@ final class StreamedSnapshotServer {
    * Returns a response that describes this snapshot. It includes the requested piece if the request
    * names this snapshot and the piece exists.
    */
-  SnapshotResponse answer(SnapshotRecord record, SnapshotRequest request) throws IOException {
+  SnapshotResponse answer(SnapshotWithBlockRecord record, SnapshotRequest request) throws IOException {
     long length = length(record);
     int units = (int) Math.min(Integer.MAX_VALUE, (length - 1) / LENGTH_UNIT + 1);
     var offer =
@@ -196,8 +196,8 @@ final class StreamedSnapshotServer {
         exists ? read(record, from, (int) Math.min(pieceBytes, length - from)) : Bytes.EMPTY);
   }
 
-  private Bytes read(SnapshotRecord record, long from, int length) throws IOException {
-    SnapshotRecord.Chunks file = record.chunks().orElseThrow();
+  private Bytes read(SnapshotWithBlockRecord record, long from, int length) throws IOException {
+    SnapshotWithBlockRecord.Chunks file = record.chunks().orElseThrow();
     int stored = (int) Math.max(0, Math.min(length, file.length() - from));
     Bytes head = stored == 0 ? Bytes.EMPTY : store.read(file.name().toString(), from, stored);
     if (stored == length) {

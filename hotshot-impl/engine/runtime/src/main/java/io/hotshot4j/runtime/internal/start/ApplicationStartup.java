@@ -19,16 +19,16 @@ import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.health.WatchedApplication;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
-import io.hotshot4j.runtime.internal.snapshot.SnapshotPeerSearch;
-import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshots;
-import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotDownloadCoordinator;
+import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshotManager;
+import io.hotshot4j.runtime.internal.snapshot.InMemorySnapshotManager;
 import io.hotshot4j.runtime.internal.verify.PayloadCommitmentCheck;
 import io.hotshot4j.support.internal.chain.NoSkipAheadStorage;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.Topic;
 import java.util.List;
@@ -88,7 +88,7 @@ public final class ApplicationStartup {
     if (components.application() instanceof StreamingSnapshotApplication able
         && store.isPresent()) {
       var streamed =
-          new StreamedSnapshots(
+          new StreamedSnapshotManager(
               storage,
               store.get(),
               able,
@@ -101,7 +101,7 @@ public final class ApplicationStartup {
       node.onClose(streamed::close);
       return streamed;
     }
-    return new WholeSnapshots(
+    return new InMemorySnapshotManager(
         storage,
         components.application(),
         components.options(),
@@ -114,7 +114,7 @@ public final class ApplicationStartup {
 
   /** Whether the node fetches a snapshot if its own is unusable and the blocks below are pruned. */
   public boolean replacesLostSnapshot() {
-    return snapshots instanceof StreamedSnapshots && components.objectionToSnapshots().isEmpty();
+    return snapshots instanceof StreamedSnapshotManager && components.objectionToSnapshots().isEmpty();
   }
 
   public SnapshotManager snapshots() {
@@ -147,7 +147,7 @@ public final class ApplicationStartup {
     state
         .filter(it -> it.height().equals(BlockHeight.GENESIS))
         .ifPresent(
-            it -> StartupStateCheck.requireInitialState(components.genesis(), it.commitment()));
+            it -> StartupAppStateChainCheck.requireInitialState(components.genesis(), it.commitment()));
     if (!(components.storage() instanceof NoSkipAheadStorage)
         && !WatchedApplication.overrides(durable, "onStart", "stateCommitmentAtStart")) {
       database = state;
@@ -208,7 +208,7 @@ public final class ApplicationStartup {
   public Optional<BlockHeight> begin(BlockHeight last, boolean optional) {
     if (!components.supportsSnapshots()
         || node.sources().members().isEmpty()
-        || (components.assignment().isDispersed() && snapshots instanceof StreamedSnapshots)) {
+        || (components.assignment().isDispersed() && snapshots instanceof StreamedSnapshotManager)) {
       return Optional.empty();
     }
     Optional<BlockHeight> begun = snapshotJoin(last).beginWithStored();
@@ -261,11 +261,11 @@ public final class ApplicationStartup {
     // have restored it, and cannot go back. If members still offer the same one, its stored chunks
     // are used.
     long stored =
-        snapshots instanceof StreamedSnapshots
+        snapshots instanceof StreamedSnapshotManager
             ? snapshots.load().map(record -> record.block().height().value()).orElse(0L) - 1
             : 0;
     long reached = kept.map(BlockHeight::value).orElse(0L) - 1;
-    SnapshotPeerSearch fetch =
+    SnapshotDownloadCoordinator fetch =
         fetch(new BlockHeight(Math.max(Math.max(stored, reached), last.value())), optional);
     node.onClose(fetch::close);
     // Abandons the search when a later epoch becomes known: the members being asked may be about to
@@ -315,8 +315,8 @@ public final class ApplicationStartup {
                 + "; requesting it from peers: "
                 + FailureText.describe(why)
                 + ". Check the disk, and verify the stored chain with "
-                + Setting.CHECK);
-    StartupBlockSearch repair = new StartupBlockSearch(node, log, last, false, loop::wake);
+                + SettingName.CHECK);
+    StartupBlockFetcher repair = new StartupBlockFetcher(node, log, last, false, loop::wake);
     loop.add(repair);
     listenEarly(false);
     node.lifecycle().waitFor("asking the members for the unreadable block at height " + last);
@@ -368,7 +368,7 @@ public final class ApplicationStartup {
     if (!components.supportsSnapshots() || !components.storage().canBeginAnew()) {
       return false;
     }
-    Optional<SnapshotRecord> stored = snapshots.load();
+    Optional<SnapshotWithBlockRecord> stored = snapshots.load();
     return stored.isPresent()
         ? stored.get().block().height().isAfter(last)
         : snapshots.isUnreadable() && kept(last).isAfter(last);
@@ -392,8 +392,8 @@ public final class ApplicationStartup {
    *
    * @param optional whether the node can continue without one
    */
-  public SnapshotPeerSearch fetch(BlockHeight above, boolean optional) {
-    return new SnapshotPeerSearch(
+  public SnapshotDownloadCoordinator fetch(BlockHeight above, boolean optional) {
+    return new SnapshotDownloadCoordinator(
         node.sources(),
         optional,
         above,
@@ -467,7 +467,7 @@ public final class ApplicationStartup {
         .orElse(kept);
   }
 
-  private Restorer.Outcome restore(SnapshotRecord record) {
+  private Restorer.Outcome restore(SnapshotWithBlockRecord record) {
     database = Optional.empty();
     node.parents().add(record.block().leaf());
     node.announce("restoring the snapshot at height " + record.block().height());

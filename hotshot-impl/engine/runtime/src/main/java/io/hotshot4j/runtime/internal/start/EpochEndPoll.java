@@ -4,7 +4,7 @@ import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
 import java.util.HashSet;
@@ -95,7 +95,7 @@ final class EpochEndPoll extends StartupEpochEndExchange {
                   + progress
                   + (". If the network is not new and this node runs without %s, stop it: it may"
                           + " be starting a second chain")
-                      .formatted(Setting.EXISTING_NETWORK));
+                      .formatted(SettingName.EXISTING_NETWORK));
       return false;
     }
     if (waited.compareTo(nextLog) >= 0) {
@@ -111,7 +111,7 @@ final class EpochEndPoll extends StartupEpochEndExchange {
                   isForced
                       ? ""
                       : ". To skip this in a new network, declare a first start (%s)"
-                          .formatted(Setting.FIRST_START)));
+                          .formatted(SettingName.FIRST_START)));
     }
     return true;
   }

@@ -12,10 +12,10 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.runtime.internal.context.JointRecoveryPlan;
+import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,15 +46,15 @@ public record ForcedRejoin(NodeComponents components, Membership membership) {
               + " is not a member's. Start the node with the member's key");
     }
     if (components.options().startMode() != StartMode.REJOINING) {
-      throw new HotShotException("A forced rejoin needs " + Setting.REJOIN);
+      throw new HotShotException("A forced rejoin needs " + SettingName.REJOIN);
     }
     int self = committee.indexOf(components.self()).getAsInt();
     if (!committee.isInEveryQuorum(self)) {
       throw new HotShotException(
           "Cannot force a rejoin: the other members are a quorum, so they would not follow this"
               + " one. Rejoin without force (%s instead of %s); "
-                  .formatted(Setting.REJOIN, Setting.FORCE_REJOIN)
-              + JointRecoveryPlan.advice("HEIGHT:LEAF")
+                  .formatted(SettingName.REJOIN, SettingName.FORCE_REJOIN)
+              + JointRecoveryConsent.advice("HEIGHT:LEAF")
               + ", which a rejoining member's readiness shows");
     }
   }

@@ -89,7 +89,7 @@ final class JoinAtDatabaseHeight extends StartupEpochEndExchange {
     // members of the latest one.
     do {
       Epoch known = node.epochs().latest();
-      var search = new StartupBlockSearch(node, log, state.height(), true, loop::wake);
+      var search = new StartupBlockFetcher(node, log, state.height(), true, loop::wake);
       loop.add(search);
       found = search.awaitUnlessPruned(loop);
       loop.remove(search);

@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.CommitCertificate;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 
 /**
  * Detects a safety record that was rolled back: a certificate contains a signature of this member
@@ -50,6 +50,6 @@ public final class SafetyRollbackDetector {
   public static HotShotException found(String what, View view, View known) {
     return new HotShotException(
         "This member signed a %s in view %d, but its safety record ends at view %d: the storage has been rolled back, or another node signs with the same key. Stop that node if there is one, and start this one with %s: it keeps the blocks, discards the record and resumes signing once a quorum of the other members has reported their latest views. Rejoin only one member at a time"
-            .formatted(what, view.value(), known.value(), Setting.REJOIN));
+            .formatted(what, view.value(), known.value(), SettingName.REJOIN));
   }
 }

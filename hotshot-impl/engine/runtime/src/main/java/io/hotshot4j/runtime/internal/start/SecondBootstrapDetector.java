@@ -14,7 +14,7 @@ import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.loop.Timers;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Piece;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.transport.PeerId;
 import java.io.IOException;
 import java.util.HashSet;
@@ -75,7 +75,7 @@ public final class SecondBootstrapDetector {
           .warn(
               "this node is a quorum of the genesis by itself, and the network has other members."
                   + " If it loses its storage, it could start a second chain. In its configuration, "
-                  + "declare an existing network (%s)".formatted(Setting.EXISTING_NETWORK)
+                  + "declare an existing network (%s)".formatted(SettingName.EXISTING_NETWORK)
                   + " instead of a first start");
     }
   }
@@ -196,7 +196,7 @@ public final class SecondBootstrapDetector {
             + ", which is not in this storage. The node was probably started on empty or restored"
             + " storage while its peers were unreachable. No other member is at fault. Move its"
             + " storage and application state away, keep its key, "
-            + "declare an existing network (%s)".formatted(Setting.EXISTING_NETWORK)
+            + "declare an existing network (%s)".formatted(SettingName.EXISTING_NETWORK)
             + ", and start it again. Transactions that it has confirmed since that start are not in"
             + " the network's chain, so submit them again");
   }

@@ -10,10 +10,10 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.history.HistoryBackfill;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
-import io.hotshot4j.runtime.internal.snapshot.SnapshotPeerSearch;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotDownloadCoordinator;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ import java.util.function.Function;
 record SnapshotJoin(
     NodeContext node,
     SnapshotManager snapshots,
-    Function<SnapshotRecord, Restorer.Outcome> restorer,
+    Function<SnapshotWithBlockRecord, Restorer.Outcome> restorer,
     BlockHeight height,
     Block last) {
 
@@ -44,7 +44,7 @@ record SnapshotJoin(
    * @throws HotShotException if the storage cannot be written
    */
   Optional<BlockHeight> beginWithStored() {
-    Optional<SnapshotRecord> own =
+    Optional<SnapshotWithBlockRecord> own =
         snapshots
             .load()
             .filter(record -> record.block().height().isAfter(height))
@@ -58,7 +58,7 @@ record SnapshotJoin(
    * Restores the stored snapshot, and returns whether that succeeded. An invalid snapshot is
    * discarded, or the node would serve it and prune the blocks below it.
    */
-  private boolean restoreStored(SnapshotRecord record) {
+  private boolean restoreStored(SnapshotWithBlockRecord record) {
     Restorer.Outcome outcome = restorer.apply(record);
     if (outcome == Restorer.Outcome.FALSE) {
       try {
@@ -78,7 +78,7 @@ record SnapshotJoin(
    * Starts the chain at a snapshot downloaded from the members, or failing that at the stored one,
    * and returns its height. The transport must have been started.
    */
-  Optional<BlockHeight> begin(SnapshotPeerSearch fetch) {
+  Optional<BlockHeight> begin(SnapshotDownloadCoordinator fetch) {
     for (var next = next(fetch); next.isPresent(); next = next(fetch)) {
       requireNoFork(next.get().block());
       if (storeAndRestore(next.get())) {
@@ -97,7 +97,7 @@ record SnapshotJoin(
     return begun;
   }
 
-  private Optional<SnapshotRecord> next(SnapshotPeerSearch fetch) {
+  private Optional<SnapshotWithBlockRecord> next(SnapshotDownloadCoordinator fetch) {
     return node.await(fetch.next(), "Cannot fetch a snapshot");
   }
 
@@ -106,9 +106,9 @@ record SnapshotJoin(
    * the restore fails. Storing comes first because, after a crash, only a stored snapshot explains
    * why the application is ahead of the chain.
    */
-  private boolean storeAndRestore(SnapshotRecord record) {
+  private boolean storeAndRestore(SnapshotWithBlockRecord record) {
     try {
-      Optional<SnapshotRecord> own = snapshots.load();
+      Optional<SnapshotWithBlockRecord> own = snapshots.load();
       if (isGenesis() || snapshots.isUnreadable()) {
         // Skips the free-space check: the node cannot continue without this snapshot, so it may use
         // the disk's reserve.
@@ -142,7 +142,7 @@ record SnapshotJoin(
     }
   }
 
-  private BlockHeight install(SnapshotRecord record) {
+  private BlockHeight install(SnapshotWithBlockRecord record) {
     install(record.beginning());
     node.reporter().info("starting from the snapshot at height " + record.block().height());
     return record.block().height();

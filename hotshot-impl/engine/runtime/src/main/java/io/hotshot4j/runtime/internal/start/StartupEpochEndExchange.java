@@ -11,7 +11,7 @@ import io.hotshot4j.core.message.Message;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Turn;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
 import java.util.HashSet;
@@ -58,7 +58,7 @@ sealed class StartupEpochEndExchange implements StartupLoop.Task
     boolean showsEpoch =
         (WireCodec.isSnapshotResponse(frame) || WireCodec.isCertificates(frame))
             && frame.length() <= node.net().codec().limits().controlBytes();
-    return (showsEpoch || EpochMessageCodec.holdsOne(frame))
+    return (showsEpoch || EpochChangeMessageCodec.holdsOne(frame))
         && frames.stream().filter(each -> each.from().equals(from)).count() < MAX_OF_ONE_PEER
         && frames.offer(new Received(from, frame));
   }
@@ -111,7 +111,7 @@ sealed class StartupEpochEndExchange implements StartupLoop.Task
   private void take(PeerId from, Bytes frame) {
     try {
       Epoch epoch = Epoch.FIRST;
-      if (!EpochMessageCodec.holdsOne(frame)) {
+      if (!EpochChangeMessageCodec.holdsOne(frame)) {
         Message message = node.net().codec().decode(frame);
         epoch = MessageEpochLookup.of(message, epoch);
         if (epoch.compareTo(node.epochs().latest()) > 0) {
@@ -120,7 +120,7 @@ sealed class StartupEpochEndExchange implements StartupLoop.Task
           onCertificate(shown.highQc());
         }
       } else {
-        EpochChangeMessage message = EpochMessageCodec.decode(frame);
+        EpochChangeMessage message = EpochChangeMessageCodec.decode(frame);
         if (message instanceof EpochChangeMessage.EndsRequest request) {
           node.net()
               .ends()

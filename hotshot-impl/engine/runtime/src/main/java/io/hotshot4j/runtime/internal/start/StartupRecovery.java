@@ -20,7 +20,7 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.runtime.internal.context.AbandonedViewRange;
+import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
@@ -28,7 +28,7 @@ import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -164,7 +164,7 @@ public final class StartupRecovery {
                       + " has reached epoch %s. It catches up and rejoins through the reports of the"
                       + " members. Remove %s, and use it again only if the node's readiness asks for"
                       + " it")
-                  .formatted(stored, node.epochs().latest(), Setting.FORCE_REJOIN));
+                  .formatted(stored, node.epochs().latest(), SettingName.FORCE_REJOIN));
     }
     return node.epochs().latest().equals(stored);
   }
@@ -247,7 +247,7 @@ public final class StartupRecovery {
           .warn(
               "was forced to rejoin and moves the network past view "
                   + safety.record().orElseThrow().floor()
-                  + ". Do not force the next start (remove %s)".formatted(Setting.FORCE_REJOIN));
+                  + ". Do not force the next start (remove %s)".formatted(SettingName.FORCE_REJOIN));
     }
     SafetyGuard guard = guard(safety);
     checkRollback(guard, certificates);
@@ -257,8 +257,8 @@ public final class StartupRecovery {
         .flatMap(CommitProof::commitCertificate)
         .ifPresent(commits -> rollback(guard, commits.epoch()).ifPresent(it -> it.check(commits)));
     SafetyRecord record = guard.record();
-    Optional<AbandonedViewRange> lost =
-        AbandonedViewRange.of(record, decided, components.recovery());
+    Optional<ViewsAbandonedByRecovery> lost =
+        ViewsAbandonedByRecovery.of(record, decided, components.recovery());
     return new Resume(
         guard,
         new Recovered(
@@ -354,7 +354,7 @@ public final class StartupRecovery {
                 "cannot read a stored block: "
                     + e.getMessage()
                     + ". Check the disk, and verify the stored chain with "
-                    + Setting.CHECK);
+                    + SettingName.CHECK);
       }
     }
     return records;
@@ -399,7 +399,7 @@ public final class StartupRecovery {
       throw new HotShotException(
           "The storage has blocks but no safety record, so it is unknown what this node"
               + " has signed. Restore the record, or start the node with "
-              + Setting.REJOIN
+              + SettingName.REJOIN
               + ": it keeps the blocks and resumes signing once a quorum of the other members has"
               + " reported their latest views. Rejoin only one member at a time");
     }

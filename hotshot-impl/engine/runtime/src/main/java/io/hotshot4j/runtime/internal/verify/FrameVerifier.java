@@ -35,13 +35,13 @@ import io.hotshot4j.core.verify.Verified;
 import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache.Known;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
-import io.hotshot4j.runtime.internal.custody.ProvenShare;
+import io.hotshot4j.runtime.internal.custody.VerifiedPayloadShare;
 import io.hotshot4j.runtime.internal.custody.RetrievalSink;
 import io.hotshot4j.runtime.internal.inbox.InboxFrame;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockRecord.StoredShare;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
@@ -93,7 +93,7 @@ public final class FrameVerifier {
       RejectedFrameCounter rejections,
       Supplier<ReplicaProgress> progress,
       PeerRequestSink requests,
-      EpochMessageSink boundary) {}
+      EpochChangeMessageSink boundary) {}
 
   /**
    * Creates a verifier for one thread. {@code behind} returns up to the given number of frames that
@@ -131,8 +131,8 @@ public final class FrameVerifier {
       enter(current);
     }
     try {
-      if (EpochMessageCodec.holdsOne(frame.bytes())) {
-        EpochChangeMessage message = EpochMessageCodec.decode(frame.bytes());
+      if (EpochChangeMessageCodec.holdsOne(frame.bytes())) {
+        EpochChangeMessage message = EpochChangeMessageCodec.decode(frame.bytes());
         if (message instanceof EpochChangeMessage.Ends ends) {
           requireCertified(ends);
         }
@@ -413,7 +413,7 @@ public final class FrameVerifier {
       }
     }
     PayloadAssignment checking = restores ? restoring.orElseThrow() : assignment;
-    ProvenShare proven =
+    VerifiedPayloadShare proven =
         checking
             .proven(share)
             .orElseThrow(() -> new DecodeException("a share with an invalid proof"));

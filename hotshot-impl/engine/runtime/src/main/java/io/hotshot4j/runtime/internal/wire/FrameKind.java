@@ -3,7 +3,7 @@ package io.hotshot4j.runtime.internal.wire;
 import io.hotshot4j.api.types.DecodeException;
 
 /**
- * The type of a frame. The code is sent on the wire and never reused. {@link EpochMessageCodec}
+ * The type of a frame. The code is sent on the wire and never reused. {@link EpochChangeMessageCodec}
  * uses the codes 19 to 21.
  */
 enum FrameKind {

@@ -78,7 +78,7 @@ public final class WireCodec {
           "frame of " + frame.length() + " bytes; the limit is " + limits.frameBytes());
     }
     CanonicalReader reader = new CanonicalReader(frame);
-    FormatVersion.read(reader, "frame", VERSION);
+    FormatVersionReader.read(reader, "frame", VERSION);
     FrameKind kind = FrameKind.of(reader.u8());
     byte[] envelope =
         reader.bytes(limits.envelopeBytes(kind), "length of the envelope").toByteArray();

@@ -34,7 +34,7 @@ import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
-import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
+import io.hotshot4j.runtime.internal.snapshot.InMemorySnapshotManager;
 import io.hotshot4j.runtime.internal.verify.ReplicaWorkItem;
 import io.hotshot4j.storage.MemoryStorage;
 import java.time.Duration;
@@ -124,7 +124,7 @@ class ApplicationLaneTest {
       new ApplicationStatesByBlock(genesis.block(), BlockHeight.GENESIS);
   private final ApplicationLane lane =
       new ApplicationLane(
-          new ApplicationContext(
+          new ApplicationCallDependencies(
               application,
               tasks,
               pool,
@@ -134,10 +134,10 @@ class ApplicationLaneTest {
               any -> {},
               Duration.ZERO,
               () -> false),
-          new DivergenceCheck(
-              new WholeBlockExecution(
+          new ApplicationDivergenceCheck(
+              new FullReplicationBlockExecution(
                   application,
-                  new WholeSnapshots(
+                  new InMemorySnapshotManager(
                       MemoryStorage.create(),
                       application,
                       NodeOptions.defaults(),
@@ -151,12 +151,12 @@ class ApplicationLaneTest {
                   Optional.empty()),
               states,
               tasks,
-              new DivergenceCheck.Setting(
+              new ApplicationDivergenceCheck.Setting(
                   true,
                   genesis.initialState(),
-                  StartupAppliedRange.onIntactStorage(BlockHeight.GENESIS),
+                  PossiblyAppliedBlocks.onIntactStorage(BlockHeight.GENESIS),
                   height -> Optional.empty(),
-                  new DecidedBlockValidations(new SystemScheduling("test"), stops::add),
+                  new TimeLimitedDecidedBlockValidator(new SystemScheduling("test"), stops::add),
                   troubles::add,
                   stops::add)),
           Membership.of(genesis),
@@ -290,7 +290,7 @@ class ApplicationLaneTest {
     lane.build(
         new Effect.Build(new View(2), parent, 1_000_000),
         Membership.of(genesis).rootCertificate(),
-        new EmptyBlockFallback(Duration.ZERO, () -> 0),
+        new EmptyBlocksAfterDaFailure(Duration.ZERO, () -> 0),
         built::add);
     tasks.run();
     decide(parent);
@@ -307,7 +307,7 @@ class ApplicationLaneTest {
     lane.build(
             new Effect.Build(new View(1), genesis.block(), 1_000_000),
             Membership.of(genesis).rootCertificate(),
-            new EmptyBlockFallback(Duration.ZERO, () -> 0),
+            new EmptyBlocksAfterDaFailure(Duration.ZERO, () -> 0),
             built::add)
         .onLate();
     assertEquals(0, ((Input.Built) built.get(0).input()).header().transactionCount());

@@ -68,7 +68,7 @@ class BlockBuilderTest {
   private final List<Hash> skipped = new ArrayList<>();
   private final Tasks lane = new Tasks();
   private final UnfinishedCallbacks reads = new UnfinishedCallbacks(lane);
-  private final EmptyBlockFallback attempts = new EmptyBlockFallback(Duration.ZERO, () -> 0);
+  private final EmptyBlocksAfterDaFailure attempts = new EmptyBlocksAfterDaFailure(Duration.ZERO, () -> 0);
   private Optional<NextEpoch> end = Optional.empty();
   private long now = START;
   private Hash initial = INITIAL;
@@ -109,7 +109,7 @@ class BlockBuilderTest {
           () -> (now - START) * 1_000_000);
   private final BlockBuilder builder =
       new BlockBuilder(
-          new ApplicationContext(
+          new ApplicationCallDependencies(
               application,
               lane,
               pool,
@@ -612,11 +612,11 @@ class BlockBuilderTest {
   }
 
   /** The builder asks only for the members and for the end of the epoch. */
-  private EpochEndRules epochs() {
-    return (EpochEndRules)
+  private EpochEndEligibility epochs() {
+    return (EpochEndEligibility)
         Proxy.newProxyInstance(
-            EpochEndRules.class.getClassLoader(),
-            new Class<?>[] {EpochEndRules.class},
+            EpochEndEligibility.class.getClassLoader(),
+            new Class<?>[] {EpochEndEligibility.class},
             (proxy, method, arguments) ->
                 method.getName().equals("after") ? Membership.of(GENESIS) : end);
   }

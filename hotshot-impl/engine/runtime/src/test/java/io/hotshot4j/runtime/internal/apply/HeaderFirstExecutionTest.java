@@ -41,7 +41,7 @@ class HeaderFirstExecutionTest {
 
   @Test
   void aNeededPayloadThatIsNoLongerHeldGivesNoVerdictForAVote() {
-    BlockExecution execution =
+    BlockExecutionStrategy execution =
         new HeaderFirstExecution(
             recording(DispersedApplication.class),
             any -> true,

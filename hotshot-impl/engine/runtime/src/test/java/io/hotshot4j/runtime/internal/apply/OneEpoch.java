@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.NextEpoch;
 import java.util.Optional;
 
 /** The rules of a network that never changes. */
-public record OneEpoch(Genesis genesis) implements EpochEndRules {
+public record OneEpoch(Genesis genesis) implements EpochEndEligibility {
   @Override
   public Membership after(Block parent) {
     return Membership.of(genesis);

@@ -69,7 +69,7 @@ class PoolRecheckTest {
       };
   private final PoolRecheck recheck =
       new PoolRecheck(
-          new ApplicationContext(
+          new ApplicationCallDependencies(
               application,
               tasks,
               pool,

@@ -33,7 +33,7 @@ import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
-import io.hotshot4j.runtime.internal.snapshot.WholeSnapshots;
+import io.hotshot4j.runtime.internal.snapshot.InMemorySnapshotManager;
 import io.hotshot4j.storage.MemoryStorage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,7 +97,7 @@ class RestoreTest {
   private final ApplicationStatesByBlock states =
       new ApplicationStatesByBlock(genesis.block(), BlockHeight.GENESIS);
   private final SnapshotManager snapshots =
-      new WholeSnapshots(
+      new InMemorySnapshotManager(
           MemoryStorage.create(),
           application,
           NodeOptions.defaults(),
@@ -108,7 +108,7 @@ class RestoreTest {
           text -> {});
   private final ApplicationLane lane =
       new ApplicationLane(
-          new ApplicationContext(
+          new ApplicationCallDependencies(
               application,
               tasks,
               pool,
@@ -118,7 +118,7 @@ class RestoreTest {
               any -> {},
               Duration.ZERO,
               () -> false),
-          new WholeBlockExecution(application, snapshots, states, tasks, Optional.empty()),
+          new FullReplicationBlockExecution(application, snapshots, states, tasks, Optional.empty()),
           Membership.of(genesis),
           new OneEpoch(genesis),
           new SystemScheduling("test"),
@@ -147,7 +147,7 @@ class RestoreTest {
     lane.build(
         new Effect.Build(parent.view().next(), parent, 1_000_000),
         Membership.of(genesis).rootCertificate(),
-        new EmptyBlockFallback(Duration.ZERO, () -> 0),
+        new EmptyBlocksAfterDaFailure(Duration.ZERO, () -> 0),
         built -> {});
   }
 

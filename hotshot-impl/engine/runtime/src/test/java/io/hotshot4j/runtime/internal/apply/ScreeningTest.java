@@ -18,9 +18,9 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.runtime.internal.pool.PendingReceipts;
-import io.hotshot4j.runtime.internal.pool.ScreeningQueue;
+import io.hotshot4j.runtime.internal.pool.ForwardScreeningQueue;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
@@ -50,13 +50,13 @@ class ScreeningTest {
           any -> Optional.empty(),
           true,
           true,
-          () -> nanos.addAndGet(10 * TransitTime.MAX_NANOS)); // Nothing stays in transit.
+          () -> nanos.addAndGet(10 * SlowLinkTransitTime.MAX_NANOS)); // Nothing stays in transit.
   private final Tasks lane = new Tasks();
   private final Tasks worker = new Tasks();
   private final Set<String> refused = new HashSet<>();
   private final List<String> done = new ArrayList<>();
   private final Screened application = new Screened();
-  private final ScreeningQueue queue = pool.screenForwards(application, worker::execute, () -> {});
+  private final ForwardScreeningQueue queue = pool.screenForwards(application, worker::execute, () -> {});
 
   private final class Screened implements Application, Screening {
     @Override
@@ -143,7 +143,7 @@ class ScreeningTest {
   @Test
   void aCopyIsDroppedOnceItHasBeenSkippedOften() {
     var context =
-        new ApplicationContext(
+        new ApplicationCallDependencies(
             application,
             lane,
             pool,

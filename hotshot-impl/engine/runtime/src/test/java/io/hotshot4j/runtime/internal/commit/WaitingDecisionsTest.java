@@ -20,12 +20,12 @@ import io.hotshot4j.core.Effect;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.NoApplication;
-import io.hotshot4j.runtime.internal.apply.ApplicationContext;
+import io.hotshot4j.runtime.internal.apply.ApplicationCallDependencies;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplicationStatesByBlock;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.runtime.internal.apply.OneEpoch;
-import io.hotshot4j.runtime.internal.apply.WholeBlockExecution;
+import io.hotshot4j.runtime.internal.apply.FullReplicationBlockExecution;
 import io.hotshot4j.runtime.internal.context.Contexts;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
@@ -33,7 +33,7 @@ import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
-import io.hotshot4j.runtime.internal.record.SnapshotRecord;
+import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
 import java.time.Duration;
@@ -84,7 +84,7 @@ class WaitingDecisionsTest {
     NodeContext node = Contexts.of(GENESIS, KEY, storage, failures::add);
     ApplicationLane application =
         new ApplicationLane(
-            new ApplicationContext(
+            new ApplicationCallDependencies(
                 none,
                 new Inline(),
                 node.components().newPool(node.epochs().current(), node::nanoTime),
@@ -94,7 +94,7 @@ class WaitingDecisionsTest {
                 any -> {},
                 Duration.ZERO,
                 () -> false),
-            new WholeBlockExecution(none, null, null, null, Optional.empty()),
+            new FullReplicationBlockExecution(none, null, null, null, Optional.empty()),
             Membership.of(GENESIS),
             new OneEpoch(GENESIS),
             node.scheduling(),
@@ -136,7 +136,7 @@ class WaitingDecisionsTest {
     Block later = on(first);
     CompletableFuture<Void> begun = new CompletableFuture<>();
     logWriter.beginAnew(
-        SnapshotRecord.of(later, proof(later), PAYLOAD.encoded(), Bytes.EMPTY),
+        SnapshotWithBlockRecord.of(later, proof(later), PAYLOAD.encoded(), Bytes.EMPTY),
         () -> begun.complete(null));
     assertTrue(begun.isDone());
     given.completeExceptionally(new IOException("nobody has it"));

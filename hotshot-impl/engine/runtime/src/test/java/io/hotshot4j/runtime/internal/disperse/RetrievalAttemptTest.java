@@ -20,7 +20,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.NoApplication;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
-import io.hotshot4j.runtime.internal.custody.ProvenShare;
+import io.hotshot4j.runtime.internal.custody.VerifiedPayloadShare;
 import io.hotshot4j.runtime.internal.verify.PayloadCommitmentCheck;
 import io.hotshot4j.vid.Dispersal;
 import io.hotshot4j.vid.NamespaceRanges;
@@ -67,7 +67,7 @@ class RetrievalAttemptTest {
             block, CUSTODY, PayloadCommitmentCheck.of(ANY, GENESIS, CUSTODY), 1, false, 0);
     Optional<Payload> payload = Optional.empty();
     for (VidShare share : shares) {
-      payload = attempt.add(new ProvenShare(common, share));
+      payload = attempt.add(new VerifiedPayloadShare(common, share));
     }
     return payload;
   }

@@ -29,7 +29,7 @@ import io.hotshot4j.runtime.internal.custody.RetrievalSink;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.range.RangeResponseVerifier;
-import io.hotshot4j.runtime.internal.verify.EpochMessageSink;
+import io.hotshot4j.runtime.internal.verify.EpochChangeMessageSink;
 import io.hotshot4j.runtime.internal.verify.FrameVerifier;
 import io.hotshot4j.runtime.internal.verify.PeerRequestSink;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
@@ -37,7 +37,7 @@ import io.hotshot4j.runtime.internal.verify.RejectedFrameCounter;
 import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ends;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Piece;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.storage.MemoryStorage;
@@ -66,7 +66,7 @@ class BoundaryFramesTest {
     MemoryStorage storage = MemoryStorage.create();
     storage.recover();
     PayloadAssignment assignment = PayloadAssignment.of(GENESIS, Chains.key(0));
-    epochs = new EpochTable(GENESIS, counting(), storage, assignment, EpochSettings.defaults());
+    epochs = new EpochTable(GENESIS, counting(), storage, assignment, EpochChangeSettings.defaults());
     reader =
         new FrameVerifier(
             new FrameVerifier.Shared(
@@ -86,7 +86,7 @@ class BoundaryFramesTest {
                   @Override
                   public void onForward(PeerId from, Payload transactions) {}
                 },
-                new EpochMessageSink() {}),
+                new EpochChangeMessageSink() {}),
             max -> List.of());
   }
 
@@ -107,7 +107,7 @@ class BoundaryFramesTest {
   }
 
   private static Piece top() {
-    return EpochEndFragments.piece(Chains.end(FIRST, committee(4), 17), BlockHeight.GENESIS);
+    return EpochEndProofChunker.piece(Chains.end(FIRST, committee(4), 17), BlockHeight.GENESIS);
   }
 
   private static Piece unsigned(Piece piece) {
@@ -129,8 +129,8 @@ class BoundaryFramesTest {
   @Test
   void anEndWithoutAQuorumIsRefusedOnTheVerifyLane() {
     assertFalse(
-        arrives(EpochMessageCodec.encode(new Ends(new Epoch(2), List.of(unsigned(top()))))));
-    assertTrue(arrives(EpochMessageCodec.encode(new Ends(new Epoch(2), List.of(top())))));
+        arrives(EpochChangeMessageCodec.encode(new Ends(new Epoch(2), List.of(unsigned(top()))))));
+    assertTrue(arrives(EpochChangeMessageCodec.encode(new Ends(new Epoch(2), List.of(top())))));
   }
 
   /** Such a range would take the place of a block that the storage cannot read. */

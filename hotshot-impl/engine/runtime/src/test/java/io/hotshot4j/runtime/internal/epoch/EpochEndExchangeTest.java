@@ -20,12 +20,12 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
+import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings.Checkpoint;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ends;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.EndsRequest;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Piece;
-import io.hotshot4j.runtime.internal.wire.EpochMessageCodec;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,8 +40,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that lags gets the ends from one that is ahead, through frames of the smallest limit. */
 class EpochEndExchangeTest {
-  private final Side ahead = new Side(EpochSettings.defaults());
-  private final Side behind = new Side(EpochSettings.defaults());
+  private final Side ahead = new Side(EpochChangeSettings.defaults());
+  private final Side behind = new Side(EpochChangeSettings.defaults());
   private long now;
 
   EpochEndExchangeTest() throws IOException {}
@@ -52,19 +52,19 @@ class EpochEndExchangeTest {
     final Deque<Bytes> sent = new ArrayDeque<>();
     final List<String> rejections = new ArrayList<>();
 
-    Side(EpochSettings settings) throws IOException {
+    Side(EpochChangeSettings settings) throws IOException {
       epochs = Chains.table(settings);
       exchange =
           new EpochEndExchange(
               epochs,
-              (to, message) -> sent.add(EpochMessageCodec.encode(message)),
+              (to, message) -> sent.add(EpochChangeMessageCodec.encode(message)),
               (from, why) -> rejections.add(why),
               () -> now);
     }
 
     void take(Bytes frame) throws DecodeException {
       assertTrue(frame.length() <= WireLimits.FORWARD_BYTES + 1024, "frame too long");
-      EpochChangeMessage message = EpochMessageCodec.decode(frame);
+      EpochChangeMessage message = EpochChangeMessageCodec.decode(frame);
       if (message instanceof Ends ends) {
         exchange.onEnds(peer(1), ends);
       } else {
@@ -73,7 +73,7 @@ class EpochEndExchangeTest {
     }
 
     void answer(EndsRequest request) {
-      exchange.answer(peer(1), request).map(EpochMessageCodec::encode).ifPresent(sent::add);
+      exchange.answer(peer(1), request).map(EpochChangeMessageCodec::encode).ifPresent(sent::add);
     }
   }
 
@@ -136,9 +136,9 @@ class EpochEndExchangeTest {
 
   @Test
   void piecesThatNoQuorumCoversAreNotKept() {
-    EpochEndFragments pieces = new EpochEndFragments(behind.epochs::isCertified);
+    EpochEndProofChunker pieces = new EpochEndProofChunker(behind.epochs::isCertified);
     EpochEnd end = end(FIRST, committee(4), 600);
-    Piece top = EpochEndFragments.piece(end, BlockHeight.GENESIS);
+    Piece top = EpochEndProofChunker.piece(end, BlockHeight.GENESIS);
     QuorumCertificate qc = end.certificate();
     var unsigned =
         new QuorumCertificate(qc.leaf(), qc.view(), qc.epoch(), qc.signers(), Bytes.EMPTY);
@@ -147,7 +147,7 @@ class EpochEndExchangeTest {
 
     pieces.add(top);
     BlockHeight reached = pieces.below();
-    pieces.add(EpochEndFragments.piece(end, new BlockHeight(reached.value() - 1))); // Leaves a gap.
+    pieces.add(EpochEndProofChunker.piece(end, new BlockHeight(reached.value() - 1))); // Leaves a gap.
     pieces.add(new Piece(qc, top.descending().subList(0, 2), Optional.empty())); // Goes back.
     assertEquals(new BlockHeight(601 - Piece.MAX_LEAVES + 1), pieces.below());
   }
@@ -155,8 +155,8 @@ class EpochEndExchangeTest {
   @Test
   void anEndSignedByOthersIsRejected() throws DecodeException {
     Membership impostors = Membership.of(Genesis.of(committee(4, 5, 6, 7)));
-    Piece forged = EpochEndFragments.piece(end(impostors, committee(4), 1), BlockHeight.GENESIS);
-    behind.take(EpochMessageCodec.encode(new Ends(new Epoch(2), List.of(forged))));
+    Piece forged = EpochEndProofChunker.piece(end(impostors, committee(4), 1), BlockHeight.GENESIS);
+    behind.take(EpochChangeMessageCodec.encode(new Ends(new Epoch(2), List.of(forged))));
     assertEquals(Epoch.FIRST, behind.epochs.latest());
     assertTrue(behind.rejections.get(0).contains("not from a quorum"));
   }
@@ -186,6 +186,6 @@ class EpochEndExchangeTest {
 
   private Side side(BlockHeight height, Hash leaf) throws IOException {
     return new Side(
-        new EpochSettings(1, 1, Duration.ZERO, Optional.of(new Checkpoint(height, leaf))));
+        new EpochChangeSettings(1, 1, Duration.ZERO, Optional.of(new Checkpoint(height, leaf))));
   }
 }

@@ -56,8 +56,8 @@ class ReadinessRuleTest {
           () -> now,
           it -> discounted.getOrDefault(it, Map.of()));
   private final List<EpochChangeMessage> broadcast = new ArrayList<>();
-  private final EndingBlockPolicy rules =
-      new EndingBlockPolicy(
+  private final EpochEndVotingPolicy rules =
+      new EpochEndVotingPolicy(
           new Epochs(GENESIS, Chains.CRYPTO.quorums()),
           new NextCommitteeQuery(new Naming(), Chains.CRYPTO.verifier(), trouble -> {}),
           () -> book,

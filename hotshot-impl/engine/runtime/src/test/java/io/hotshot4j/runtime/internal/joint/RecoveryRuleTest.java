@@ -47,18 +47,18 @@ class RecoveryRuleTest {
         Hash.ZERO, new View(view), Epoch.FIRST, SignerSet.NONE, Bytes.EMPTY);
   }
 
-  private static SafetySummary summary(SafetyRecord record) {
-    return SafetySummary.of(record, record.equals(LOST), Hash.ZERO);
+  private static SafetyRecordSummary summary(SafetyRecord record) {
+    return SafetyRecordSummary.of(record, record.equals(LOST), Hash.ZERO);
   }
 
-  private static Map<Integer, SafetySummary> round(SafetyRecord... records) {
-    Map<Integer, SafetySummary> round = new TreeMap<>();
+  private static Map<Integer, SafetyRecordSummary> round(SafetyRecord... records) {
+    Map<Integer, SafetyRecordSummary> round = new TreeMap<>();
     List.of(records).forEach(record -> round.put(round.size(), summary(record)));
     return round;
   }
 
   /** Returns the step of the first member. */
-  private static Step after(Map<Integer, SafetySummary> previous, SafetyRecord... records) {
+  private static Step after(Map<Integer, SafetyRecordSummary> previous, SafetyRecord... records) {
     return RecoveryRule.next(FOUR, records[0], summary(records[0]), previous, round(records));
   }
 
@@ -70,7 +70,7 @@ class RecoveryRuleTest {
   void aStandingNeedsItsCertificateAndANearView() {
     assertTrue(RecoveryRule.counts(summary(PAUSED), IDLE, Duration.ZERO));
     assertFalse(RecoveryRule.counts(summary(IDLE.learning(qc(11))), IDLE, Duration.ZERO));
-    SafetySummary far = summary(IDLE.withPause(new View(1011)));
+    SafetyRecordSummary far = summary(IDLE.withPause(new View(1011)));
     assertFalse(RecoveryRule.counts(far, IDLE, Duration.ZERO));
     assertTrue(RecoveryRule.counts(far, IDLE, Duration.ofSeconds(1)));
   }
@@ -114,9 +114,9 @@ class RecoveryRuleTest {
     assertEquals(new Skip(new View(13)), step(FLOORED, PAUSED, PAUSED.withTimeout(new View(13))));
     assertEquals(new Wait(List.of(2)), step(FLOORED, PAUSED, VOTED));
     assertEquals(new Wait(List.of(0, 1, 2)), after(Map.of(), FLOORED, PAUSED, PAUSED));
-    Map<Integer, SafetySummary> first = round(FLOORED, PAUSED, VOTED);
+    Map<Integer, SafetyRecordSummary> first = round(FLOORED, PAUSED, VOTED);
     assertEquals(new Wait(List.of(2)), after(first, FLOORED, PAUSED, PAUSED));
-    first.put(2, SafetySummary.of(PAUSED, false, Hash.parse("0x" + "1".repeat(64))));
+    first.put(2, SafetyRecordSummary.of(PAUSED, false, Hash.parse("0x" + "1".repeat(64))));
     assertEquals(new Wait(List.of(2)), after(first, FLOORED, PAUSED, PAUSED));
   }
 

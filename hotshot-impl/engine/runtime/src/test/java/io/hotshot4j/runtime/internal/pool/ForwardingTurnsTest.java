@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.core.internal.TransitTime;
+import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +55,7 @@ class ForwardingTurnsTest {
 
   /** Returns the forwards of a view that begins when nothing is in transit any more. */
   private List<Transaction> forwarded(TransactionPool pool, int view) {
-    nanos += 10 * TransitTime.MAX_NANOS;
+    nanos += 10 * SlowLinkTransitTime.MAX_NANOS;
     return forwardedAtOnce(pool, view);
   }
 
@@ -103,7 +103,7 @@ class ForwardingTurnsTest {
     TransactionPool pool = observer();
     pool.submit(huge(0));
     assertEquals(List.of(huge(0)), forwardedAtOnce(pool, 1));
-    nanos += TransitTime.nanos(huge(0).bytes().length()) - 1;
+    nanos += SlowLinkTransitTime.nanos(huge(0).bytes().length()) - 1;
     assertEquals(List.of(), forwardedAtOnce(pool, 4));
     nanos++;
     assertEquals(List.of(), forwardedAtOnce(pool, 5), "the same member leads");
@@ -116,7 +116,7 @@ class ForwardingTurnsTest {
     pool.submit(huge(0));
     forwarded(pool, 1);
     assertEquals(List.of(huge(0)), forwarded(pool, 5));
-    nanos += 2 * TransitTime.nanos(huge(0).bytes().length()) - 1;
+    nanos += 2 * SlowLinkTransitTime.nanos(huge(0).bytes().length()) - 1;
     assertEquals(List.of(), forwardedAtOnce(pool, 8));
     nanos++;
     assertEquals(List.of(huge(0)), forwardedAtOnce(pool, 10));
@@ -141,7 +141,7 @@ class ForwardingTurnsTest {
     forwardedAtOnce(pool, 1);
     forwardedAtOnce(pool, 2);
     assertEquals(List.of(huge(2)), pool.select(new View(3), Hash.ZERO, 10, BLOCK_BYTES));
-    nanos += TransitTime.MAX_NANOS;
+    nanos += SlowLinkTransitTime.MAX_NANOS;
     assertEquals(List.of(huge(0), huge(1)), pool.select(new View(7), Hash.ZERO, 10, BLOCK_BYTES));
   }
 

@@ -342,7 +342,7 @@ class UnretrievedPayloadsTest {
     int perBlock = pool.remembered() / 5_000;
     List<Long> searched = search(pool, 9_000, perBlock);
     assertEquals(9_000, searched.get(0));
-    assertEquals(5_000 + OverdueTransactionSearch.WINDOW - 1, searched.size());
+    assertEquals(5_000 + OverdueTransactionChainScan.WINDOW - 1, searched.size());
     assertTrue(pool.contains(ONE.hash()), "it stays unless it is found");
 
     IntStream.range(400, 800).forEach(view -> forward(pool, view));
@@ -355,7 +355,7 @@ class UnretrievedPayloadsTest {
   @Test
   void theSearchEndsWhenTheTransactionIsFound() {
     TransactionPool pool = overdueAt(9_000);
-    assertEquals(OverdueTransactionSearch.WINDOW, needed(pool, 9_000).size());
+    assertEquals(OverdueTransactionChainScan.WINDOW, needed(pool, 9_000).size());
     pool.onDecided(new View(1), pool.pendingIn(Payload.of(List.of(TWO, ONE))));
     pool.unseen().onRetrieved(new BlockHeight(9_000), 2);
     assertEquals(List.of(), needed(pool, 9_000));
@@ -367,10 +367,10 @@ class UnretrievedPayloadsTest {
   void theSearchGoesOnPastPayloadsThatNeverArrive() {
     TransactionPool pool = overdueAt(9_000);
     needed(pool, 9_000);
-    assertEquals(List.of(), needed(pool, 9_000 + OverdueTransactionSearch.TIMEOUT_BLOCKS - 1));
+    assertEquals(List.of(), needed(pool, 9_000 + OverdueTransactionChainScan.TIMEOUT_BLOCKS - 1));
     assertEquals(
-        9_000 - OverdueTransactionSearch.WINDOW,
-        needed(pool, 9_000 + OverdueTransactionSearch.TIMEOUT_BLOCKS).get(0));
+        9_000 - OverdueTransactionChainScan.WINDOW,
+        needed(pool, 9_000 + OverdueTransactionChainScan.TIMEOUT_BLOCKS).get(0));
   }
 
   @Test

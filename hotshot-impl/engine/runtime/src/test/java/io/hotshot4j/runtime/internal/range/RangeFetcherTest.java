@@ -33,7 +33,7 @@ class RangeFetcherTest {
           peer -> true,
           1 << 20,
           () -> now);
-  private final RangeSearch search = new RangeSearch(fetcher, () -> List.of(PEER), false, () -> {});
+  private final RangeFetchSession search = new RangeFetchSession(fetcher, () -> List.of(PEER), false, () -> {});
 
   private void want(long... heights) {
     LongStream.of(heights).forEach(from -> search.want(from, from + 1, SECOND));
@@ -156,7 +156,7 @@ class RangeFetcherTest {
   @Test
   void aSilentSupplierTimesOut() {
     want(100);
-    for (; now < 18 * SECOND; now += RangeSearch.TICK_NANOS) {
+    for (; now < 18 * SECOND; now += RangeFetchSession.TICK_NANOS) {
       poll();
       assertFalse(search.isExhausted(100));
     }

@@ -124,21 +124,21 @@ class GoldenRecordsTest {
 
   @Test
   void streamedSnapshot() throws IOException, DecodeException {
-    var chunks = new SnapshotRecord.Chunks(SnapshotFileName.of(true, Samples.BLOCK), 5L << 30);
-    SnapshotRecord record =
-        SnapshotRecord.streamed(Samples.BLOCK, Samples.PROOF, Samples.PAYLOAD.encoded(), chunks);
+    var chunks = new SnapshotWithBlockRecord.Chunks(SnapshotFileName.of(true, Samples.BLOCK), 5L << 30);
+    SnapshotWithBlockRecord record =
+        SnapshotWithBlockRecord.streamed(Samples.BLOCK, Samples.PROOF, Samples.PAYLOAD.encoded(), chunks);
     Golden.assertGolden("records/snapshot-streamed", record.encoded());
-    assertEquals(record, SnapshotRecord.decode(Golden.bytes("records/snapshot-streamed")));
+    assertEquals(record, SnapshotWithBlockRecord.decode(Golden.bytes("records/snapshot-streamed")));
     assertThrows(DecodeException.class, record::state);
   }
 
   @Test
   void snapshot() throws IOException, DecodeException {
-    SnapshotRecord record =
-        SnapshotRecord.of(
+    SnapshotWithBlockRecord record =
+        SnapshotWithBlockRecord.of(
             Samples.BLOCK, Samples.PROOF, Samples.PAYLOAD.encoded(), Bytes.ofUtf8("state"));
     Golden.assertGolden("records/snapshot", record.encoded());
-    SnapshotRecord read = SnapshotRecord.decode(Golden.bytes("records/snapshot"));
+    SnapshotWithBlockRecord read = SnapshotWithBlockRecord.decode(Golden.bytes("records/snapshot"));
     assertEquals(record, read);
     assertEquals(Samples.PAYLOAD.encoded(), read.payload());
     assertEquals(Bytes.ofUtf8("state"), read.state());
@@ -152,7 +152,7 @@ class GoldenRecordsTest {
             StoredSafety::decode,
             BlockRecord::decode,
             ProofRecord::decode,
-            SnapshotRecord::decode)) {
+            SnapshotWithBlockRecord::decode)) {
       DecodeException refusal = assertThrows(DecodeException.class, () -> decoder.decode(future));
       assertEquals(
           "version 9; expected 1",

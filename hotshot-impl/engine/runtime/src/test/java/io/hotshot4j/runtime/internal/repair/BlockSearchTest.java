@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.range.RangeFetcher;
-import io.hotshot4j.runtime.internal.range.RangeSearch;
+import io.hotshot4j.runtime.internal.range.RangeFetchSession;
 import io.hotshot4j.runtime.internal.snapshot.SourcePeers;
 import io.hotshot4j.runtime.internal.wire.Samples;
 import io.hotshot4j.transport.PeerId;
@@ -55,7 +55,7 @@ class BlockSearchTest {
   /** Polls until a member has been asked, and returns the time. */
   private long pollUntil(int member) {
     for (search.poll(now); !asked.contains(members.get(member)); search.poll(now)) {
-      now += RangeSearch.TICK_NANOS;
+      now += RangeFetchSession.TICK_NANOS;
     }
     return now;
   }
@@ -87,7 +87,7 @@ class BlockSearchTest {
     fetcher.onAnswer(liar, new RangeResponse(HEIGHT, List.of(entry), Optional.empty()), 10);
     while (now < 60 * SECOND) {
       assertEquals(List.of(), search.poll(now));
-      now += RangeSearch.TICK_NANOS;
+      now += RangeFetchSession.TICK_NANOS;
     }
     assertEquals(1, Collections.frequency(asked, liar));
     search.restart();

@@ -32,7 +32,7 @@ class GoldenFramesTest {
   void framesAboutEpochsHaveTheBytesOnRecord(String name) throws IOException, DecodeException {
     EpochChangeMessage message =
         java.util.Objects.requireNonNull(Samples.epochMessages().get(name));
-    Golden.assertGolden("frames/" + name, EpochMessageCodec.encode(message));
-    assertEquals(message, EpochMessageCodec.decode(Golden.bytes("frames/" + name)));
+    Golden.assertGolden("frames/" + name, EpochChangeMessageCodec.encode(message));
+    assertEquals(message, EpochChangeMessageCodec.decode(Golden.bytes("frames/" + name)));
   }
 }

@@ -40,7 +40,7 @@ public final class DatabaseAddress {
     this.silenceSeconds = Math.max(0, Integer.parseInt(timeout));
     // Disable batch rewriting, because rewritten batches do not report which transactions of a
     // block are new. With several hosts, the driver picks the primary; a single host is checked by
-    // PostgresSession, which gives a more precise error.
+    // PostgresSessionInfo, which gives a more precise error.
     this.url =
         url
             + (url.contains("?") ? "&" : "?")

@@ -1,7 +1,7 @@
 package io.hotshot4j.support.internal.time;
 
 import io.hotshot4j.api.Timing;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -39,7 +39,7 @@ public final class ProposeDelayCheck {
     if (spacing.compareTo(timing.viewTimeout().dividedBy(4)) > 0) {
       return Optional.of(
           "the block spacing of %d ms is reduced to a quarter of %s. Shorten it, or raise that timeout"
-              .formatted(spacing.toMillis(), Setting.VIEW_TIMEOUT));
+              .formatted(spacing.toMillis(), SettingName.VIEW_TIMEOUT));
     }
     if (spacing.compareTo(timing.maxProposeTime()) > 0) {
       return Optional.of(
@@ -57,6 +57,6 @@ public final class ProposeDelayCheck {
                 + " %d ms, which is half of %s. Shorten the wait, or set that timeout to twice the"
                 + " wait")
             .formatted(
-                isDefault ? "min" : "max", wait.toMillis(), half.toMillis(), Setting.VIEW_TIMEOUT));
+                isDefault ? "min" : "max", wait.toMillis(), half.toMillis(), SettingName.VIEW_TIMEOUT));
   }
 }

@@ -22,6 +22,6 @@ public final class WarmUpAwareLog {
 
   /** Returns the class's logger, or a no-op logger if the calling thread belongs to a warm-up. */
   public Logger get() {
-    return WarmUpThreads.isCurrent() ? NOPLogger.NOP_LOGGER : logger;
+    return WarmUpThreadDetector.isCurrent() ? NOPLogger.NOP_LOGGER : logger;
   }
 }

@@ -9,7 +9,7 @@ import io.hotshot4j.ethereum.internal.l1.L1Fault.Kind;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -50,7 +50,7 @@ public final class BatchWriter implements AutoCloseable {
   private final Sender sender;
   private final Destination destination;
   private final WriterStandby standby;
-  private final Worker worker;
+  private final RepeatingTaskThread worker;
   private final AtomicLong batches = new AtomicLong();
   private final AtomicLong stateUpdates = new AtomicLong();
   private volatile long writtenUntil;
@@ -90,7 +90,7 @@ public final class BatchWriter implements AutoCloseable {
     this.sender = sender;
     this.destination = destination;
     standby = new WriterStandby(l1, () -> this.interval);
-    worker = new Worker(l1.scheduler(), "hotshot-l1-writer", this::roundAndWatch, this::failed);
+    worker = new RepeatingTaskThread(l1.scheduler(), "hotshot-l1-writer", this::roundAndWatch, this::failed);
   }
 
   /** Makes this writer confirm an inbox after each round in which L1 answers, and returns it. */

@@ -3,7 +3,7 @@ package io.hotshot4j.ethereum.internal.l1;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -39,7 +39,7 @@ public final class FinalityPoller implements AutoCloseable {
 
   private final L1Client l1;
   private final Reader reader;
-  private final Worker worker;
+  private final RepeatingTaskThread worker;
   private final AtomicLong finalizedUntil = new AtomicLong();
   private volatile Optional<L1Fault> fault = Optional.empty();
   private long finalizedBlock = -1;
@@ -51,7 +51,7 @@ public final class FinalityPoller implements AutoCloseable {
     this.l1 = l1;
     this.reader = reader;
     this.worker =
-        new Worker(
+        new RepeatingTaskThread(
             l1.scheduler(),
             "hotshot-l1-finality",
             () -> {

@@ -5,7 +5,7 @@ import io.hotshot4j.program.internal.file.FileFaults;
 import io.hotshot4j.program.internal.text.Urls;
 import io.hotshot4j.server.internal.log.LogOutput;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.thread.FutureFailures;
 import io.hotshot4j.transport.TransportException;
@@ -82,7 +82,7 @@ public final class Programs {
 
   /** Makes the library's messages advise a program's options, in the whole process. */
   public static void nameSettings(ProgramNames names) {
-    names.allSettings().forEach((id, name) -> System.setProperty(Setting.property(id), name));
+    names.allSettings().forEach((id, name) -> System.setProperty(SettingName.property(id), name));
   }
 
   /**

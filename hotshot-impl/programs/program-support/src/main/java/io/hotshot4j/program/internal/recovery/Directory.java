@@ -16,7 +16,7 @@ import io.hotshot4j.program.internal.recovery.NodeReport.State;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
@@ -74,7 +74,7 @@ record Directory(
     } catch (NodeException | IOException | UncheckedIOException | DecodeException e) {
       String problem = FailureText.message(e);
       // The storage has one type of exception, and names both ways to rejoin only for its record.
-      boolean isRecord = problem.contains(Setting.FORCE_REJOIN.toString());
+      boolean isRecord = problem.contains(SettingName.FORCE_REJOIN.toString());
       return unusable(isRecord ? Condition.DAMAGED_RECORD : Condition.DAMAGED, problem);
     }
   }

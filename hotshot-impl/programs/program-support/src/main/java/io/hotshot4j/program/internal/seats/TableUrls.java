@@ -5,7 +5,7 @@ import io.hotshot4j.ethereum.internal.http.Http;
 import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -49,7 +49,7 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
       Executors.newCachedThreadPool(new ClientThreads("hotshot-seat-probe"));
   private final Source source;
   private final Reach reach;
-  private final Worker worker;
+  private final RepeatingTaskThread worker;
   private volatile List<URI> answering = List.of();
 
   // Used by one poll at a time.
@@ -64,7 +64,7 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
     this.source = source;
     this.reach = reach;
     this.worker =
-        new Worker(
+        new RepeatingTaskThread(
             "hotshot-seat-urls",
             () -> {
               poll();

@@ -16,7 +16,7 @@ import ch.qos.logback.core.util.Duration;
 import ch.qos.logback.core.util.FileSize;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.file.Directories;
-import io.hotshot4j.support.internal.warmup.WarmUpThreads;
+import io.hotshot4j.support.internal.warmup.WarmUpThreadDetector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +126,7 @@ public final class LogOutput {
   public static void setNode(String name) {
     // A sequencer may run within a program that logs otherwise.
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
-        && !WarmUpThreads.isCurrent()) {
+        && !WarmUpThreadDetector.isCurrent()) {
       context.putProperty(JsonLines.NODE, name);
     }
   }

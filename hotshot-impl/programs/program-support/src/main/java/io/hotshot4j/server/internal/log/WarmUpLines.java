@@ -4,7 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
-import io.hotshot4j.support.internal.warmup.WarmUpThreads;
+import io.hotshot4j.support.internal.warmup.WarmUpThreadDetector;
 import org.slf4j.Marker;
 
 /** Drops the lines that the program and its libraries log for throwaway nodes. */
@@ -12,7 +12,7 @@ final class WarmUpLines extends TurboFilter {
   @Override
   public FilterReply decide(
       Marker marker, Logger logger, Level level, String format, Object[] values, Throwable thrown) {
-    return level.isGreaterOrEqual(logger.getEffectiveLevel()) && WarmUpThreads.isCurrent()
+    return level.isGreaterOrEqual(logger.getEffectiveLevel()) && WarmUpThreadDetector.isCurrent()
         ? FilterReply.DENY
         : FilterReply.NEUTRAL;
   }

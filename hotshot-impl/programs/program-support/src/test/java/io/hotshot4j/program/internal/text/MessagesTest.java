@@ -86,7 +86,7 @@ class MessagesTest {
       Pattern.compile("--(engine\\.|omit=|ignore-scripts|no-audit|no-fund|prefer-offline)");
 
   /** The start of a setting's declaration, with its ID. The Java name follows. */
-  private static final String SETTING_ID = "new Setting\\(\\s*\"\\w+\",\\s*";
+  private static final String SETTING_ID = "new SettingName\\(\\s*\"\\w+\",\\s*";
 
   private static final Pattern JOINT = Pattern.compile("(?<!\")\"\\s*\\+\\s*\"");
   private static final Pattern COMMENT_OR_LITERAL =
@@ -124,13 +124,13 @@ class MessagesTest {
     for (Path file : librarySources()) {
       withOptions(Files.readString(file)).forEach(it -> found.add(file.getFileName() + ": " + it));
     }
-    assertEquals(List.of(), found, "use a Setting");
+    assertEquals(List.of(), found, "use a SettingName");
   }
 
   @Test
   @Tag("slow")
   void programsNameExactlyTheSettingsThatTheLibraryDeclares() throws IOException {
-    Pattern declaration = Pattern.compile("new Setting\\(\\s*\"?(\\w*)");
+    Pattern declaration = Pattern.compile("new SettingName\\(\\s*\"?(\\w*)");
     List<String> ids = new ArrayList<>();
     for (Path file : librarySources()) {
       declaration.matcher(Files.readString(file)).results().forEach(it -> ids.add(it.group(1)));

@@ -3,7 +3,7 @@ package io.hotshot4j.server.internal.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.hotshot4j.support.internal.file.NpmPackages;
+import io.hotshot4j.support.internal.file.NpmPackageInstaller;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ public final class WebModule {
    * @throws IOException if that fails; the message says what is missing
    */
   public static void bundle(Path tools, Path file) throws IOException, InterruptedException {
-    NpmPackages packages = new NpmPackages(tools.toAbsolutePath(), Path.of("npm"), WebModule.class);
+    NpmPackageInstaller packages = new NpmPackageInstaller(tools.toAbsolutePath(), Path.of("npm"), WebModule.class);
     try {
       packages.install(false);
     } catch (IOException e) {

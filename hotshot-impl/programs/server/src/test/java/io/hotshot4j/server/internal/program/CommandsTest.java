@@ -31,7 +31,7 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.typed.Counters;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.testkit.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -153,18 +153,18 @@ class CommandsTest {
     assertTrue(warning.startsWith("bank keys: the password"), warning);
   }
 
-  static Stream<Setting> settings() {
+  static Stream<SettingName> settings() {
     return ProgramNames.SEQUENCER.allSettings().keySet().stream()
         .filter(id -> !id.matches("(QUERY|EVM|ENGINE|JWT|ETH)_.*"))
-        .map(id -> new Setting(id, id));
+        .map(id -> new SettingName(id, id));
   }
 
   @ParameterizedTest
   @MethodSource("settings")
   @Tag("slow")
-  void theLibraryAdvisesOnlyOptionsOfThisProgram(Setting setting) {
+  void theLibraryAdvisesOnlyOptionsOfThisProgram(SettingName setting) {
     assertNull(
-        System.getProperty(Setting.property(setting.id())), "an earlier test has left its names");
+        System.getProperty(SettingName.property(setting.id())), "an earlier test has left its names");
     assertEquals(
         ProgramNames.SEQUENCER.allSettings().keySet(), BANK.names().allSettings().keySet());
     String command =

@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.support.internal.json.JsonException;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.thread.FutureFailures;
 import io.hotshot4j.support.internal.time.LongWaitLogger;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * client's pool.
  */
 public final class Relay {
-  public static final Setting ETH_URL = new Setting("ETH_URL", "EngineClient.Builder.ethUrl");
+  public static final SettingName ETH_URL = new SettingName("ETH_URL", "EngineClient.Builder.ethUrl");
 
   private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
   private static final long POLL_MILLIS = 40;

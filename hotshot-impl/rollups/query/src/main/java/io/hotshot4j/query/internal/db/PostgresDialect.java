@@ -1,8 +1,8 @@
 package io.hotshot4j.query.internal.db;
 
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.support.internal.jdbc.PostgresSession;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.jdbc.PostgresSessionInfo;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -39,7 +39,7 @@ final class PostgresDialect implements Dialect {
    * @param scope SESSION, or LOCAL for one transaction
    */
   static String limits(String scope) {
-    return PostgresSession.limits(scope, STATEMENT_SECONDS, IDLE_SECONDS);
+    return PostgresSessionInfo.limits(scope, STATEMENT_SECONDS, IDLE_SECONDS);
   }
 
   @Override
@@ -75,6 +75,6 @@ final class PostgresDialect implements Dialect {
 
   @Override
   public String elsewhere() {
-    return "another database or schema in " + new Setting("QUERY_DATABASE", "QueryStore.onServer");
+    return "another database or schema in " + new SettingName("QUERY_DATABASE", "QueryStore.onServer");
   }
 }

@@ -11,7 +11,7 @@ import static io.hotshot4j.support.internal.jdbc.PostgresErrors.state;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.support.internal.jdbc.DatabaseAddress;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,7 +33,7 @@ final class ServerFault {
         switch (state) {
           case "28P01", "28000", "08004" ->
               "set the role with ?user=NAME in the URL and its password with "
-                  + new Setting("QUERY_PASSWORD", "QueryServer.parse");
+                  + new SettingName("QUERY_PASSWORD", "QueryServer.parse");
           case "3D000" -> "create it: CREATE DATABASE " + address.database() + " OWNER " + user;
           case "42501" -> "GRANT CONNECT ON DATABASE " + address.database() + " TO " + user;
           case NO_SEARCH_PATH ->

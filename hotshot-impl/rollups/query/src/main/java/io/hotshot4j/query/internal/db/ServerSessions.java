@@ -2,7 +2,7 @@ package io.hotshot4j.query.internal.db;
 
 import io.hotshot4j.support.internal.jdbc.DatabaseAddress;
 import io.hotshot4j.support.internal.jdbc.PostgresErrors;
-import io.hotshot4j.support.internal.jdbc.PostgresSession;
+import io.hotshot4j.support.internal.jdbc.PostgresSessionInfo;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -27,7 +27,7 @@ final class ServerSessions implements DataSource {
   public Connection getConnection() throws SQLException {
     Connection connection = address.connect();
     try (Statement statement = connection.createStatement()) {
-      PostgresSession facts = PostgresSession.admit(connection);
+      PostgresSessionInfo facts = PostgresSessionInfo.admit(connection);
       if (address.schema().filter(facts::ignores).isPresent()) {
         throw new SQLException("the pooler ignores currentSchema", PostgresErrors.NO_SEARCH_PATH);
       }
@@ -47,7 +47,7 @@ final class ServerSessions implements DataSource {
     throw new SQLFeatureNotSupportedException("the role is part of the address");
   }
 
-  private void configureSession(Statement statement, PostgresSession facts) throws SQLException {
+  private void configureSession(Statement statement, PostgresSessionInfo facts) throws SQLException {
     statement.execute(
         PostgresDialect.limits("SESSION")
             + "SET idle_session_timeout = 0; SET default_transaction_isolation = 'read committed'"

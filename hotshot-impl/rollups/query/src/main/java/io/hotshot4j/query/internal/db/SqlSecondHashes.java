@@ -12,7 +12,7 @@ import io.hotshot4j.query.QueryException;
 import io.hotshot4j.query.SecondHashes;
 import io.hotshot4j.query.TransactionPlace;
 import io.hotshot4j.support.internal.text.FailureText;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -269,7 +269,7 @@ public final class SqlSecondHashes implements SecondHashes {
                   + " for unknown second hashes fail meanwhile; verify the stored chain with {}",
               height,
               block.failure().get(),
-              Setting.CHECK);
+              SettingName.CHECK);
         }
         gaps.add(Range.closedOpen(height, height + 1));
       }

@@ -1,7 +1,7 @@
 package io.hotshot4j.query.internal.db;
 
 import io.hotshot4j.query.QueryException;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLDataException;
@@ -56,6 +56,6 @@ final class SqliteDialect implements Dialect {
 
   @Override
   public String elsewhere() {
-    return "another " + new Setting("STORAGE", "storage") + " directory";
+    return "another " + new SettingName("STORAGE", "storage") + " directory";
   }
 }

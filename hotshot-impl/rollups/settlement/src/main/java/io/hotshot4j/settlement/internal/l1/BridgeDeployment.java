@@ -9,7 +9,7 @@ import io.hotshot4j.ethereum.internal.l1.ParentChain;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.Keccak;
 import io.hotshot4j.l1.L1Bridge;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -21,8 +21,8 @@ import java.util.function.LongSupplier;
 
 /** Chooses the bridge of an EVM chain that members would accept. It may exist already. */
 public final class BridgeDeployment {
-  private static final Setting EVM_BRIDGE_EPOCH =
-      new Setting("EVM_BRIDGE_EPOCH", "L1Contracts.planBridge's first epoch");
+  private static final SettingName EVM_BRIDGE_EPOCH =
+      new SettingName("EVM_BRIDGE_EPOCH", "L1Contracts.planBridge's first epoch");
 
   /** The funding costs less than this much code. */
   private static final int FUNDING_BYTES = 400;

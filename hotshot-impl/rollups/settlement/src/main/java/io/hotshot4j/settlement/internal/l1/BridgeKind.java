@@ -7,7 +7,7 @@ import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
 import io.hotshot4j.ethereum.internal.l1.Payment;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -21,17 +21,17 @@ import java.util.OptionalLong;
  * @param trustSetting the setting that trusts the members from an epoch on, for messages
  */
 public record BridgeKind(
-    String contract, OptionalLong chainId, Setting deployer, Setting trustSetting) {
-  public static final Setting ROLLUP_TRUSTED_EPOCH =
-      new Setting("ROLLUP_TRUSTED_EPOCH", "Rollup.Builder.trustedEpoch", "(new Epoch(%s))");
+    String contract, OptionalLong chainId, SettingName deployer, SettingName trustSetting) {
+  public static final SettingName ROLLUP_TRUSTED_EPOCH =
+      new SettingName("ROLLUP_TRUSTED_EPOCH", "Rollup.Builder.trustedEpoch", "(new Epoch(%s))");
 
   /** The bridge of an EVM chain. */
   public static final BridgeKind EVM =
       new BridgeKind(
           "Bridge",
           OptionalLong.empty(),
-          new Setting("EVM_BRIDGE", "L1Contracts.deployBridge"),
-          new Setting("EVM_TRUSTED_EPOCH", "Ethereum.Builder.trustedEpoch", "(new Epoch(%s))"));
+          new SettingName("EVM_BRIDGE", "L1Contracts.deployBridge"),
+          new SettingName("EVM_TRUSTED_EPOCH", "Ethereum.Builder.trustedEpoch", "(new Epoch(%s))"));
 
   /** Returns the bridge of a state machine, on the L1 with this chain ID. */
   public static BridgeKind state(long chainId) {

@@ -13,7 +13,7 @@ import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.light.MerklePath;
 import io.hotshot4j.settlement.internal.signing.OwnTree;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
@@ -114,7 +114,7 @@ public final class Confirmations implements ConfirmCalls {
           "the chain follows the inbox %s; set %s to that address"
               .formatted(
                   new EthereumAddress(position.get().inbox()),
-                  new Setting("L1_INBOX", "the builder's inbox")));
+                  new SettingName("L1_INBOX", "the builder's inbox")));
     }
     if (position.isEmpty() || position.get().next() <= next) {
       return Optional.empty();

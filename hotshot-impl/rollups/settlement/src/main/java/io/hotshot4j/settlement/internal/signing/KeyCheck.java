@@ -7,7 +7,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.node.members.Roster;
 import io.hotshot4j.node.members.Seat;
 import io.hotshot4j.settlement.internal.signing.Message.WrongKey;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.transport.PeerId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * and a member can discredit only itself. One thread calls {@link #tick}, and any may read.
  */
 public final class KeyCheck {
-  public static final Setting UNCERTIFIED_END =
-      new Setting("UNCERTIFIED_END", "Settlement.allowUncertifiedEnd");
+  public static final SettingName UNCERTIFIED_END =
+      new SettingName("UNCERTIFIED_END", "Settlement.allowUncertifiedEnd");
 
   private static final Logger LOG = LoggerFactory.getLogger(KeyCheck.class);
   private static final int REPEAT_TICKS = 8;

@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.settlement.types.EndSignatures;
 import io.hotshot4j.settlement.types.SettlementTree;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,7 +40,7 @@ public final class SignatureExchange implements AutoCloseable {
   private final Supplier<Optional<EthereumKey>> usableKey;
   private final Peers peers;
   private final BooleanSupplier maySign;
-  private final Worker worker;
+  private final RepeatingTaskThread worker;
   private boolean failing;
 
   /** Starts the thread. The engine must have started the transport. */
@@ -64,7 +64,7 @@ public final class SignatureExchange implements AutoCloseable {
     usableKey = () -> Optional.of(key).filter(any -> maySign.getAsBoolean());
     clients = chain.tree().map(any -> new ClientCertificates(chain, usableKey, transport));
     pruned = chain.tree().map(any -> new PrunedVerdicts(chain, key.address(), transport, random));
-    worker = new Worker(time, "hotshot-settlement-signer", this::tick, this::failed);
+    worker = new RepeatingTaskThread(time, "hotshot-settlement-signer", this::tick, this::failed);
     worker.start();
   }
 

@@ -3,12 +3,12 @@ package io.hotshot4j.runtimesim.internal.host;
 import io.hotshot4j.runtimesim.kit.SimScheduling;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
-import io.hotshot4j.state.internal.front.FrontendScheduler;
+import io.hotshot4j.state.internal.front.FrontendEnvironment;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 
 /** The frontend's threads in virtual time. They sometimes lag several blocks behind the engine. */
-public final class FrontendThreads implements FrontendScheduler, AutoCloseable {
+public final class FrontendThreads implements FrontendEnvironment, AutoCloseable {
   private final VirtualTime time;
   private final Dice dice;
   private final SimScheduling clocks;

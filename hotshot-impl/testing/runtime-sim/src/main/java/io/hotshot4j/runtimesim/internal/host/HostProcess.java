@@ -12,7 +12,7 @@ import io.hotshot4j.node.Node;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.NodeRun;
-import io.hotshot4j.node.internal.PlatformServices;
+import io.hotshot4j.node.internal.CryptoAndStorageProvider;
 import io.hotshot4j.runtimesim.disk.DiskFaults;
 import io.hotshot4j.runtimesim.disk.MirroredDisk;
 import io.hotshot4j.runtimesim.disk.SimWriting;
@@ -24,7 +24,7 @@ import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.state.ReplicatedState;
 import io.hotshot4j.state.StateBuilder;
-import io.hotshot4j.state.internal.front.FrontendScheduler;
+import io.hotshot4j.state.internal.front.FrontendEnvironment;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.storage.internal.DiskStorage;
 import io.hotshot4j.transport.Transport;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One process of a machine. As an extension, it gives its node the simulated parts. */
 final class HostProcess
-    implements SimHost.Boot, NodeExtension, PlatformServices, FrontendScheduler.Source {
+    implements SimHost.Boot, NodeExtension, CryptoAndStorageProvider, FrontendEnvironment.Source {
   /** Small, so that old blocks are really deleted within a run. */
   private static final long SEGMENT_BYTES = 8_000;
 
@@ -135,7 +135,7 @@ final class HostProcess
   }
 
   @Override
-  public FrontendScheduler open(NodeRun run) {
+  public FrontendEnvironment open(NodeRun run) {
     return run.own(new FrontendThreads(universe.time, dice.split(), loops, tasks::after));
   }
 

@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.rollup.Rollup;
 import io.hotshot4j.sim.kit.Violation;
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -32,7 +32,7 @@ final class Operator {
 
   private static final Pattern STUCK = Pattern.compile("failL1Message\\((\\d+)\\)");
   private static final Pattern IN_VAIN =
-      Pattern.compile(Setting.RECOVER_FROM + "|" + Setting.FORCE_REJOIN);
+      Pattern.compile(SettingName.RECOVER_FROM + "|" + SettingName.FORCE_REJOIN);
 
   private final World world;
 

@@ -52,7 +52,7 @@ import io.hotshot4j.settlement.internal.signing.OwnChain;
 import io.hotshot4j.settlement.types.FinalizedState;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
 import io.hotshot4j.state.request.RequestException;
-import io.hotshot4j.support.internal.thread.Worker;
+import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -101,7 +101,7 @@ final class ScriptedChain implements BridgeAccess, Certificates, AutoCloseable {
   private final List<BridgeAccess.Account> states = new ArrayList<>();
   private final List<Payload> payloads = new ArrayList<>();
   private final List<BatchWriter> writers = new ArrayList<>();
-  private final Worker idleBlocks;
+  private final RepeatingTaskThread idleBlocks;
   private Membership epoch = Membership.of(GENESIS);
 
   ScriptedChain(Kind kind, long seed, Duration window) throws IOException {
@@ -127,7 +127,7 @@ final class ScriptedChain implements BridgeAccess, Certificates, AutoCloseable {
     payloads.add(Payload.of(List.of()));
     deliver();
     idleBlocks =
-        new Worker(
+        new RepeatingTaskThread(
             time,
             "blocks",
             this::idle,

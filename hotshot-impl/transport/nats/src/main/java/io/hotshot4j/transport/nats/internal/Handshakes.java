@@ -34,7 +34,7 @@ final class Handshakes {
   private final LocalSessionKeys localSessionKeys;
   private final Predicate<SessionCertificate> isGenuine;
   private final PeerSessionTable peers;
-  private final FragmentAuthenticator authenticator;
+  private final AuthenticatingFragmenter authenticator;
   private final Consumer<OutgoingItem> out;
   private final Runnable onWork;
 
@@ -57,7 +57,7 @@ final class Handshakes {
       LocalSessionKeys localSessionKeys,
       Predicate<SessionCertificate> isGenuine,
       PeerSessionTable peers,
-      FragmentAuthenticator authenticator,
+      AuthenticatingFragmenter authenticator,
       Consumer<OutgoingItem> out,
       Runnable onWork) {
     this.localSessionKeys = localSessionKeys;

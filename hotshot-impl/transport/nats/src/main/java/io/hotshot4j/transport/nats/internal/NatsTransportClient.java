@@ -419,7 +419,7 @@ public final class NatsTransportClient implements ReportingTransport {
     }
 
     @Override
-    public FragmentAuthenticator.Sealed seal(OutgoingItem item, long maxPayload) {
+    public AuthenticatingFragmenter.Sealed seal(OutgoingItem item, long maxPayload) {
       return Objects.requireNonNull(protocol).seal(item, maxPayload);
     }
 

@@ -39,7 +39,7 @@ final class ProtocolStateMachine {
   private final SessionId process;
   private final PeerSessionTable peers;
   private final Host host;
-  private final FragmentAuthenticator authenticator;
+  private final AuthenticatingFragmenter authenticator;
   private final Handshakes handshakes;
   private final InboundReceiver inbound;
   private final Bytes heartbeat;
@@ -57,7 +57,7 @@ final class ProtocolStateMachine {
     this.process = localSessionKeys.session();
     this.peers = peers;
     this.host = host;
-    authenticator = new FragmentAuthenticator(localSessionKeys, subjects, peers);
+    authenticator = new AuthenticatingFragmenter(localSessionKeys, subjects, peers);
     handshakes =
         new Handshakes(localSessionKeys, isGenuine, peers, authenticator, host::queue, host::wake);
     inbound = new InboundReceiver(self, maxFrame, peers, handshakes, host::deliver, host::nanos);
@@ -104,7 +104,7 @@ final class ProtocolStateMachine {
     return host.queue(item);
   }
 
-  FragmentAuthenticator.Sealed seal(OutgoingItem item, long maxPayload) {
+  AuthenticatingFragmenter.Sealed seal(OutgoingItem item, long maxPayload) {
     return authenticator.next(item, maxPayload);
   }
 

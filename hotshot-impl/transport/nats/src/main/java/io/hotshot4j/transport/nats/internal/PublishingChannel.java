@@ -67,7 +67,7 @@ final class PublishingChannel {
     /** Returns the subjects of both lanes, in a map that is replaced when they change. */
     Map<String, Subjects.Route> routes();
 
-    FragmentAuthenticator.Sealed seal(OutgoingItem item, long maxPayload);
+    AuthenticatingFragmenter.Sealed seal(OutgoingItem item, long maxPayload);
 
     void receive(String subject, byte[] message);
 
@@ -209,7 +209,7 @@ final class PublishingChannel {
       return false;
     }
     long limit = Math.max(current.maxPayload(), NatsEnvelope.MIN_MAX_PAYLOAD);
-    FragmentAuthenticator.Sealed sealed = owner.seal(item, limit);
+    AuthenticatingFragmenter.Sealed sealed = owner.seal(item, limit);
     current.publish(sealed.subject(), sealed.envelope().message());
     if (item.isDone()) {
       outbox.done();

@@ -71,7 +71,7 @@ final class Broker {
         return SendResult.UNREACHABLE;
       }
       while (!item.isDone()) {
-        FragmentAuthenticator.Sealed sealed = protocol.seal(item, maxPayload);
+        AuthenticatingFragmenter.Sealed sealed = protocol.seal(item, maxPayload);
         assertTrue(sealed.envelope().message().length <= maxPayload);
         pending.add(new Message(sealed.subject(), sealed.envelope().message()));
       }

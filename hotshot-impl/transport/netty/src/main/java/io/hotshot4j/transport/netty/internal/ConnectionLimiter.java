@@ -19,7 +19,7 @@ public final class ConnectionLimiter {
   /** A connection, as far as this class needs to know it. */
   public interface Connection {
     /** Rejects and closes the connection at once, without blocking. */
-    void turnAway(RefusedException reason);
+    void turnAway(CloseConnectionException reason);
   }
 
   /** The most connections, and the most handshakes among them, in total and per address. */
@@ -68,7 +68,7 @@ public final class ConnectionLimiter {
       }
     }
     if (turnedAway != null) {
-      turnedAway.turnAway(new RefusedException(RefusedException.Kind.BUSY, why));
+      turnedAway.turnAway(new CloseConnectionException(CloseConnectionException.Kind.BUSY, why));
     }
   }
 

@@ -1,8 +1,8 @@
 package io.hotshot4j.transport.netty.internal;
 
-import static io.hotshot4j.transport.netty.internal.RefusedException.Kind.BUSY;
-import static io.hotshot4j.transport.netty.internal.RefusedException.Kind.MALFORMED;
-import static io.hotshot4j.transport.netty.internal.RefusedException.Kind.TIMEOUT;
+import static io.hotshot4j.transport.netty.internal.CloseConnectionException.Kind.BUSY;
+import static io.hotshot4j.transport.netty.internal.CloseConnectionException.Kind.MALFORMED;
+import static io.hotshot4j.transport.netty.internal.CloseConnectionException.Kind.TIMEOUT;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -35,7 +35,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   private static final long WAIT_MILLIS = 10;
 
   private final LongSupplier nanoClock;
-  private volatile InboundFrameMemory nextRoom;
+  private volatile InboundFrameResources nextRoom;
   private IntSupplier limit;
   private boolean discarding;
   private @Nullable ChannelHandlerContext context;
@@ -44,7 +44,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   private int headerBytes;
   private int length;
   private final List<ByteBuf> parts = new ArrayList<>();
-  private InboundFrameMemory room;
+  private InboundFrameResources room;
   private int held;
   private int missing;
   private long begun;
@@ -56,7 +56,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   private final Deque<ByteBuf> waiting = new ArrayDeque<>();
 
   /** Accepts length fields of up to {@code untrustedLimit} until {@link #trust} is called. */
-  public FrameDecoder(InboundFrameMemory room, int untrustedLimit, LongSupplier nanoClock) {
+  public FrameDecoder(InboundFrameResources room, int untrustedLimit, LongSupplier nanoClock) {
     this.limit = () -> untrustedLimit;
     this.nextRoom = room;
     this.room = room;
@@ -69,7 +69,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   }
 
   /** Switches the memory source for frames that begin from now on. Thread-safe. */
-  public void moveTo(InboundFrameMemory other) {
+  public void moveTo(InboundFrameResources other) {
     nextRoom = other;
   }
 
@@ -212,9 +212,9 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
     return true;
   }
 
-  private void refuse(ChannelHandlerContext context, RefusedException.Kind kind, String why) {
+  private void refuse(ChannelHandlerContext context, CloseConnectionException.Kind kind, String why) {
     discard();
-    context.fireExceptionCaught(new RefusedException(kind, why));
+    context.fireExceptionCaught(new CloseConnectionException(kind, why));
   }
 
   /**

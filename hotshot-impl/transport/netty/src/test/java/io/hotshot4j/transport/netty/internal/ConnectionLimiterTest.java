@@ -16,7 +16,7 @@ class ConnectionLimiterTest {
     @Nullable String told;
 
     @Override
-    public void turnAway(RefusedException reason) {
+    public void turnAway(CloseConnectionException reason) {
       told = reason.kind() + ": " + reason.getMessage();
     }
   }

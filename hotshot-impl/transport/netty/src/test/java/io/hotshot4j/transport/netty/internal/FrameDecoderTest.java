@@ -29,7 +29,7 @@ class FrameDecoderTest {
 
   private FrameDecoder decoder() {
     return new FrameDecoder(
-        new InboundFrameMemory(
+        new InboundFrameResources(
             bytes -> hasRoom ? allocator.buffer(bytes, bytes) : null,
             PART,
             unfinished,
@@ -73,8 +73,8 @@ class FrameDecoderTest {
       receive((byte) 7);
     }
     now++;
-    RefusedException refused = assertThrows(RefusedException.class, () -> receive((byte) 7));
-    assertEquals(RefusedException.Kind.TIMEOUT, refused.kind());
+    CloseConnectionException refused = assertThrows(CloseConnectionException.class, () -> receive((byte) 7));
+    assertEquals(CloseConnectionException.Kind.TIMEOUT, refused.kind());
     assertEquals(0, held(), "what had arrived is let go of");
     receive(new byte[100]);
     assertNull(channel.readInbound());
@@ -117,8 +117,8 @@ class FrameDecoderTest {
     assertEquals(1024 - 5, decoder.rest().remaining());
     now = TimeUnit.SECONDS.toNanos(60) + 1;
     decoder.filled(decoder.rest().put((byte) 2));
-    RefusedException refused = assertThrows(RefusedException.class, channel::checkException);
-    assertEquals(RefusedException.Kind.TIMEOUT, refused.kind());
+    CloseConnectionException refused = assertThrows(CloseConnectionException.class, channel::checkException);
+    assertEquals(CloseConnectionException.Kind.TIMEOUT, refused.kind());
     assertEquals(0, decoder.rest().remaining());
     assertEquals(0, held());
   }
@@ -140,8 +140,8 @@ class FrameDecoderTest {
     other.writeInbound(Unpooled.wrappedBuffer(new byte[300_000]));
     assertEquals(14 * PART, unfinished.total(), "the first has made room");
     channel.runPendingTasks();
-    RefusedException refused = assertThrows(RefusedException.class, channel::checkException);
-    assertEquals(RefusedException.Kind.BUSY, refused.kind());
+    CloseConnectionException refused = assertThrows(CloseConnectionException.class, channel::checkException);
+    assertEquals(CloseConnectionException.Kind.BUSY, refused.kind());
     other.finishAndReleaseAll();
     assertEquals(0, unfinished.total());
     assertEquals(0, held());
@@ -174,11 +174,11 @@ class FrameDecoderTest {
   @Test
   void withoutRoomAStrangerIsSentAway() {
     hasRoom = false;
-    RefusedException refused =
+    CloseConnectionException refused =
         assertThrows(
-            RefusedException.class,
+            CloseConnectionException.class,
             () -> receive((byte) 0, (byte) 0, (byte) 0, (byte) 2, (byte) 7));
-    assertEquals(RefusedException.Kind.BUSY, refused.kind());
+    assertEquals(CloseConnectionException.Kind.BUSY, refused.kind());
   }
 
   /** Frames that cost more than their share of the time stay where they are until there is some. */

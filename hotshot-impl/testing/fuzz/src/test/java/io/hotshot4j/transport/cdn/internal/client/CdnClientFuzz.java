@@ -26,7 +26,7 @@ import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
 import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
-import io.hotshot4j.transport.netty.internal.InboundFrameMemory;
+import io.hotshot4j.transport.netty.internal.InboundFrameResources;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -102,7 +102,7 @@ public final class CdnClientFuzz {
     DuplexEmbeddedChannel channel = new DuplexEmbeddedChannel();
     FrameDecoder decoder =
         new FrameDecoder(
-            InboundFrameMemory.of(HEAP, Integer.MAX_VALUE), CdnWireFormat.LIMIT_BEFORE, () -> 0);
+            InboundFrameResources.of(HEAP, Integer.MAX_VALUE), CdnWireFormat.LIMIT_BEFORE, () -> 0);
     ClientLink link = new ClientLink(owner, SETTINGS, CdnTrafficLane.CONTROL, 0, channel, decoder);
     channel.pipeline().addLast(decoder, link);
     channel.pipeline().fireChannelActive();

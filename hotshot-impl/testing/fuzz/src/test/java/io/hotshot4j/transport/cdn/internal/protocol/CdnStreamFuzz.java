@@ -8,8 +8,8 @@ import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.fuzz.Laws;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
-import io.hotshot4j.transport.netty.internal.InboundFrameMemory;
-import io.hotshot4j.transport.netty.internal.RefusedException;
+import io.hotshot4j.transport.netty.internal.InboundFrameResources;
+import io.hotshot4j.transport.netty.internal.CloseConnectionException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -48,7 +48,7 @@ public final class CdnStreamFuzz {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      require(cause instanceof RefusedException, "not a refusal: " + cause);
+      require(cause instanceof CloseConnectionException, "not a refusal: " + cause);
       refused = true;
     }
   }
@@ -91,7 +91,7 @@ public final class CdnStreamFuzz {
   private static Outcome decode(Bytes stream, Bytes pieces, boolean trusted) {
     FrameDecoder decoder =
         new FrameDecoder(
-            InboundFrameMemory.of(HEAP, FIRST_ALLOCATION), CdnWireFormat.LIMIT_BEFORE, () -> 0);
+            InboundFrameResources.of(HEAP, FIRST_ALLOCATION), CdnWireFormat.LIMIT_BEFORE, () -> 0);
     if (trusted) {
       decoder.trust(() -> CdnWireFormat.LIMIT_AFTER);
     }

@@ -14,8 +14,8 @@ import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.tcp.internal.address.AddressFile;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
-import io.hotshot4j.transport.tcp.internal.relay.DeliveryReport;
-import io.hotshot4j.transport.tcp.internal.relay.ExchangeKeyCertificate;
+import io.hotshot4j.transport.tcp.internal.relay.RelayPathAck;
+import io.hotshot4j.transport.tcp.internal.relay.DiffieHellmanCertificate;
 import io.hotshot4j.transport.tcp.internal.relay.RelayEnvelope;
 import io.hotshot4j.transport.tcp.internal.relay.RelayFrameBody;
 import io.hotshot4j.transport.tcp.internal.wire.Hello;
@@ -77,7 +77,7 @@ public final class TcpMessagesFuzz {
       case PIECE -> canonical(body, 64, Piece::decode, TcpMessagesFuzz::body);
       case ADDRESSED -> canonical(body, 64, RelayFrameBody::decode, TcpMessagesFuzz::body);
       case ENVELOPE -> canonical(body, 64, RelayEnvelope::decode, TcpMessagesFuzz::body);
-      case REPORT -> stable(body, 256, DeliveryReport::decode, TcpMessagesFuzz::sorted);
+      case REPORT -> stable(body, 256, RelayPathAck::decode, TcpMessagesFuzz::sorted);
       default -> Optional.empty();
     };
   }
@@ -88,7 +88,7 @@ public final class TcpMessagesFuzz {
     return TopicSubscriptionFrame.encode(sorted);
   }
 
-  private static Bytes sorted(DeliveryReport report) {
+  private static Bytes sorted(RelayPathAck report) {
     Bytes encoded = report.encoded();
     Bytes topics = sorted(report.topics());
     Bytes fields = encoded.slice(0, encoded.length() - topics.length());
@@ -159,13 +159,13 @@ public final class TcpMessagesFuzz {
         new BroadcastManifest(
             -3, 1 << 20, List.of(a, b), List.of(Samples.hash(2), Samples.hash(3)));
     Piece piece = new Piece(a, -3, Bytes.ofHex("010203"));
-    ExchangeKeyCertificate certificate =
-        new ExchangeKeyCertificate(Samples.hash(4), Bytes.ofHex("3059"), signature);
+    DiffieHellmanCertificate certificate =
+        new DiffieHellmanCertificate(Samples.hash(4), Bytes.ofHex("3059"), signature);
     RelayEnvelope greeting = new RelayEnvelope.Greeting(true, Samples.hash(5), certificate);
     RelayEnvelope sealed =
         new RelayEnvelope.Sealed(RelayEnvelope.Kind.BULK, 9, Samples.hash(6), piece.data());
     RelayFrameBody relayBody = new RelayFrameBody(b, body(sealed));
-    DeliveryReport report = new DeliveryReport(true, false, 30, 27, 5, 2, 1, topics);
+    RelayPathAck report = new RelayPathAck(true, false, 30, 27, 5, 2, 1, topics);
 
     Map<String, byte[]> seeds = new LinkedHashMap<>();
     seeds.put("hello-control", seed(HELLO, control, control.encoded()));

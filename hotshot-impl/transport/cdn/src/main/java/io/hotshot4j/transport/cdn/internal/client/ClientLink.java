@@ -11,7 +11,7 @@ import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
-import io.hotshot4j.transport.netty.internal.RefusedException;
+import io.hotshot4j.transport.netty.internal.CloseConnectionException;
 import io.hotshot4j.transport.netty.internal.SendQueue;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -226,7 +226,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    if (cause instanceof RefusedException refused) {
+    if (cause instanceof CloseConnectionException refused) {
       close(Refusal.of(refused));
     } else if (cause instanceof IOException) {
       close(new Refusal(CloseReason.SHUTDOWN, "the connection was lost: " + cause.getMessage()));

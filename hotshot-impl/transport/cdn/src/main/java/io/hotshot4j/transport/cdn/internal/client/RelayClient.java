@@ -22,7 +22,7 @@ import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
 import io.hotshot4j.transport.netty.internal.Dialer;
 import io.hotshot4j.transport.netty.internal.EventLoops;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
-import io.hotshot4j.transport.netty.internal.InboundFrameMemory;
+import io.hotshot4j.transport.netty.internal.InboundFrameResources;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -233,7 +233,7 @@ public final class RelayClient implements AutoCloseable {
   }
 
   private List<ChannelHandler> handlers(Channel channel, CdnTrafficLane lane, long forSession) {
-    InboundFrameMemory room = InboundFrameMemory.of(HEAP, Integer.MAX_VALUE);
+    InboundFrameResources room = InboundFrameResources.of(HEAP, Integer.MAX_VALUE);
     FrameDecoder decoder = new FrameDecoder(room, CdnWireFormat.LIMIT_BEFORE, System::nanoTime);
     return List.of(
         options.link().newHeartbeat(),

@@ -1,6 +1,6 @@
 package io.hotshot4j.transport.cdn.internal.protocol;
 
-import io.hotshot4j.transport.netty.internal.RefusedException;
+import io.hotshot4j.transport.netty.internal.CloseConnectionException;
 
 /**
  * The reason for closing a peer's connection.
@@ -23,7 +23,7 @@ public record Refusal(CloseReason reason, String text) {
     return new Refusal(CloseReason.CHAIN_ID, text);
   }
 
-  public static Refusal of(RefusedException cause) {
+  public static Refusal of(CloseConnectionException cause) {
     CloseReason reason =
         switch (cause.kind()) {
           case MALFORMED -> CloseReason.PROTOCOL;

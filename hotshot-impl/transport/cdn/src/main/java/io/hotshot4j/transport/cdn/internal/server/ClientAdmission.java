@@ -25,7 +25,7 @@ final class ClientAdmission {
   private static final int MEMBER_BYTES = 256;
 
   private final ServerSettings options;
-  private final NetworkBootstrap bootstrap;
+  private final GenesisAndStartRules bootstrap;
   private final Map<PublicKey, ClientSession> sessions;
 
   /**
@@ -33,7 +33,7 @@ final class ClientAdmission {
    * registration, and is only read.
    */
   ClientAdmission(
-      ServerSettings options, NetworkBootstrap bootstrap, Map<PublicKey, ClientSession> sessions) {
+      ServerSettings options, GenesisAndStartRules bootstrap, Map<PublicKey, ClientSession> sessions) {
     this.options = options;
     this.bootstrap = bootstrap;
     this.sessions = sessions;
@@ -48,7 +48,7 @@ final class ClientAdmission {
   }
 
   Optional<Refusal> objection(ClientSession session) {
-    Registrant registrant = session.registrant();
+    ClientJoinRequest registrant = session.registrant();
     if (bootstrap.isMember(registrant.key()) || bootstrap.wouldAdopt(registrant)) {
       return Optional.empty();
     }
@@ -106,7 +106,7 @@ final class ClientAdmission {
    * Returns a refusal if this client's genesis would exceed the memory limit for all geneses that
    * clients have presented. The server keeps those until it has chosen the network's.
    */
-  private Optional<Refusal> objectionToWeight(Registrant registrant) {
+  private Optional<Refusal> objectionToWeight(ClientJoinRequest registrant) {
     if (bootstrap.genesis().isPresent() || registrant.presented().isEmpty()) {
       return Optional.empty();
     }

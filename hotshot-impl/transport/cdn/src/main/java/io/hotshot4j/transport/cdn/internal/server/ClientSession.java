@@ -19,7 +19,7 @@ final class ClientSession {
   }
 
   private final long id;
-  private final Registrant registrant;
+  private final ClientJoinRequest registrant;
   private final PeerId peer;
   private final byte[] key;
   private final ServerConnection control;
@@ -30,7 +30,7 @@ final class ClientSession {
   private volatile KeyRole keyRole = KeyRole.UNKNOWN;
   private boolean contested;
 
-  ClientSession(long id, Registrant registrant, ServerConnection control) {
+  ClientSession(long id, ClientJoinRequest registrant, ServerConnection control) {
     this.id = id;
     this.registrant = registrant;
     this.peer = registrant.key().toPeerId();
@@ -42,12 +42,12 @@ final class ClientSession {
     return id;
   }
 
-  Registrant registrant() {
+  ClientJoinRequest registrant() {
     return registrant;
   }
 
   /** Whether a second process uses this key, as opposed to the same client reconnecting. */
-  boolean isOtherProcess(Registrant newcomer) {
+  boolean isOtherProcess(ClientJoinRequest newcomer) {
     return !registrant.instance().equals(newcomer.instance());
   }
 

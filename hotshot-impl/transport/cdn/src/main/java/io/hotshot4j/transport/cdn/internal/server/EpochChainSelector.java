@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class EpochChainSelector {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(EpochChainSelector.class);
 
-  private final NetworkBootstrap bootstrap;
+  private final GenesisAndStartRules bootstrap;
   private final LogBudget lines;
 
   /** The preferred chain, which was seen first; null until an epoch end has been accepted. */
@@ -32,7 +32,7 @@ final class EpochChainSelector {
 
   private @Nullable EpochChainSummary second;
 
-  EpochChainSelector(NetworkBootstrap bootstrap, LogBudget lines) {
+  EpochChainSelector(GenesisAndStartRules bootstrap, LogBudget lines) {
     this.bootstrap = bootstrap;
     this.lines = lines;
   }

@@ -31,7 +31,7 @@ final class EpochEndsDownload implements PartialFrameLimiter.Holder {
   private static final long NO_ROOM_MILLIS = 100;
 
   private final SharedServerState hub;
-  private final Registrant client;
+  private final ClientJoinRequest client;
   private final ServerConnection connection;
 
   private EpochMessages.@Nullable Latest claimed;
@@ -54,7 +54,7 @@ final class EpochEndsDownload implements PartialFrameLimiter.Holder {
   private final List<Bytes> pieces = new ArrayList<>();
   private int held;
 
-  EpochEndsDownload(SharedServerState hub, Registrant client, ServerConnection connection) {
+  EpochEndsDownload(SharedServerState hub, ClientJoinRequest client, ServerConnection connection) {
     this.hub = hub;
     this.client = client;
     this.connection = connection;

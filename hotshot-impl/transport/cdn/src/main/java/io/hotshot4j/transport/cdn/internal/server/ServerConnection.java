@@ -15,7 +15,7 @@ import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
 import io.hotshot4j.transport.netty.internal.Heartbeat;
 import io.hotshot4j.transport.netty.internal.NoFrameMemoryException;
-import io.hotshot4j.transport.netty.internal.RefusedException;
+import io.hotshot4j.transport.netty.internal.CloseConnectionException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -100,7 +100,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter
   }
 
   @Override
-  public void turnAway(RefusedException reason) {
+  public void turnAway(CloseConnectionException reason) {
     Refusal refusal = Refusal.of(reason);
     if (channel.eventLoop().inEventLoop()) {
       turnAwayNow(refusal);
@@ -250,8 +250,8 @@ final class ServerConnection extends ChannelInboundHandlerAdapter
     if (hello == null) {
       return;
     }
-    Registrant registrant =
-        new Registrant(
+    ClientJoinRequest registrant =
+        new ClientJoinRequest(
             hello.key(),
             hello.chainId(),
             claim.instance(),
@@ -461,7 +461,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    if (cause instanceof RefusedException refused) {
+    if (cause instanceof CloseConnectionException refused) {
       refuseNow(Refusal.of(refused));
     } else if (cause instanceof NoFrameMemoryException) {
       cutOff(String.valueOf(cause.getMessage()));

@@ -52,7 +52,7 @@ final class SharedServerState {
   private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(2);
 
   private final ServerSettings options;
-  private final ClientVerifiers verifiers;
+  private final ClientVerificationConfig verifiers;
   private final Executor executor;
   private final ServerCounters counters = new ServerCounters();
   private final ConnectionLimiter connectionLimiter;
@@ -69,7 +69,7 @@ final class SharedServerState {
 
   // Guarded by this.
   private final Map<PublicKey, ClientSession> sessions = new LinkedHashMap<>();
-  private final NetworkBootstrap bootstrap;
+  private final GenesisAndStartRules bootstrap;
   private final ClientAdmission admission;
   private final EpochChainSelector chainSelector;
   private final PresenceNotifier presence = new PresenceNotifier();
@@ -83,13 +83,13 @@ final class SharedServerState {
    * lock.
    */
   SharedServerState(
-      ServerSettings options, ClientVerifiers verifiers, FrameMemory memory, Executor executor) {
+      ServerSettings options, ClientVerificationConfig verifiers, FrameMemory memory, Executor executor) {
     this.options = options;
     this.verifiers = verifiers;
     this.memory = memory;
     this.executor = executor;
     this.connectionLimiter = new ConnectionLimiter(options.connections().apply(options.nodes()));
-    this.bootstrap = new NetworkBootstrap(options, verifiers);
+    this.bootstrap = new GenesisAndStartRules(options, verifiers);
     this.admission = new ClientAdmission(options, bootstrap, sessions);
     this.chainSelector = new EpochChainSelector(bootstrap, strangers);
     assignRoles();
@@ -207,7 +207,7 @@ final class SharedServerState {
    * @return false if the caller must try again after more ends have arrived
    */
   synchronized boolean register(ClientSession session, boolean mayWait) {
-    Registrant registrant = session.registrant();
+    ClientJoinRequest registrant = session.registrant();
     Optional<Refusal> objection =
         bootstrap
             .objection(registrant)
@@ -230,7 +230,7 @@ final class SharedServerState {
   }
 
   private void admit(ClientSession session) {
-    Registrant registrant = session.registrant();
+    ClientJoinRequest registrant = session.registrant();
     ClientSession older = sessions.get(registrant.key());
     if (older != null && older.isOtherProcess(registrant) && older.control().isOpen()) {
       refuseSecond(session, older);
@@ -276,7 +276,7 @@ final class SharedServerState {
    * answer, it is disconnected, and the second is admitted when it retries.
    */
   private void refuseSecond(ClientSession session, ClientSession running) {
-    Registrant registrant = session.registrant();
+    ClientJoinRequest registrant = session.registrant();
     if (running.contest() && (bootstrap.isMember(registrant.key()) || strangers.allowsLine())) {
       LOG.get()
           .warn(
@@ -318,13 +318,13 @@ final class SharedServerState {
     }
   }
 
-  private void note(String what, Registrant registrant) {
+  private void note(String what, ClientJoinRequest registrant) {
     if (bootstrap.isMember(registrant.key()) || strangers.allowsLine()) {
       LOG.get().info(what, describe(registrant));
     }
   }
 
-  private String describe(Registrant registrant) {
+  private String describe(ClientJoinRequest registrant) {
     String role =
         bootstrap.genesis().isEmpty()
             ? "node "

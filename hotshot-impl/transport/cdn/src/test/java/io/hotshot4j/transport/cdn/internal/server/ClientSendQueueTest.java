@@ -34,7 +34,7 @@ class ClientSendQueueTest {
       FrameDecoder decoder = new FrameDecoder(FrameMemory.HANDSHAKES, 1, () -> 0);
       ServerConnection connection = new ServerConnection(server.hub(), decoder, channel);
       PublicKey key = Ed25519.insecureKeyPair(0).publicKey();
-      var claim = new Registrant(key, 0, Hash.ZERO, false, Optional.empty(), Bytes.EMPTY, 0);
+      var claim = new ClientJoinRequest(key, 0, Hash.ZERO, false, Optional.empty(), Bytes.EMPTY, 0);
       ClientSession sender = new ClientSession(1, claim, connection);
       ClientSendQueue outlet = connection.outlet();
 

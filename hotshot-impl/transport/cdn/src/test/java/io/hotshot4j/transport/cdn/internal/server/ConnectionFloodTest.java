@@ -15,7 +15,7 @@ import io.hotshot4j.transport.cdn.TestServer;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.RawPeer;
 import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
-import io.hotshot4j.transport.netty.internal.RefusedException;
+import io.hotshot4j.transport.netty.internal.CloseConnectionException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -68,7 +68,7 @@ class ConnectionFloodTest {
     // One address alone cannot take all places, so the others are taken without sockets.
     InetAddress elsewhere = InetAddress.getByName("127.0.0.2");
     for (int i = 0; i < 97; i++) {
-      ConnectionLimiter.Connection guest = new ArrayList<RefusedException>()::add;
+      ConnectionLimiter.Connection guest = new ArrayList<CloseConnectionException>()::add;
       small.hub().admissions().arrive(guest, elsewhere);
       small.hub().admissions().registered(guest);
     }

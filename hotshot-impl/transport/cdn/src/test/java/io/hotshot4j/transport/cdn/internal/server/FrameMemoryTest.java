@@ -36,7 +36,7 @@ class FrameMemoryTest {
   private final FrameMemory memory = FrameMemory.within(1 << 30, 1_024_000, 16 * MEGABYTE, 1);
   private final SharedServerState hub =
       new SharedServerState(
-          TestServer.settings(), ClientVerifiers.of(Ed25519.verifier()), memory, Runnable::run);
+          TestServer.settings(), ClientVerificationConfig.of(Ed25519.verifier()), memory, Runnable::run);
   private final List<ByteBuf> frames = new ArrayList<>();
   private final List<EmbeddedChannel> channels = new ArrayList<>();
   private final List<ClientSession> sessions = new ArrayList<>();
@@ -67,8 +67,8 @@ class FrameMemoryTest {
   /** With frames that wait on its bulk connection. */
   private void client(ClientSession.KeyRole keyRole, ByteBuf... waiting) {
     int id = sessions.size();
-    Registrant registrant =
-        new Registrant(
+    ClientJoinRequest registrant =
+        new ClientJoinRequest(
             Ed25519.insecureKeyPair(id).publicKey(),
             0,
             Hash.ZERO,

@@ -98,7 +98,7 @@ final class AddressAnnouncer {
     pauseNanos = pauses.next();
     ByteBuffer body =
         new CanonicalWriter(256).u8(asks ? 1 : 0).raw(announcement).toBytes().toFrame();
-    if (second.broadcast(TOPIC, FallbackEnvelope.of(FallbackEnvelope.GREETING, body))
+    if (second.broadcast(TOPIC, FallbackTransportFrame.of(FallbackTransportFrame.GREETING, body))
             != SendResult.SENT
         && asks) {
       mustAsk.set(true);

@@ -38,7 +38,7 @@ final class Route {
    */
   volatile boolean answersProbes;
 
-  volatile RoundTripMonitor roundTrips;
+  volatile PrimaryPathFailureDetector roundTrips;
   final DuplicateFrameFilter duplicates;
 
   private long secondNanos;
@@ -47,7 +47,7 @@ final class Route {
   private long extraBytes;
 
   Route(AtomicLong freeBytes, long now) {
-    this.roundTrips = new RoundTripMonitor(now);
+    this.roundTrips = new PrimaryPathFailureDetector(now);
     this.duplicates = new DuplicateFrameFilter(freeBytes);
     this.secondNanos = now - RECENT_NANOS;
     this.periodNanos = now;

@@ -81,13 +81,13 @@ public final class Router {
     return new InboundHandler() {
       @Override
       public Admission onFrame(PeerId from, ByteBuffer frame) {
-        if (!FallbackEnvelope.isOne(frame)) {
+        if (!FallbackTransportFrame.isOne(frame)) {
           return deliver(isFirst, from, frame);
         }
-        if (FallbackEnvelope.kind(frame) == FallbackEnvelope.ESCAPED) {
-          return deliver(isFirst, from, FallbackEnvelope.body(frame));
+        if (FallbackTransportFrame.kind(frame) == FallbackTransportFrame.ESCAPED) {
+          return deliver(isFirst, from, FallbackTransportFrame.body(frame));
         }
-        onOwnFrame(isFirst, from, FallbackEnvelope.kind(frame), FallbackEnvelope.body(frame));
+        onOwnFrame(isFirst, from, FallbackTransportFrame.kind(frame), FallbackTransportFrame.body(frame));
         return Admission.ACCEPTED;
       }
 
@@ -135,7 +135,7 @@ public final class Router {
     boolean wasPresent = route.hasFirst || route.hasSecond;
     int wasIndirect = route.hasSecond && !route.hasFirst ? 1 : 0;
     if (isFirst) {
-      route.roundTrips = new RoundTripMonitor(now);
+      route.roundTrips = new PrimaryPathFailureDetector(now);
       route.hasFirst = present;
       direct.compute(peer, (key, any) -> present ? route : null);
     } else if (route.hasSecond != present) {
@@ -188,14 +188,14 @@ public final class Router {
     long now = nanoTime.getAsLong();
     Route route = routes.get(from);
     boolean isClock = isFirst && body.remaining() == Long.BYTES;
-    if (kind == FallbackEnvelope.GREETING && !isFirst) {
+    if (kind == FallbackTransportFrame.GREETING && !isFirst) {
       announcer.onGreeting(from, body);
-    } else if (kind == FallbackEnvelope.PROBE
+    } else if (kind == FallbackTransportFrame.PROBE
         && isClock
         && route != null
         && route.roundTrips.mayAnswer(now)) {
-      first.send(from, FallbackEnvelope.of(FallbackEnvelope.ANSWER, body));
-    } else if (kind == FallbackEnvelope.ANSWER && isClock && route != null) {
+      first.send(from, FallbackTransportFrame.of(FallbackTransportFrame.ANSWER, body));
+    } else if (kind == FallbackTransportFrame.ANSWER && isClock && route != null) {
       route.roundTrips.onAnswer(body.getLong(), now);
     }
     if (route != null) {
@@ -218,8 +218,8 @@ public final class Router {
           if (route.hasGreeted && route.roundTrips.isProbeDue(now)) {
             first.send(
                 peer,
-                FallbackEnvelope.of(
-                    FallbackEnvelope.PROBE, ByteBuffer.allocate(Long.BYTES).putLong(0, now)));
+                FallbackTransportFrame.of(
+                    FallbackTransportFrame.PROBE, ByteBuffer.allocate(Long.BYTES).putLong(0, now)));
           }
           ReentrantLock lock = lockOf(peer);
           if (lock.tryLock()) {
@@ -233,7 +233,7 @@ public final class Router {
   }
 
   public SendResult send(PeerId to, ByteBuffer frame) {
-    ByteBuffer escaped = FallbackEnvelope.escape(frame);
+    ByteBuffer escaped = FallbackTransportFrame.escape(frame);
     Route route = direct.get(to);
     if (route == null) {
       return better(send(second, to, escaped), discovery.sendToVisitor(to, frame));
@@ -262,7 +262,7 @@ public final class Router {
    * it. Directly reached peers therefore never depend on the second transport for a broadcast.
    */
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
-    ByteBuffer escaped = FallbackEnvelope.escape(frame);
+    ByteBuffer escaped = FallbackTransportFrame.escape(frame);
     SendResult result = broadcast(first, topic, escaped);
     boolean needsSecond = indirect.get() > 0 || result != SendResult.SENT;
     for (Route route : direct.values()) {

@@ -1,6 +1,6 @@
 package io.hotshot4j.transport.tcp.internal.mesh;
 
-import io.hotshot4j.support.internal.text.Setting;
+import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
 import io.hotshot4j.transport.tcp.internal.address.MeshSettingNames;
 import java.util.ArrayList;
@@ -90,7 +90,7 @@ final class DialFailureSummary {
     }
     return line.endsWith(RefusalReasons.ONLY_MEMBERS) || line.endsWith(RefusalReasons.NO_PLACE)
         ? " (check %s of the node that dials: a non-member needs %s on the other node, until a change names it)"
-            .formatted(MeshSettingNames.KEY, Setting.PEER_OBSERVERS)
+            .formatted(MeshSettingNames.KEY, SettingName.PEER_OBSERVERS)
         : "";
   }
 }

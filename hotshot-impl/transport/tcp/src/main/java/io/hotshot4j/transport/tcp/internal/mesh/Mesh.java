@@ -19,8 +19,8 @@ import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
 import io.hotshot4j.transport.tcp.internal.pieces.AsyncErasureCoder;
 import io.hotshot4j.transport.tcp.internal.pieces.BroadcastSplitter;
-import io.hotshot4j.transport.tcp.internal.pieces.PieceTransport;
-import io.hotshot4j.transport.tcp.internal.relay.ExchangeKey;
+import io.hotshot4j.transport.tcp.internal.pieces.PieceExchangeMeshAccess;
+import io.hotshot4j.transport.tcp.internal.relay.DiffieHellmanKey;
 import io.hotshot4j.transport.tcp.internal.tls.CipherWarmUp;
 import io.hotshot4j.transport.tcp.internal.tls.TlsContext;
 import io.hotshot4j.transport.tcp.internal.tls.TlsSocketFactory;
@@ -59,7 +59,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
   /** The components that the event loop uses. */
   record Components(
       MeshTransportSettings settings,
-      MeshAuthenticator identity,
+      KeyAndAddressAuthenticator identity,
       EventLoop loop,
       Executor onLoop,
       Executor handshakes,
@@ -67,9 +67,9 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
       SocketListener listener,
       AddressExchange addresses,
       Map<PeerId, Peer> peers,
-      MeshOutbox outbox,
+      MeshFrameSender outbox,
       EpochSyncConnections epochSyncs,
-      PieceTransport members,
+      PieceExchangeMeshAccess members,
       AsyncErasureCoder coder,
       BroadcastSplitter splitter,
       Counters counters,
@@ -84,13 +84,13 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
   private final EventLoop loop = io.next();
   private final CompletableFuture<Void> started = new CompletableFuture<>();
   private final AtomicBoolean isStarting = new AtomicBoolean();
-  private final CompletableFuture<MeshAuthenticator.Keys> keys;
+  private final CompletableFuture<KeyAndAddressAuthenticator.Keys> keys;
   private final Components components;
   private volatile boolean isClosed;
   private volatile Predicate<PeerId> hasFallback = any -> false;
 
   // Written by the event loop only.
-  private volatile @Nullable PeerLinks links;
+  private volatile @Nullable PeerLinkManager links;
   private volatile MeshMembership meshMembers;
   private volatile long generation;
   private Set<Topic> topics = Set.of();
@@ -114,16 +114,16 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
     CipherWarmUp.start(handshakes);
   }
 
-  private static MeshAuthenticator.Keys generateKeys() {
+  private static KeyAndAddressAuthenticator.Keys generateKeys() {
     try {
-      return new MeshAuthenticator.Keys(TlsContext.generate(), ExchangeKey.generate());
+      return new KeyAndAddressAuthenticator.Keys(TlsContext.generate(), DiffieHellmanKey.generate());
     } catch (GeneralSecurityException e) {
       throw new TransportException("this JVM cannot create a TLS 1.3 key on the curve P-256", e);
     }
   }
 
   private Components createParts(MeshTransportSettings settings) {
-    MeshAuthenticator identity = new MeshAuthenticator(settings.genesis(), settings.crypto());
+    KeyAndAddressAuthenticator identity = new KeyAndAddressAuthenticator(settings.genesis(), settings.crypto());
     Optional<AddressFile.Content> before = settings.addressFile().flatMap(AddressFile::read);
     TlsSocketFactory sockets = new TlsSocketFactory();
     SocketListener listener =
@@ -131,7 +131,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
     List<AddressRecord> remembered = before.map(AddressFile.Content::records).orElse(List.of());
     Map<PeerId, Peer> peers = new ConcurrentHashMap<>();
     Counters counters = new Counters();
-    PieceTransport members = new ConnectedMembers();
+    PieceExchangeMeshAccess members = new ConnectedMembers();
     Executor work = task -> execute(worker, task);
     AsyncErasureCoder coder = new AsyncErasureCoder(work);
     return new Components(
@@ -144,7 +144,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
         listener,
         new AddressExchange(settings, identity, listener, remembered, this::onLoop, work),
         peers,
-        new MeshOutbox(peers, counters, System::nanoTime),
+        new MeshFrameSender(peers, counters, System::nanoTime),
         new EpochSyncConnections(),
         members,
         coder,
@@ -168,8 +168,8 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
     }
   }
 
-  private void ifStarted(Consumer<PeerLinks> action) {
-    PeerLinks running = links;
+  private void ifStarted(Consumer<PeerLinkManager> action) {
+    PeerLinkManager running = links;
     if (running != null) {
       action.accept(running);
     }
@@ -209,8 +209,8 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
     return started.minimalCompletionStage();
   }
 
-  private void begin(MeshAuthenticator.Credentials credentials, InboundHandler handler) {
-    PeerLinks created = new PeerLinks(components, credentials, meshMembers, topics, handler);
+  private void begin(KeyAndAddressAuthenticator.Credentials credentials, InboundHandler handler) {
+    PeerLinkManager created = new PeerLinkManager(components, credentials, meshMembers, topics, handler);
     configured.forEach(created::dial);
     links = created;
     generation++;
@@ -266,7 +266,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
 
   @Override
   public Optional<String> submissionProblem() {
-    PeerLinks running = links;
+    PeerLinkManager running = links;
     return running == null ? Optional.empty() : running.submissionProblem;
   }
 
@@ -316,7 +316,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
    */
   @Override
   public Duration discoveryTime() {
-    PeerLinks running = links;
+    PeerLinkManager running = links;
     if (running == null || !running.hasReachedAll) {
       return ChronoUnit.FOREVER.getDuration();
     }
@@ -396,7 +396,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
   }
 
   public List<String> failures() {
-    PeerLinks running = links;
+    PeerLinkManager running = links;
     return running == null ? List.of() : running.failures;
   }
 
@@ -423,7 +423,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
     worker.stop();
   }
 
-  private final class ConnectedMembers implements PieceTransport {
+  private final class ConnectedMembers implements PieceExchangeMeshAccess {
     @Override
     public boolean isConnected(PeerId id) {
       Peer peer = components.peers().get(id);

@@ -9,8 +9,8 @@ import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
 import io.hotshot4j.transport.netty.internal.FairReadLimiter;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
 import io.hotshot4j.transport.netty.internal.Heartbeat;
-import io.hotshot4j.transport.netty.internal.InboundFrameMemory;
-import io.hotshot4j.transport.netty.internal.RefusedException;
+import io.hotshot4j.transport.netty.internal.InboundFrameResources;
+import io.hotshot4j.transport.netty.internal.CloseConnectionException;
 import io.hotshot4j.transport.netty.internal.SendQueue;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
 import io.hotshot4j.transport.tcp.internal.tls.TlsReader;
@@ -64,8 +64,8 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
 
   /** The resources that all links of a node share. */
   record Shared(
-      MeshAuthenticator identity,
-      MeshAuthenticator.Credentials credentials,
+      KeyAndAddressAuthenticator identity,
+      KeyAndAddressAuthenticator.Credentials credentials,
       TlsSocketFactory sockets,
       Executor handshakes,
       int longestFrame,
@@ -140,7 +140,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
     this.purpose = purpose;
     this.decoder =
         new FrameDecoder(
-            InboundFrameMemory.of(HEAP, Integer.MAX_VALUE),
+            InboundFrameResources.of(HEAP, Integer.MAX_VALUE),
             MeshWireFormat.HELLO_BYTES,
             System::nanoTime);
     this.tls =
@@ -307,7 +307,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
   }
 
   private Optional<String> mismatch(Hello hello) {
-    MeshAuthenticator identity = shared.identity();
+    KeyAndAddressAuthenticator identity = shared.identity();
     // Check first that the intended node was reached; if not, other mismatches are irrelevant.
     if (hello.expected().filter(key -> !key.equals(identity.self)).isPresent()
         || purpose.flatMap(Purpose::expected).filter(key -> !key.equals(hello.key())).isPresent()) {
@@ -349,7 +349,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
     socket.pipeline().addFirst(heartbeat, pingDetector);
   }
 
-  void readInto(InboundFrameMemory room) {
+  void readInto(InboundFrameResources room) {
     decoder.moveTo(room);
   }
 
@@ -451,7 +451,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
   }
 
   @Override
-  public void turnAway(RefusedException reason) {
+  public void turnAway(CloseConnectionException reason) {
     close(String.valueOf(reason.getMessage()));
   }
 
@@ -462,7 +462,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    if (!(cause instanceof RefusedException || cause instanceof IOException)) {
+    if (!(cause instanceof CloseConnectionException || cause instanceof IOException)) {
       // The exception is a bug here or in the engine's handler. Close only this connection; a new
       // one is made.
       LOG.get()

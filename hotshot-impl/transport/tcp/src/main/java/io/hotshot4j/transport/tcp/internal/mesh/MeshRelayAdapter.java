@@ -5,10 +5,10 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
-import io.hotshot4j.transport.tcp.internal.relay.DirectPeerAccess;
-import io.hotshot4j.transport.tcp.internal.relay.ExchangeKeyCertificate;
+import io.hotshot4j.transport.tcp.internal.relay.MeshForRelayEndpoints;
+import io.hotshot4j.transport.tcp.internal.relay.DiffieHellmanCertificate;
 import io.hotshot4j.transport.tcp.internal.relay.RelayFrameBody;
-import io.hotshot4j.transport.tcp.internal.relay.RelayPath;
+import io.hotshot4j.transport.tcp.internal.relay.RelayedPeerSession;
 import io.hotshot4j.transport.tcp.internal.relay.RelayPathManager;
 import io.hotshot4j.transport.tcp.internal.relay.RelayQueues;
 import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Connects the relay logic to the mesh: decides which peers take part in relaying, and writes to
  * their links. Event loop only.
  */
-final class MeshRelayAdapter implements DirectPeerAccess, RelayQueues.Links {
+final class MeshRelayAdapter implements MeshForRelayEndpoints, RelayQueues.Links {
   interface Owner {
     MeshMembership roster();
 
@@ -35,7 +35,7 @@ final class MeshRelayAdapter implements DirectPeerAccess, RelayQueues.Links {
 
     void deliverRelayed(PeerId origin, Bytes frame);
 
-    void onPaths(Map<PeerId, RelayPath> paths);
+    void onPaths(Map<PeerId, RelayedPeerSession> paths);
   }
 
   private final Mesh.Components parts;
@@ -44,7 +44,7 @@ final class MeshRelayAdapter implements DirectPeerAccess, RelayQueues.Links {
   private final RelayQueues queues;
   private final RelayPathManager relayPaths;
 
-  MeshRelayAdapter(Mesh.Components parts, MeshAuthenticator.Credentials credentials, Owner owner) {
+  MeshRelayAdapter(Mesh.Components parts, KeyAndAddressAuthenticator.Credentials credentials, Owner owner) {
     this.parts = parts;
     this.self = parts.identity().self;
     this.owner = owner;
@@ -124,7 +124,7 @@ final class MeshRelayAdapter implements DirectPeerAccess, RelayQueues.Links {
   }
 
   @Override
-  public boolean isSigned(PeerId member, ExchangeKeyCertificate certificate) {
+  public boolean isSigned(PeerId member, DiffieHellmanCertificate certificate) {
     return parts.identity().isSigned(member, certificate);
   }
 
@@ -139,7 +139,7 @@ final class MeshRelayAdapter implements DirectPeerAccess, RelayQueues.Links {
   }
 
   @Override
-  public void onPaths(Map<PeerId, RelayPath> paths) {
+  public void onPaths(Map<PeerId, RelayedPeerSession> paths) {
     owner.onPaths(paths);
   }
 

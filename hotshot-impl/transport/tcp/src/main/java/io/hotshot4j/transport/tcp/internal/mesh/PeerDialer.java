@@ -156,7 +156,7 @@ final class PeerDialer {
         announced.stream()
             .filter(
                 at ->
-                    LocalSourceAddresses.literal(at.host())
+                    DetectedLocalAddresses.literal(at.host())
                         .filter(InetAddress::isLoopbackAddress)
                         .isEmpty())
             .toList();
@@ -204,7 +204,7 @@ final class PeerDialer {
    * that one slow name delays no other.
    */
   private void resolve(Target target, MeshLink.Purpose purpose) {
-    LocalSourceAddresses.literal(purpose.at().host())
+    DetectedLocalAddresses.literal(purpose.at().host())
         .ifPresentOrElse(
             literal -> connect(target, purpose, List.of(literal)),
             () -> DaemonThreads.start("hotshot-mesh-resolver", () -> lookUp(target, purpose)));

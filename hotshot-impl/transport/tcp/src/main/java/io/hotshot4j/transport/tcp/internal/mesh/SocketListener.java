@@ -85,12 +85,12 @@ final class SocketListener {
     this.settings = settings;
     this.loop = loop;
     this.sockets = sockets;
-    Optional<InetAddress> given = settings.host().flatMap(LocalSourceAddresses::literal);
+    Optional<InetAddress> given = settings.host().flatMap(DetectedLocalAddresses::literal);
     this.isFixed = given.isPresent();
-    LocalSourceAddresses localSourceAddresses =
+    DetectedLocalAddresses localSourceAddresses =
         dependsOnRoutes(settings)
-            ? LocalSourceAddresses.find(settings, LOOKUP_NANOS)
-            : LocalSourceAddresses.NONE;
+            ? DetectedLocalAddresses.find(settings, LOOKUP_NANOS)
+            : DetectedLocalAddresses.NONE;
     List<InetAddress> own = LocalAddresses.all();
     InetAddress host =
         given.orElseGet(
@@ -114,7 +114,7 @@ final class SocketListener {
     settle(localSourceAddresses);
   }
 
-  private void settle(LocalSourceAddresses localSourceAddresses) {
+  private void settle(DetectedLocalAddresses localSourceAddresses) {
     isSettled = localSourceAddresses.unreached().isEmpty();
     if (!isSettled && !isFixed && bound.getAddress().isLoopbackAddress()) {
       waiting.warn(
@@ -188,7 +188,7 @@ final class SocketListener {
   }
 
   private List<Endpoint> toAdvertise(
-      LocalSourceAddresses localSourceAddresses, List<InetAddress> own) {
+      DetectedLocalAddresses localSourceAddresses, List<InetAddress> own) {
     if (!settings.advertised().isEmpty()) {
       return settings.advertised();
     }
@@ -220,7 +220,7 @@ final class SocketListener {
     if (settings.host().isEmpty()) {
       return settings.routeTo().isPresent() || !settings.peers().isEmpty();
     }
-    return LocalSourceAddresses.literal(settings.host().get())
+    return DetectedLocalAddresses.literal(settings.host().get())
         .map(host -> host.isAnyLocalAddress() && settings.advertised().isEmpty())
         .orElse(true);
   }
@@ -230,7 +230,7 @@ final class SocketListener {
    * because it blocks.
    */
   private void look(Runnable onNewAddresses) {
-    LocalSourceAddresses localSourceAddresses = LocalSourceAddresses.find(settings);
+    DetectedLocalAddresses localSourceAddresses = DetectedLocalAddresses.find(settings);
     List<InetAddress> own = LocalAddresses.all();
     try {
       loop.execute(() -> apply(localSourceAddresses, own, onNewAddresses));
@@ -240,7 +240,7 @@ final class SocketListener {
   }
 
   private void apply(
-      LocalSourceAddresses localSourceAddresses, List<InetAddress> own, Runnable onNewAddresses) {
+      DetectedLocalAddresses localSourceAddresses, List<InetAddress> own, Runnable onNewAddresses) {
     interfaces = own;
     Runnable finish =
         () -> {

@@ -51,7 +51,7 @@ public final class BroadcastAssembler {
   private static final long LIFETIME_NANOS = 30_000_000_000L;
 
   private final PeerId self;
-  private final PieceTransport pieceTransport;
+  private final PieceExchangeMeshAccess pieceTransport;
   private final AsyncErasureCoder coder;
   private final Executor loop;
   private final int longestFrame;
@@ -108,7 +108,7 @@ public final class BroadcastAssembler {
 
   public BroadcastAssembler(
       PeerId self,
-      PieceTransport pieceTransport,
+      PieceExchangeMeshAccess pieceTransport,
       AsyncErasureCoder coder,
       Executor loop,
       int longestFrame) {

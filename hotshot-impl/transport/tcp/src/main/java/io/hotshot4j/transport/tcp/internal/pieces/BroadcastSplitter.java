@@ -30,7 +30,7 @@ public final class BroadcastSplitter {
   private static final int KEPT = 4;
 
   private final PeerId self;
-  private final PieceTransport pieceTransport;
+  private final PieceExchangeMeshAccess pieceTransport;
   private final AsyncErasureCoder coder;
   private final long minSaving;
 
@@ -45,7 +45,7 @@ public final class BroadcastSplitter {
    * transfer.
    */
   public BroadcastSplitter(
-      PeerId self, PieceTransport pieceTransport, AsyncErasureCoder coder, long minSaving) {
+      PeerId self, PieceExchangeMeshAccess pieceTransport, AsyncErasureCoder coder, long minSaving) {
     this.self = self;
     this.pieceTransport = pieceTransport;
     this.coder = coder;

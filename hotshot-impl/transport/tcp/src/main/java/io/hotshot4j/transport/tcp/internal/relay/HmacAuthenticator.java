@@ -15,7 +15,7 @@ final class HmacAuthenticator {
   private static final String HMAC = "HmacSHA256";
 
   /** One end of a path, with the nonce that it has chosen for it. */
-  record End(PeerId member, ExchangeKeyCertificate certificate, Hash nonce) {
+  record End(PeerId member, DiffieHellmanCertificate certificate, Hash nonce) {
     private void write(CanonicalWriter writer) {
       writer.bytes(MeshWireFormat.bytesOf(member)).hash(certificate.subject()).hash(nonce);
     }

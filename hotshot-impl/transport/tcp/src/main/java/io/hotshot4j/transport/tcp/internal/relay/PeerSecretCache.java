@@ -18,7 +18,7 @@ final class PeerSecretCache {
    * Returns the cached shared secret if this member's certificate has already been verified,
    * whichever relay delivered it.
    */
-  Optional<PeerSharedSecret> find(PeerId member, ExchangeKeyCertificate certificate) {
+  Optional<PeerSharedSecret> find(PeerId member, DiffieHellmanCertificate certificate) {
     return byMember.getOrDefault(member, Map.of()).values().stream()
         .filter(peerSecret -> peerSecret.certificate().equals(certificate))
         .findAny();

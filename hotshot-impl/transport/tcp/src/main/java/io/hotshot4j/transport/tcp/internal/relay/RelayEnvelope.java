@@ -22,7 +22,7 @@ public sealed interface RelayEnvelope {
    *
    * @param asks whether the receiver should answer with its own greeting
    */
-  record Greeting(boolean asks, Hash nonce, ExchangeKeyCertificate certificate)
+  record Greeting(boolean asks, Hash nonce, DiffieHellmanCertificate certificate)
       implements RelayEnvelope {
     @Override
     public Bytes header() {
@@ -44,7 +44,7 @@ public sealed interface RelayEnvelope {
     BULK
   }
 
-  /** A {@link DeliveryReport} or a frame of the engine, with the tag that authenticates it. */
+  /** A {@link RelayPathAck} or a frame of the engine, with the tag that authenticates it. */
   record Sealed(Kind kind, long sequence, Hash tag, Bytes payload) implements RelayEnvelope {
     @Override
     public Bytes header() {
@@ -66,7 +66,7 @@ public sealed interface RelayEnvelope {
     if (code == 0) {
       Greeting greeting =
           new Greeting(
-              DeliveryReport.flag(reader), reader.hash(), ExchangeKeyCertificate.read(reader));
+              RelayPathAck.flag(reader), reader.hash(), DiffieHellmanCertificate.read(reader));
       reader.end();
       return greeting;
     }

@@ -24,15 +24,15 @@ public final class RelayPathManager {
   private static final int SWEEP_TICKS = 100;
 
   private final PeerId self;
-  private final ExchangeKey key;
-  private final ExchangeKeyCertificate certificate;
-  private final DirectPeerAccess mesh;
+  private final DiffieHellmanKey key;
+  private final DiffieHellmanCertificate certificate;
+  private final MeshForRelayEndpoints mesh;
   private final RelayQueues queues;
   private final Random random;
-  private final CertificateVerificationQueue verificationQueue = new CertificateVerificationQueue();
+  private final CertificateCheckThrottle verificationQueue = new CertificateCheckThrottle();
   private final PeerSecretCache secretCache = new PeerSecretCache();
-  private final Map<PeerId, RelayPathSelector> relayPaths = new HashMap<>();
-  private Map<PeerId, RelayPath> inUse = Map.of();
+  private final Map<PeerId, RelayFailoverSelector> relayPaths = new HashMap<>();
+  private Map<PeerId, RelayedPeerSession> inUse = Map.of();
   private long now;
 
   /**
@@ -41,9 +41,9 @@ public final class RelayPathManager {
    */
   public RelayPathManager(
       PeerId self,
-      ExchangeKey key,
-      ExchangeKeyCertificate certificate,
-      DirectPeerAccess mesh,
+      DiffieHellmanKey key,
+      DiffieHellmanCertificate certificate,
+      MeshForRelayEndpoints mesh,
       RelayQueues queues,
       Random random) {
     this.self = self;
@@ -60,13 +60,13 @@ public final class RelayPathManager {
     missing.forEach(this::detour);
     relayPaths.keySet().removeIf(member -> !mesh.isMember(member));
     List<PeerId> relays = relayPaths.isEmpty() ? List.of() : mesh.relays();
-    Map<PeerId, RelayPath> chosen = new HashMap<>();
+    Map<PeerId, RelayedPeerSession> chosen = new HashMap<>();
     relayPaths.forEach(
         (member, detour) -> {
           detour.tick(missing.contains(member), relays, now);
           detour.current().ifPresent(path -> chosen.put(member, path));
         });
-    relayPaths.values().removeIf(RelayPathSelector::isIdle);
+    relayPaths.values().removeIf(RelayFailoverSelector::isIdle);
     if (now % SWEEP_TICKS == 0) {
       secretCache.retain(mesh::isMember);
     }
@@ -77,16 +77,16 @@ public final class RelayPathManager {
     }
   }
 
-  private RelayPathSelector detour(PeerId member) {
+  private RelayFailoverSelector detour(PeerId member) {
     return relayPaths.computeIfAbsent(
         member,
-        any -> new RelayPathSelector(member, mesh, relay -> open(member, relay), random.nextInt()));
+        any -> new RelayFailoverSelector(member, mesh, relay -> open(member, relay), random.nextInt()));
   }
 
-  private RelayPath open(PeerId member, PeerId relay) {
+  private RelayedPeerSession open(PeerId member, PeerId relay) {
     byte[] nonce = new byte[Hash.LENGTH];
     random.nextBytes(nonce);
-    return new RelayPath(
+    return new RelayedPeerSession(
         new HmacAuthenticator.End(self, certificate, Hash.of(nonce)), member, relay, queues, now);
   }
 
@@ -139,7 +139,7 @@ public final class RelayPathManager {
     detour(member).onGreeting(relay, peerSecret, greeting, now);
   }
 
-  private Optional<PeerSharedSecret> contact(PeerId member, ExchangeKeyCertificate claimed) {
+  private Optional<PeerSharedSecret> contact(PeerId member, DiffieHellmanCertificate claimed) {
     return mesh.isSigned(member, claimed)
         ? key.agree(claimed.exchangeKey()).map(secret -> new PeerSharedSecret(claimed, secret))
         : Optional.empty();

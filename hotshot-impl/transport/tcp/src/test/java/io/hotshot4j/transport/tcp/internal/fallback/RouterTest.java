@@ -87,7 +87,7 @@ class RouterTest implements InboundHandler {
     fromFirst.onPeer(PEER, true);
     fromSecond.onPeer(PEER, true);
     fromSecond.onFrame(
-        PEER, FallbackEnvelope.of(FallbackEnvelope.GREETING, ByteBuffer.allocate(1)));
+        PEER, FallbackTransportFrame.of(FallbackTransportFrame.GREETING, ByteBuffer.allocate(1)));
   }
 
   private void nextSecond(boolean isAnswered) {
@@ -97,7 +97,7 @@ class RouterTest implements InboundHandler {
     if (isAnswered) {
       fromFirst.onFrame(
           PEER,
-          FallbackEnvelope.of(FallbackEnvelope.ANSWER, FallbackEnvelope.body(first.sent.get(0))));
+          FallbackTransportFrame.of(FallbackTransportFrame.ANSWER, FallbackTransportFrame.body(first.sent.get(0))));
     }
   }
 
@@ -157,7 +157,7 @@ class RouterTest implements InboundHandler {
 
   @Test
   void aFrameOverBothArrivesOnceEvenIfItLooksLikeAProbe() {
-    ByteBuffer frame = FallbackEnvelope.of(FallbackEnvelope.PROBE, ByteBuffer.allocate(8));
+    ByteBuffer frame = FallbackTransportFrame.of(FallbackTransportFrame.PROBE, ByteBuffer.allocate(8));
     router.send(PEER, frame);
     fromSecond.onFrame(PEER, first.sent.get(0).duplicate());
     fromFirst.onFrame(PEER, first.sent.get(0).duplicate());
@@ -185,9 +185,9 @@ class RouterTest implements InboundHandler {
     Runnable probe =
         () ->
             fromFirst.onFrame(
-                PEER, FallbackEnvelope.of(FallbackEnvelope.PROBE, ByteBuffer.allocate(8)));
+                PEER, FallbackTransportFrame.of(FallbackTransportFrame.PROBE, ByteBuffer.allocate(8)));
     for (int i = 0; i < 100; i++) {
-      now += RoundTripMonitor.BUSY_INTERVAL;
+      now += PrimaryPathFailureDetector.BUSY_INTERVAL;
       assertEquals(List.of(1, 0), copies(probe));
     }
     assertTrue(copies(() -> Collections.nCopies(500, probe).forEach(Runnable::run)).get(0) <= 21);

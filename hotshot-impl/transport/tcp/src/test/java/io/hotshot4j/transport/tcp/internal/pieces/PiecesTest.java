@@ -59,8 +59,8 @@ class PiecesTest {
     return PeerId.of(new byte[] {(byte) number});
   }
 
-  private PieceTransport members(PeerId self) {
-    return new PieceTransport() {
+  private PieceExchangeMeshAccess members(PeerId self) {
+    return new PieceExchangeMeshAccess() {
       @Override
       public boolean isConnected(PeerId peer) {
         return !peer.equals(self)

@@ -46,7 +46,7 @@ class RelayPathManagerTest {
     }
   }
 
-  private static Passed greeting(int origin, int relay, ExchangeKeyCertificate certificate) {
+  private static Passed greeting(int origin, int relay, DiffieHellmanCertificate certificate) {
     return new Passed(origin, relay, 1, new Greeting(true, Hash.ZERO, certificate).header());
   }
 
@@ -55,7 +55,7 @@ class RelayPathManagerTest {
     VirtualMesh mesh = connected(6);
     assertCarries(mesh);
     assertTrue(mesh.node(0).path().subscribesTo(VirtualMesh.TOPIC));
-    RelayPath first = mesh.node(0).path();
+    RelayedPeerSession first = mesh.node(0).path();
     mesh.passed.clear();
     mesh.run(300);
     assertEquals(first, mesh.node(0).path());
@@ -104,17 +104,17 @@ class RelayPathManagerTest {
   void aMemberCannotOpenAPathInTheNameOfAnother() {
     VirtualMesh mesh = new VirtualMesh(4, 1);
     mesh.missing.clear();
-    ExchangeKeyCertificate own = mesh.node(2).certificate;
-    ExchangeKeyCertificate real = mesh.node(0).certificate;
+    DiffieHellmanCertificate own = mesh.node(2).certificate;
+    DiffieHellmanCertificate real = mesh.node(0).certificate;
     mesh.inject(greeting(0, 2, own));
     mesh.inject(
         greeting(
-            0, 2, new ExchangeKeyCertificate(real.process(), own.exchangeKey(), real.signature())));
+            0, 2, new DiffieHellmanCertificate(real.process(), own.exchangeKey(), real.signature())));
     Bytes notAPoint = Bytes.wrap(own.exchangeKey().toByteArray(), 0, 90);
-    Hash subject = ExchangeKeyCertificate.subject(Hash.ZERO, notAPoint);
+    Hash subject = DiffieHellmanCertificate.subject(Hash.ZERO, notAPoint);
     mesh.inject(
         greeting(
-            3, 2, new ExchangeKeyCertificate(Hash.ZERO, notAPoint, VirtualMesh.sign(3, subject))));
+            3, 2, new DiffieHellmanCertificate(Hash.ZERO, notAPoint, VirtualMesh.sign(3, subject))));
     assertEquals(List.of(), mesh.passed);
     mesh.inject(greeting(0, 2, real));
     assertFalse(mesh.passed.isEmpty());
@@ -213,7 +213,7 @@ class RelayPathManagerTest {
   @CsvSource({"4, 4", "3, 10"})
   void aLinkOfTenMegabitsCarriesABurstOnOnePath(int members, int megabytes) {
     VirtualMesh mesh = connected(members);
-    RelayPath first = mesh.node(0).path();
+    RelayedPeerSession first = mesh.node(0).path();
     Deque<Passed> link = new ArrayDeque<>();
     mesh.drops = it -> it.is(Kind.BULK) && link.add(it);
     for (int tick = 0; tick < 8 * megabytes + 20; tick++) {
@@ -280,13 +280,13 @@ class RelayPathManagerTest {
     for (int tick = 0; tick < ticks; tick++) {
       for (int i = 0; i < 120; i++) {
         Hash process = Sha256.hash(Bytes.ofLong(i));
-        ExchangeKeyCertificate forged =
-            new ExchangeKeyCertificate(process, VOTE, VirtualMesh.sign(2, process));
+        DiffieHellmanCertificate forged =
+            new DiffieHellmanCertificate(process, VOTE, VirtualMesh.sign(2, process));
         mesh.inject(greeting(i % 12, 2, forged));
       }
       mesh.run(1);
     }
-    assertTrue(mesh.node(1).verified <= (ticks + 1) * CertificateVerificationQueue.PER_TICK);
+    assertTrue(mesh.node(1).verified <= (ticks + 1) * CertificateCheckThrottle.PER_TICK);
     assertCarries(mesh);
   }
 
@@ -295,12 +295,12 @@ class RelayPathManagerTest {
   void aPathOpensAlthoughManyMembersForgeAndReplayCertificates() {
     int members = 20;
     VirtualMesh mesh = new VirtualMesh(members, 1);
-    List<ExchangeKeyCertificate> old = List.of(mesh.node(0).certificate, mesh.node(1).certificate);
+    List<DiffieHellmanCertificate> old = List.of(mesh.node(0).certificate, mesh.node(1).certificate);
     IntStream.of(0, 1).forEach(mesh::restart);
     mesh.missing.remove(1);
     mesh.drops = frame -> frame.relay() != 2;
-    ExchangeKeyCertificate forged =
-        new ExchangeKeyCertificate(Hash.ZERO, VOTE, VirtualMesh.sign(2, Hash.ZERO));
+    DiffieHellmanCertificate forged =
+        new DiffieHellmanCertificate(Hash.ZERO, VOTE, VirtualMesh.sign(2, Hash.ZERO));
     Bytes junk = new Greeting(true, Hash.ZERO, forged).header();
     for (int tick = 0; tick < 300; tick++) {
       for (int end = 0; end < 2; end++) {

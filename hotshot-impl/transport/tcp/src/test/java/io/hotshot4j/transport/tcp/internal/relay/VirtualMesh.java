@@ -73,7 +73,7 @@ public final class VirtualMesh {
     return nodes.get(number);
   }
 
-  public Map<PeerId, RelayPath> pathsOf(int number) {
+  public Map<PeerId, RelayedPeerSession> pathsOf(int number) {
     return node(number).paths;
   }
 
@@ -109,10 +109,10 @@ public final class VirtualMesh {
     settle();
   }
 
-  final class Node implements DirectPeerAccess, RelayQueues.Links {
+  final class Node implements MeshForRelayEndpoints, RelayQueues.Links {
     final List<Map.Entry<Integer, Bytes>> delivered = new ArrayList<>();
-    final ExchangeKeyCertificate certificate;
-    Map<PeerId, RelayPath> paths = Map.of();
+    final DiffieHellmanCertificate certificate;
+    Map<PeerId, RelayedPeerSession> paths = Map.of();
     boolean knowsOtherProcess;
     int verified;
 
@@ -122,21 +122,21 @@ public final class VirtualMesh {
 
     Node(int self) {
       this.self = self;
-      ExchangeKey key;
+      DiffieHellmanKey key;
       try {
-        key = ExchangeKey.generate();
+        key = DiffieHellmanKey.generate();
       } catch (GeneralSecurityException e) {
         throw new IllegalStateException(e);
       }
       Hash process = Sha256.hash(key.encoded());
-      Signature signature = sign(self, ExchangeKeyCertificate.subject(process, key.encoded()));
-      this.certificate = new ExchangeKeyCertificate(process, key.encoded(), signature);
+      Signature signature = sign(self, DiffieHellmanCertificate.subject(process, key.encoded()));
+      this.certificate = new DiffieHellmanCertificate(process, key.encoded(), signature);
       this.queues = new RelayQueues(id(self), this, tasks::add, 1 << 20);
       this.relayPaths = new RelayPathManager(id(self), key, certificate, this, queues, random);
     }
 
     /** Returns the path to the member that this one has no connection with. */
-    RelayPath path() {
+    RelayedPeerSession path() {
       return Objects.requireNonNull(paths.get(id(1 - self)), "no path");
     }
 
@@ -171,7 +171,7 @@ public final class VirtualMesh {
     }
 
     @Override
-    public boolean isSigned(PeerId member, ExchangeKeyCertificate claimed) {
+    public boolean isSigned(PeerId member, DiffieHellmanCertificate claimed) {
       verified++;
       return claimed.signature().equals(sign(number(member), claimed.subject()));
     }
@@ -187,7 +187,7 @@ public final class VirtualMesh {
     }
 
     @Override
-    public void onPaths(Map<PeerId, RelayPath> now) {
+    public void onPaths(Map<PeerId, RelayedPeerSession> now) {
       paths = now;
     }
 

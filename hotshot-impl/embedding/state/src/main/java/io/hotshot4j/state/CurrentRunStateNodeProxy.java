@@ -1,0 +1,295 @@
+package io.hotshot4j.state;
+
+import io.hotshot4j.api.DivergenceException;
+import io.hotshot4j.api.HotShotNode;
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.l1.L1Status;
+import io.hotshot4j.light.CertifiedStateProof;
+import io.hotshot4j.node.Node;
+import io.hotshot4j.state.internal.app.InitialStatePeerCheck;
+import io.hotshot4j.state.internal.backend.BackendOutageRetrier;
+import io.hotshot4j.state.internal.exec.UnsupportedVersionFailure;
+import io.hotshot4j.state.internal.exec.ExecutionVersions;
+import io.hotshot4j.state.internal.front.ConsistentReads;
+import io.hotshot4j.state.internal.front.RequestFrontend;
+import io.hotshot4j.state.internal.front.UntrustedQueryExecutor;
+import io.hotshot4j.state.internal.receipt.CallSearch;
+import io.hotshot4j.state.internal.receipt.Subscriptions;
+import io.hotshot4j.state.internal.store.StateVersion;
+import io.hotshot4j.state.machine.StateView;
+import io.hotshot4j.state.receipt.CallPage;
+import io.hotshot4j.state.receipt.ReceiptHandler;
+import io.hotshot4j.state.receipt.Subscription;
+import io.hotshot4j.state.request.Applied;
+import io.hotshot4j.state.request.QueryResult;
+import io.hotshot4j.state.request.Request;
+import io.hotshot4j.state.typed.Query;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * Delegates to a node's current engine and application, which are replaced whenever the node
+ * restarts itself.
+ */
+final class CurrentRunStateNodeProxy<R> implements ReplicatedState<R>, ConsistentReads.Source {
+  private final Node node;
+  private final PerRunComponentFactory<R> runs;
+  private final BackendOutageRetrier outage;
+  private final Subscriptions subscriptions;
+  private final boolean keepsReceipts;
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+
+  private record Summary(
+      BlockHeight height,
+      Hash commitment,
+      long bytes,
+      int rules,
+      int machineVersion,
+      boolean isMigrating)
+      implements StateSummary {}
+
+  CurrentRunStateNodeProxy(
+      Node node,
+      PerRunComponentFactory<R> runs,
+      BackendOutageRetrier outage,
+      Subscriptions subscriptions,
+      boolean keepsReceipts) {
+    this.node = node;
+    this.runs = runs;
+    this.outage = outage;
+    this.subscriptions = subscriptions;
+    this.keepsReceipts = keepsReceipts;
+    node.ended().whenComplete((none, failure) -> subscriptions.stop(failure));
+  }
+
+  private RequestFrontend<R> frontend() {
+    return runs.latest().frontend();
+  }
+
+  @Override
+  public CompletableFuture<Applied<R>> execute(Transaction transaction) {
+    return frontend().execute(Objects.requireNonNull(transaction, "transaction"));
+  }
+
+  @Override
+  public CompletableFuture<Applied<R>> execute(Request request) {
+    return frontend().execute(Objects.requireNonNull(request, "request"));
+  }
+
+  @Override
+  public Request prepare(Transaction transaction) {
+    return frontend().prepare(Objects.requireNonNull(transaction, "transaction"));
+  }
+
+  @Override
+  public <T> CompletableFuture<T> read(Consistency consistency, Function<StateView, T> query) {
+    return read(frontend().reads(), consistency, Objects.requireNonNull(query, "query"));
+  }
+
+  private static <T> CompletableFuture<T> read(
+      ConsistentReads reads, Consistency consistency, Function<StateView, T> query) {
+    if (consistency.needsBarrier) {
+      return reads.linearizable(query);
+    }
+    return consistency.isExact
+        ? reads.at(consistency.height, query)
+        : reads.atLeast(consistency.height, query);
+  }
+
+  @Override
+  public <A> CompletableFuture<QueryResult<A>> query(Consistency consistency, Query<A> query) {
+    return ask(consistency, (questions, state) -> questions.answer(state, query));
+  }
+
+  @Override
+  public CompletableFuture<Applied<R>> simulate(
+      Consistency consistency, PublicKey client, Transaction transaction) {
+    return ask(consistency, (questions, state) -> questions.simulate(state, client, transaction));
+  }
+
+  @Override
+  public CompletableFuture<QueryResult<CallPage>> findCalls(
+      Consistency consistency, Bytes subject, Optional<String> cursor, int limit) {
+    if (limit < 1 || limit > CallSearch.MAX_CALLS) {
+      throw new IllegalArgumentException(
+          "the limit must be 1 to " + CallSearch.MAX_CALLS + ", not " + limit);
+    }
+    return ask(consistency, (questions, state) -> questions.calls(state, subject, cursor, limit));
+  }
+
+  private <T> CompletableFuture<T> ask(
+      Consistency consistency, BiFunction<UntrustedQueryExecutor<R>, StateView, T> question) {
+    UntrustedQueryExecutor<R> questions = frontend().questions();
+    return read(questions.reads(), consistency, state -> question.apply(questions, state));
+  }
+
+  @Override
+  public CompletableFuture<CertifiedStateProof> prove(Consistency consistency, Bytes key) {
+    return prove(consistency, key, Epoch.FIRST);
+  }
+
+  @Override
+  public CompletableFuture<CertifiedStateProof> prove(
+      Consistency consistency, Bytes key, Epoch known) {
+    Objects.requireNonNull(key, "key");
+    Objects.requireNonNull(known, "known");
+    ConsistentReads reads = frontend().reads();
+    if (consistency.needsBarrier) {
+      return reads.proveLinearizable(key, known);
+    }
+    return consistency.isExact
+        ? reads.proveAt(consistency.height, key, known)
+        : reads.proveAtLeast(consistency.height, key, known);
+  }
+
+  @Override
+  public ConsistentReads reads() {
+    return frontend().reads();
+  }
+
+  @Override
+  public CompletionStage<Void> ended() {
+    return node.ended();
+  }
+
+  @Override
+  public Subscription subscribe(BlockHeight from, ReceiptHandler handler) {
+    Objects.requireNonNull(from, "from");
+    Objects.requireNonNull(handler, "handler");
+    if (!keepsReceipts) {
+      throw new IllegalStateException("this node keeps no receipts; set retainedReceiptBytes");
+    }
+    return subscriptions.add(() -> runs.latest().application().confirmedReceipts(), from, handler);
+  }
+
+  @Override
+  public NodeReadiness readiness() {
+    Optional<String> down = outage.reason(Duration.ZERO);
+    if (down.isPresent() && !node.ended().toCompletableFuture().isDone()) {
+      return NodeReadiness.of(NodeReadiness.Reason.APPLICATION_NOT_READY, down.get());
+    }
+    Optional<Throwable> failure = frontend().failure();
+    if (failure.isPresent()) {
+      return NodeReadiness.of(
+          failure.get() instanceof DivergenceException
+              ? NodeReadiness.Reason.DIVERGED
+              : failure.get() instanceof UnsupportedVersionFailure
+                  ? NodeReadiness.Reason.VERSION_UNKNOWN
+                  : NodeReadiness.Reason.NOT_RUNNING,
+          describe(failure.get()));
+    }
+    Optional<String> migration = runs.latest().application().switches().failure();
+    if (migration.isPresent() && !isClosed.get()) {
+      return NodeReadiness.of(NodeReadiness.Reason.APPLICATION_NOT_READY, migration.get());
+    }
+    return runs.latest()
+        .application()
+        .doubt()
+        .or(runs.latest().application()::objectionToReads)
+        .filter(why -> !isClosed.get())
+        .map(why -> NodeReadiness.of(NodeReadiness.Reason.STATE_UNCONFIRMED, why))
+        .orElseGet(this::readinessOfEngine);
+  }
+
+  /**
+   * Returns the engine's readiness, but CATCHING_UP until the state has reached the height that was
+   * decided at the start. The engine tolerates a small lag, but the state machine's admission
+   * checks must see the effect of every transaction that this node has confirmed before the
+   * restart.
+   */
+  private NodeReadiness readinessOfEngine() {
+    NodeReadiness engine = node.readiness();
+    var state = runs.latest().application().decided();
+    BlockHeight height = state.height();
+    BlockHeight needed = state.notBeforeStart(height);
+    return engine.isReady() && needed.isAfter(height)
+        ? NodeReadiness.of(
+            NodeReadiness.Reason.CATCHING_UP,
+            "catching up: at height %s of %s".formatted(height, needed))
+        : engine;
+  }
+
+  private String describe(Throwable failure) {
+    boolean isAtGenesis = runs.latest().application().decided().height().value() == 0;
+    return failure.getMessage()
+        + (failure instanceof DivergenceException && isAtGenesis
+            ? ". " + InitialStatePeerCheck.REMEDY
+            : "");
+  }
+
+  @Override
+  public StateSummary summary() {
+    ExecutionVersions regime = runs.latest().application().regime();
+    StateVersion version = runs.latest().application().decided().version();
+    return new Summary(
+        version.height(),
+        version.trie().commitment(),
+        version.trie().size(),
+        regime.rules(),
+        regime.machineVersion(),
+        regime.isMigrating());
+  }
+
+  @Override
+  public L1Status l1Status() {
+    return runs.l1Status();
+  }
+
+  @Override
+  public void approveUpgrade(int machineVersion) {
+    frontend().approveUpgrade(machineVersion);
+  }
+
+  @Override
+  public void approveRules(int rules) {
+    frontend().declarations().approveRules(rules);
+  }
+
+  @Override
+  public void failL1Message(long index) {
+    frontend().declarations().failMessage(index);
+  }
+
+  @Override
+  public Map<String, Double> metrics() {
+    var application = runs.latest().application();
+    return new TreeMap<>(
+        Map.of(
+            "hotshot.state.rules",
+            (double) application.regime().rules(),
+            "hotshot.state.tolerated",
+            (double) application.switches().tolerated()));
+  }
+
+  @Override
+  public HotShotNode engine() {
+    return node.engine();
+  }
+
+  @Override
+  public void close() {
+    if (isClosed.getAndSet(true)) {
+      // A repeated call must not wait for the node: it may come from a callback that the first call
+      // waits for.
+      engine().close();
+    } else {
+      subscriptions.stop(null);
+      node.close();
+      subscriptions.awaitEnd();
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package io.hotshot4j.runtime.internal.epoch;
+
+import io.hotshot4j.api.app.StateRef;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
+import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.NextEpoch;
+import io.hotshot4j.runtime.internal.apply.EpochEndEligibility;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Announcement;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ready;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Decides when this node proposes or votes for a block that ends the epoch. Runs on the
+ * application's thread.
+ */
+public final class EpochEndVotingPolicy implements EpochEndEligibility {
+  private static final int MAX_TURNS_SKIPPED = 64;
+
+  private final EpochHistory epochs;
+  private final NextCommitteeQuery named;
+  private final Supplier<EpochChangeReadiness> books;
+  private final Consumer<EpochChangeMessage> broadcast;
+
+  // Exponential backoff for proposing the epoch's end. Voters may wait longer for unready members
+  // than this leader does, so it does not propose the end in every view that it leads.
+  private Epoch attempted = Epoch.FIRST;
+  private int backoff;
+  private int turnsToSkip;
+
+  /**
+   * Creates the rules of one node; {@code books} gives the record of which members are ready to end
+   * the replica's epoch.
+   */
+  public EpochEndVotingPolicy(
+      EpochHistory epochs,
+      NextCommitteeQuery named,
+      Supplier<EpochChangeReadiness> books,
+      Consumer<EpochChangeMessage> broadcast) {
+    this.epochs = epochs;
+    this.named = named;
+    this.books = books;
+    this.broadcast = broadcast;
+  }
+
+  @Override
+  public Membership after(Block parent) {
+    return epochs.membership(EpochTable.after(parent)).orElseThrow();
+  }
+
+  @Override
+  public Optional<NextEpoch> endToPropose(Epoch epoch, StateRef parentState) {
+    EpochChangeReadiness book = books.get();
+    if (!book.isDue() || !book.membership().epoch().equals(epoch)) {
+      return Optional.empty();
+    }
+    Optional<NextEpoch> end = named.in(book.membership(), parentState).flatMap(book::proposal);
+    if (end.isEmpty() || skipsTurn(epoch)) {
+      return Optional.empty();
+    }
+    // Relay the readiness announcements, because a faulty member may have sent its own to only
+    // some voters.
+    List<Announcement> heard = List.copyOf(book.announcements(end.get(), true).values());
+    for (int from = 0; from < heard.size(); from += Ready.MAX_ANNOUNCEMENTS) {
+      broadcast.accept(
+          new Ready(
+              epoch.next(),
+              heard.subList(from, Math.min(heard.size(), from + Ready.MAX_ANNOUNCEMENTS))));
+    }
+    return end;
+  }
+
+  private boolean skipsTurn(Epoch epoch) {
+    if (!epoch.equals(attempted)) {
+      attempted = epoch;
+      backoff = 0;
+      turnsToSkip = 0;
+    }
+    if (turnsToSkip > 0) {
+      turnsToSkip--;
+      return true;
+    }
+    backoff = Math.min(2 * backoff + 1, MAX_TURNS_SKIPPED);
+    turnsToSkip = backoff;
+    return false;
+  }
+
+  @Override
+  public Optional<String> objectionToEnd(Block ending, StateRef parentState) {
+    EpochChangeReadiness book = books.get();
+    NextEpoch next = ending.header().end().orElseThrow();
+    if (!book.membership().isEndedBy(ending)) {
+      return Optional.of("its epoch is over");
+    }
+    return named.in(book.membership(), parentState).equals(Optional.of(next.committee()))
+        ? book.objection(next).map(why -> "V7: " + why.text).or(() -> book.heldBack(next))
+        : Optional.of("V5: it ends the epoch with another committee than the application names");
+  }
+}
