@@ -161,9 +161,7 @@ final class AdmittedRequestEvictionQueue<R> {
   }
 
   /**
-   * Moves a request to the wait queue and priority that now apply to it. Removes it from its wait
-   * queue instead if it was tried and could not run, or much later requests have run first, since
-   * it then does not wait for block space.
+   * Updates a request's place among those that wait for block space, after a change of its priority or queue. If it was tried and could not run ({@code isPostponed}), or much later requests have run first, it stays admitted but no longer counts as waiting for space.
    */
   void review(PendingRequest<R> pending, boolean isPostponed) {
     BlockSpaceWaitQueue.Position<R> at = pending.entry().position;

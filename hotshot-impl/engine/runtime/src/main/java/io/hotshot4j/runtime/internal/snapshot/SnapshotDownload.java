@@ -118,7 +118,7 @@ abstract class SnapshotDownload {
   /** Returns the bytes credited to this download when its speed is compared with another's. */
   abstract long delivered();
 
-  /** The bytes that are missing, for a comparison with another download. */
+  /** Returns the bytes that this download still needs, to compare it with a competing one. It may assume the rival's greater total length, so that a member cannot win by understating its own. */
   abstract long remaining(SnapshotDownload rival);
 
   /**
