@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.ethereum.internal.types.EthereumCommittee;
 import io.hotshot4j.ethereum.internal.types.MemberAddress;
 import io.hotshot4j.node.internal.MemberKeyParser;
-import io.hotshot4j.node.internal.NodeSettingNames;
+import io.hotshot4j.node.internal.NodeAdviceNames;
 import io.hotshot4j.storage.GenesisFile.Extension;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +75,7 @@ public class EthereumFields implements Extension {
       } catch (DecodeException | IllegalArgumentException e) {
         throw new IllegalArgumentException(
             "member %s, 'ethereum' is '%s', not a value from %s: %s"
-                .formatted(addresses.size(), text, NodeSettingNames.MEMBER_ENTRY, e.getMessage()),
+                .formatted(addresses.size(), text, NodeAdviceNames.MEMBER_ENTRY, e.getMessage()),
             e);
       }
     }

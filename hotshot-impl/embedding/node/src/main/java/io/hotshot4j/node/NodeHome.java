@@ -11,7 +11,7 @@ import io.hotshot4j.crypto.KeyFileException;
 import io.hotshot4j.crypto.KeyFiles;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.shared.HomeFileNames;
-import io.hotshot4j.node.internal.NodeSettingNames;
+import io.hotshot4j.node.internal.NodeAdviceNames;
 import io.hotshot4j.node.internal.StorageOwnershipCheck;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.GenesisFile;
@@ -249,7 +249,7 @@ public final class NodeHome implements AutoCloseable {
           ("an import with %s into %s has not succeeded, so the blocks there may be"
                   + " forged: import again with that checkpoint or a later one, or use a new"
                   + " directory")
-              .formatted(NodeSettingNames.IMPORT_CHECKPOINT.with(mark), directory));
+              .formatted(NodeAdviceNames.IMPORT_CHECKPOINT.with(mark), directory));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {

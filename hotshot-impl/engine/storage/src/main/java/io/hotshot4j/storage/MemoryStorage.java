@@ -10,7 +10,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
-import io.hotshot4j.storage.internal.ByteQueue;
+import io.hotshot4j.storage.internal.InMemoryByteLog;
 import io.hotshot4j.storage.internal.MemorySnapshotStore;
 import io.hotshot4j.storage.internal.WriteBatchValidator;
 import java.io.IOException;
@@ -103,7 +103,7 @@ public final class MemoryStorage implements ConsensusStorage {
   private final Map<Hash, Held> undecided = new HashMap<>();
 
   private final TreeMap<BlockHeight, Hash> decided = new TreeMap<>();
-  private final ByteQueue history = new ByteQueue();
+  private final InMemoryByteLog history = new InMemoryByteLog();
   private final Map<Hash, Bytes> prependedProofs = new HashMap<>();
   private final List<Bytes> ends = new ArrayList<>();
   private long decidedBytes;

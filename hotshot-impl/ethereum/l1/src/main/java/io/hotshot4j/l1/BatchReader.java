@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.l1.L1Fault;
 import io.hotshot4j.ethereum.internal.l1.L1Header;
-import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
+import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -95,7 +95,7 @@ final class BatchReader {
     if (terms.bridge().isEmpty() && needsBridge) {
       throw new WrongInbox(
           "the inbox %s is not a bridge; use the address from %s"
-              .formatted(name, L1SettingNames.ROLLUP_BRIDGE));
+              .formatted(name, L1AdviceNames.ROLLUP_BRIDGE));
     }
     if (known.equals(Optional.of(terms))) {
       repeated = known;

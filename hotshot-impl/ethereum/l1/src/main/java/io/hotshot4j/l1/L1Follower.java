@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
-import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
+import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.shared.Ed25519Only;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
@@ -366,6 +366,6 @@ public final class L1Follower implements L1Source {
 
   private static String needsVersion() {
     return "a network with a DA committee follows L1 only from protocol version 3 on; restart the members with "
-        + L1SettingNames.PROTOCOL_VERSION.with(3);
+        + L1AdviceNames.PROTOCOL_VERSION.with(3);
   }
 }

@@ -3,7 +3,7 @@ package io.hotshot4j.adaptor;
 import io.hotshot4j.adaptor.internal.AdaptorClients;
 import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
-import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
+import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
@@ -69,7 +69,7 @@ final class NetworkLink implements AutoCloseable {
         LOG.warn(
             "not ready: {}. If the sequencers are running, check {}",
             reason,
-            L1SettingNames.NODE_URLS);
+            L1AdviceNames.NODE_URLS);
       }
       problem = reason;
       firstAttempt.complete(isOutage ? Optional.empty() : Optional.of(e));

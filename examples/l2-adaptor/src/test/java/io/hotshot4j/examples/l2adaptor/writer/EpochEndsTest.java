@@ -29,7 +29,7 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.http.JsonRpc;
 import io.hotshot4j.ethereum.internal.l1.Batches;
 import io.hotshot4j.ethereum.internal.l1.Contract;
-import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
+import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumCommittee;
@@ -396,7 +396,7 @@ class EpochEndsTest {
         4,
         "block 35 of epoch 4 (stake 2 of the required 3",
         missing,
-        "add the new ones' URLs to " + L1SettingNames.NODE_URLS,
+        "add the new ones' URLs to " + L1AdviceNames.NODE_URLS,
         "this node is gone");
     assertProblem(batches("liar", "gone"), 2, "returns the committee of epoch 2", "another hash");
     signersOfEnds = 2;

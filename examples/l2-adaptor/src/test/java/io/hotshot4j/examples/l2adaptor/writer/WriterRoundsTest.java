@@ -20,7 +20,7 @@ import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.l1.BatchWriter;
 import io.hotshot4j.ethereum.internal.l1.Batches;
 import io.hotshot4j.ethereum.internal.l1.ConfirmCalls;
-import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
+import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.ethereum.internal.l1.Payer;
 import io.hotshot4j.ethereum.internal.l1.Sender;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
@@ -281,7 +281,7 @@ class WriterRoundsTest {
   void attemptsThatSendNothingCostNothing() throws Exception {
     decideTransfer();
     l1.baseFee = 100 * GWEI;
-    assertProblemAfterRound(L1SettingNames.MAX_GAS_PRICE.toString());
+    assertProblemAfterRound(L1AdviceNames.MAX_GAS_PRICE.toString());
     l1.baseFee = GWEI;
     l1.balance = 1;
     assertProblemAfterRound("fund it");
@@ -309,7 +309,7 @@ class WriterRoundsTest {
     writer.round();
     assertEquals(GAS_LIMIT + GAS_USED, writer.gasUsedToday());
     l1.reverts = false;
-    assertProblemAfterRound(L1SettingNames.GAS_PER_DAY.toString());
+    assertProblemAfterRound(L1AdviceNames.GAS_PER_DAY.toString());
     assertEquals(2, l1.mined.size());
     nanos += Duration.ofDays(1).toNanos();
     assertBatchesAfterRound(1);

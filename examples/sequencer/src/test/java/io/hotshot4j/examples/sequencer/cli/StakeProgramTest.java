@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
+import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.harness.FakeL1;
 import io.hotshot4j.harness.FakeL1Provider;
 import io.hotshot4j.program.internal.commands.StakesProgram;
@@ -33,7 +33,7 @@ class StakeProgramTest {
   @Test
   void theLibraryAdvisesTheCommandsOwnOptionForNodes() {
     run(0, "--node", "register --help");
-    assertEquals("--node", L1SettingNames.NODE_URLS.toString());
+    assertEquals("--node", L1AdviceNames.NODE_URLS.toString());
   }
 
   @Test

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.node.NodeException;
-import io.hotshot4j.node.internal.NodeSettingNames;
+import io.hotshot4j.node.internal.NodeAdviceNames;
 import io.hotshot4j.runtime.StoredRecords;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -73,7 +73,7 @@ final class ChainExport {
     if (withKey && !copy(ChainFileFormat.KEY, state.home.keyFile())) {
       throw new NodeException(
           "%s does not exist: if the key is elsewhere, omit it (no %s) and back up that file separately"
-              .formatted(state.home.keyFile(), NodeSettingNames.BACKUP_WITH_KEY));
+              .formatted(state.home.keyFile(), NodeAdviceNames.BACKUP_WITH_KEY));
     }
     HomeFileBackupPolicy.forEachCopied(state.home.path(), file::file);
     for (Bytes block : CertifiedBlocksBackup.toBackUp(state)) {
@@ -98,7 +98,7 @@ final class ChainExport {
       throw new NodeException(
           ("%s holds the key %s, which is not this node's: move it out of the directory, omit the"
                   + " key (no %s), and back up the node's key separately")
-              .formatted(state.home.keyFile(), stray.get(), NodeSettingNames.BACKUP_WITH_KEY));
+              .formatted(state.home.keyFile(), stray.get(), NodeAdviceNames.BACKUP_WITH_KEY));
     }
   }
 

@@ -13,7 +13,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.ethereum.internal.types.MemberAddress;
 import io.hotshot4j.node.internal.MemberKeyParser;
-import io.hotshot4j.node.internal.NodeSettingNames;
+import io.hotshot4j.node.internal.NodeAdviceNames;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonObject;
@@ -167,7 +167,7 @@ public final class ChangeFile {
   public static Change read(Path file, Verifier verifier) {
     return read(
         file,
-        "a change file, as from " + NodeSettingNames.CHANGE_FILE,
+        "a change file, as from " + NodeAdviceNames.CHANGE_FILE,
         root -> change(new JsonObject(root, "the change"), verifier));
   }
 
@@ -184,7 +184,7 @@ public final class ChangeFile {
   public static Seat readEntry(Path file, Verifier verifier) {
     return read(
         file,
-        "an entry from " + NodeSettingNames.MEMBER_ENTRY,
+        "an entry from " + NodeAdviceNames.MEMBER_ENTRY,
         root -> {
           Seat seat = seat(root, "the entry", verifier);
           seat.verify(verifier);
@@ -330,7 +330,7 @@ public final class ChangeFile {
                 text.length() == 64
                     ? "a digit is wrong, so copy the key again"
                     : "expected the 64 hex digits that "
-                        + NodeSettingNames.MEMBER_ENTRY
+                        + NodeAdviceNames.MEMBER_ENTRY
                         + " prints"
                         + ". Keys of other schemes than Ed25519 need the Java API and their verifier"));
   }

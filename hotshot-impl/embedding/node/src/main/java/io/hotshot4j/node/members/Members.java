@@ -25,7 +25,7 @@ import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeExtension;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.internal.MemberKeyParser;
-import io.hotshot4j.node.internal.NodeSettingNames;
+import io.hotshot4j.node.internal.NodeAdviceNames;
 import io.hotshot4j.node.members.MembersApplication.Applied;
 import io.hotshot4j.support.internal.time.Scheduler;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
@@ -139,7 +139,7 @@ public final class Members implements NodeExtension {
     if (!next.hasAllAddresses() && current.hasAllAddresses() && keepsAddresses.getAsBoolean()) {
       throw ChangeException.invalid(
           "every member of a chain that follows L1 needs an Ethereum address: use entries from "
-              + NodeSettingNames.MEMBER_ENTRY);
+              + NodeAdviceNames.MEMBER_ENTRY);
     }
   }
 

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.node.internal.NodeSettingNames;
+import io.hotshot4j.node.internal.NodeAdviceNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -141,7 +141,7 @@ public final class Proposal {
       warnings.add(
           "the next members with an Ethereum address are not a quorum, so contracts on L1 would"
               + " stop following this network permanently; use entries from "
-              + NodeSettingNames.MEMBER_ENTRY);
+              + NodeAdviceNames.MEMBER_ENTRY);
     }
     if (genesis.availability().isDispersed()
         && !keepers(roster.committee()).containsAll(keepers(current.committee()))) {

@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.MemberAddress;
-import io.hotshot4j.node.internal.NodeSettingNames;
+import io.hotshot4j.node.internal.NodeAdviceNames;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ public record Seat(Member member, Optional<Bytes> ethereum) {
       throw ChangeException.invalid(
           ("the Ethereum address of %s does not belong to that key, so one of them is mistyped:"
                   + " copy the whole entry that %s prints")
-              .formatted(key(), NodeSettingNames.MEMBER_ENTRY));
+              .formatted(key(), NodeAdviceNames.MEMBER_ENTRY));
     }
   }
 

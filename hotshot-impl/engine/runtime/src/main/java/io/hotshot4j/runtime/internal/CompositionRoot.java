@@ -48,7 +48,7 @@ import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.joint.JointRecovery;
 import io.hotshot4j.runtime.internal.joint.RestoredBlockCertifier;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.loop.LoopEvent;
+import io.hotshot4j.runtime.internal.loop.ComponentNotification;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.loop.TransactionForwarder;
 import io.hotshot4j.runtime.internal.loop.VoteBackpressure;
@@ -84,7 +84,7 @@ import java.util.stream.IntStream;
 
 /**
  * The composition root. It creates the parts of a node in three groups, each part from earlier ones
- * only. A part reaches a later one through a {@link LoopEvent}.
+ * only. A part reaches a later one through a {@link ComponentNotification}.
  */
 final class CompositionRoot {
   private CompositionRoot() {}
@@ -154,7 +154,7 @@ final class CompositionRoot {
               node.components().options().timing().minTransactions(),
               !node.components().pacing().spacing().isZero(),
               node::nanoTime,
-              () -> loop.dispatch(new LoopEvent.ForwardsRepeated()));
+              () -> loop.dispatch(new ComponentNotification.ForwardsRepeated()));
     }
 
     /**

@@ -21,7 +21,7 @@ import io.hotshot4j.runtime.internal.disperse.PayloadRetrieval;
 import io.hotshot4j.runtime.internal.disperse.StoredPayloadScanner;
 import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.loop.LoopEvent;
+import io.hotshot4j.runtime.internal.loop.ComponentNotification;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
@@ -152,7 +152,7 @@ record DaCommitteePayloadDelivery(
         stored(retrieved.block()).filter(stored -> !stored.hasPayload());
     if (without.isPresent() && (retrieved.hasPayload() || retrieved.share().isPresent())) {
       loop.post(
-          new LoopEvent.PayloadRetrieved(retrieved.withJustify(without.get().justify()), then));
+          new ComponentNotification.PayloadRetrieved(retrieved.withJustify(without.get().justify()), then));
     } else {
       then.run();
     }
@@ -170,7 +170,7 @@ record DaCommitteePayloadDelivery(
 
   @Override
   public void apply(Block block, Payload payload) {
-    loop.post(new LoopEvent.PayloadStored(block, payload));
+    loop.post(new ComponentNotification.PayloadStored(block, payload));
   }
 
   /**

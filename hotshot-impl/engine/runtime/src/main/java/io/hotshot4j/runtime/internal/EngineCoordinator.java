@@ -10,7 +10,7 @@ import io.hotshot4j.runtime.internal.commit.BlockLogWriter;
 import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.loop.InboxBackpressureGate;
-import io.hotshot4j.runtime.internal.loop.LoopEvent;
+import io.hotshot4j.runtime.internal.loop.ComponentNotification;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.verify.EpochContext;
 import io.hotshot4j.runtime.internal.verify.VerifyingInbox;
@@ -99,19 +99,19 @@ final class EngineCoordinator implements ReplicaLoop.Handler {
   }
 
   @Override
-  public void onEvent(LoopEvent event) {
-    if (event instanceof LoopEvent.ForwardsRepeated) {
+  public void onEvent(ComponentNotification event) {
+    if (event instanceof ComponentNotification.ForwardsRepeated) {
       applying.application.onForwardsRepeated();
-    } else if (event instanceof LoopEvent.EpochEntered entered) {
+    } else if (event instanceof ComponentNotification.EpochEntered entered) {
       onEpoch(entered.epoch());
-    } else if (event instanceof LoopEvent.StateDiscarded discarded) {
+    } else if (event instanceof ComponentNotification.StateDiscarded discarded) {
       consensus.effects.validateAgain(discarded.block());
-    } else if (event instanceof LoopEvent.PayloadRetrieved retrieved) {
+    } else if (event instanceof ComponentNotification.PayloadRetrieved retrieved) {
       consensus.logWriter.supplement(retrieved.whole(), retrieved.then());
-    } else if (event instanceof LoopEvent.PayloadStored stored) {
+    } else if (event instanceof ComponentNotification.PayloadStored stored) {
       base.applicationLane.execute(() -> applying.cursor.onLate(stored.block(), stored.payload()));
     } else {
-      consensus.repair.begin((LoopEvent.BlockUnreadable) event);
+      consensus.repair.begin((ComponentNotification.BlockUnreadable) event);
     }
   }
 

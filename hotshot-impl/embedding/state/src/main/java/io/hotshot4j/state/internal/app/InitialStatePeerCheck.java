@@ -35,7 +35,7 @@ public final class InitialStatePeerCheck {
             ("this node cannot begin a new chain: it has version %d of the machine, but the genesis names"
                     + " none, so the initial state would be migrated from version 1. For a new chain, create"
                     + " the genesis with %s")
-                .formatted(machineVersion, StateSettingNames.ROLLUP_GENESIS))
+                .formatted(machineVersion, StateAdviceNames.ROLLUP_GENESIS))
         : Optional.empty();
   }
 

@@ -279,13 +279,13 @@ public final class L1EntrySelector {
   private String remedy(String index) {
     return "a quorum of operators calls %s%s, which refunds that message"
         .formatted(
-            hasThirdRules ? "" : StateSettingNames.APPROVE_RULES.with(3) + " and then ",
-            StateSettingNames.APPROVE_REFUND.with(index));
+            hasThirdRules ? "" : StateAdviceNames.APPROVE_RULES.with(3) + " and then ",
+            StateAdviceNames.APPROVE_REFUND.with(index));
   }
 
   private static String needsSecondRules() {
     return "following L1 needs the second state rules or later; create the genesis with %s, or call %s on the members"
-        .formatted(StateSettingNames.ROLLUP_GENESIS, StateSettingNames.APPROVE_RULES.with(3));
+        .formatted(StateAdviceNames.ROLLUP_GENESIS, StateAdviceNames.APPROVE_RULES.with(3));
   }
 
   /**

@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.l1.internal.EndSigning;
 import io.hotshot4j.state.internal.exec.BlockContext;
 import io.hotshot4j.state.internal.exec.MigrationFailedException;
-import io.hotshot4j.state.internal.exec.ForbiddenOperationKind;
+import io.hotshot4j.state.internal.exec.OperationRefusedByRules3;
 import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
 import io.hotshot4j.state.internal.exec.NodeLocalFailure;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
@@ -31,7 +31,7 @@ public final class RulesUpgradeProposer {
    */
   private static final long ROUNDS_BETWEEN_ATTEMPTS = 4;
 
-  private final Map<ForbiddenOperationKind, Long> counts = new EnumMap<>(ForbiddenOperationKind.class);
+  private final Map<OperationRefusedByRules3, Long> counts = new EnumMap<>(OperationRefusedByRules3.class);
   private final AtomicLong tolerated = new AtomicLong();
   private volatile int approvedRules;
   private volatile EndSigning ends = () -> false;
@@ -146,7 +146,7 @@ public final class RulesUpgradeProposer {
    * Counts operations that later rules would refuse, and logs a warning whenever the count of their
    * kind reaches the next power of two.
    */
-  private void report(ForbiddenOperationKind what, long times, BlockHeight height) {
+  private void report(OperationRefusedByRules3 what, long times, BlockHeight height) {
     tolerated.addAndGet(times);
     long count = counts.merge(what, times, Long::sum);
     if (Long.highestOneBit(count) > count - times) {
@@ -156,7 +156,7 @@ public final class RulesUpgradeProposer {
               what,
               height,
               count,
-              StateSettingNames.APPROVE_RULES.with(3));
+              StateAdviceNames.APPROVE_RULES.with(3));
     }
   }
 }

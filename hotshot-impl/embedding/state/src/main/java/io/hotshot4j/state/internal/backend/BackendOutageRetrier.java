@@ -101,7 +101,7 @@ public final class BackendOutageRetrier {
           hasSucceeded = true;
           return result;
         } catch (IOException e) {
-          if (e instanceof PermanentFailure
+          if (e instanceof NonRetryableException
               || nanos.getAsLong() - began >= Math.max(timeout, RECONNECT_NANOS)) {
             throw e;
           }

@@ -212,7 +212,7 @@ public final class RetryingBackend implements StateBackend {
           // A revision beyond this node's last write means another writer, so fail permanently. A
           // standby database that catches up also moves forward, but never that far.
           if (revision(found) > shared.reached.get()) {
-            throw new PermanentFailure(
+            throw new NonRetryableException(
                 "its head is not the one that this node last saw, nor an earlier one. If another node"
                     + " uses these tables, give each its own database or table prefix");
           }

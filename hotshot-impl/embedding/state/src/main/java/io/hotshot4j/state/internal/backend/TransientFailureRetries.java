@@ -80,7 +80,7 @@ final class TransientFailureRetries {
         String reason = SqlFailures.describe(e);
         if (SqlFailures.isDamage(e)) {
           failing.set(false);
-          throw new PermanentFailure(reason);
+          throw new NonRetryableException(reason);
         }
         if (wait == 0) {
           firstFailure = nanos.getAsLong();

@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.internal.BridgeAccess;
-import io.hotshot4j.state.internal.exec.BridgeAccount;
+import io.hotshot4j.state.internal.exec.BridgeLedger;
 import io.hotshot4j.state.internal.exec.KeyProofs;
 import io.hotshot4j.state.internal.exec.L1ProgressTable;
 import io.hotshot4j.state.internal.front.ConsistentReads;
@@ -35,7 +35,7 @@ public record BridgeReads(ConsistentReads.Source node) implements BridgeAccess {
 
   @Override
   public CompletableFuture<Long> withdrawals() {
-    return read(0, BridgeAccount::count);
+    return read(0, BridgeLedger::count);
   }
 
   @Override
@@ -52,7 +52,7 @@ public record BridgeReads(ConsistentReads.Source node) implements BridgeAccess {
     return new Account(
         block,
         L1ProgressTable.position(state),
-        BridgeAccount.of(state).count(),
+        BridgeLedger.of(state).count(),
         KeyProofs.position(state),
         KeyProofs.account(state));
   }
@@ -70,11 +70,11 @@ public record BridgeReads(ConsistentReads.Source node) implements BridgeAccess {
                 .toList());
   }
 
-  private <T> CompletableFuture<T> read(long count, Function<BridgeAccount, T> query) {
+  private <T> CompletableFuture<T> read(long count, Function<BridgeLedger, T> query) {
     return node.reads()
         .latest(
             state -> {
-              BridgeAccount account = BridgeAccount.of(state);
+              BridgeLedger account = BridgeLedger.of(state);
               if (account.count() < count) {
                 throw new RequestException(
                     RequestException.Reason.UNAVAILABLE,

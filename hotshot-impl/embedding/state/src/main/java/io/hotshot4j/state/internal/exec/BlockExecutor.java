@@ -235,7 +235,7 @@ public final class BlockExecutor<R> {
     work = WorkMeter.sum(work, meter.used());
     if (result.thrown() == null) {
       if (meter.used() > limits.perMessage()) {
-        store.count(ForbiddenOperationKind.MESSAGE_WORK);
+        store.count(OperationRefusedByRules3.MESSAGE_WORK);
       }
       return result;
     }

@@ -27,7 +27,7 @@ public class ReadOnlyStateView implements StateView {
 
   final WriteOverlay overlay;
   final WorkMeter meter;
-  final BridgeAccount account;
+  final BridgeLedger account;
   private final BlockHeight height;
 
   /** Collects the keys that an admission check reads; null outside such a check. */
@@ -39,7 +39,7 @@ public class ReadOnlyStateView implements StateView {
     this.overlay = overlay;
     this.height = height;
     this.meter = meter;
-    this.account = new BridgeAccount(overlay);
+    this.account = new BridgeLedger(overlay);
   }
 
   /** Runs a query on a trie. */

@@ -27,4 +27,4 @@ public record SpeculativeState<R>(
     Optional<DeliveredL1Batch> delivery,
     List<Event> endEvents,
     ExecutionVersions regime,
-    Map<ForbiddenOperationKind, Integer> tolerated) {}
+    Map<OperationRefusedByRules3, Integer> tolerated) {}

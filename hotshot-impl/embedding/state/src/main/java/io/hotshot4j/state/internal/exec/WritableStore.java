@@ -24,9 +24,9 @@ final class WritableStore extends ReadOnlyStateView implements Store {
    * Counts the block's calls, L1 messages and hooks (such as {@code beginBlock}) that have done
    * something that later state rules refuse, by kind of operation.
    */
-  final Map<ForbiddenOperationKind, Integer> tolerated = new EnumMap<>(ForbiddenOperationKind.class);
+  final Map<OperationRefusedByRules3, Integer> tolerated = new EnumMap<>(OperationRefusedByRules3.class);
 
-  private final Set<ForbiddenOperationKind> toleratedInCall = EnumSet.noneOf(ForbiddenOperationKind.class);
+  private final Set<OperationRefusedByRules3> toleratedInCall = EnumSet.noneOf(OperationRefusedByRules3.class);
   private final CommitteeTable committees;
   private final ExecutionVersions regime;
   private final List<Event> events = new ArrayList<>();
@@ -75,11 +75,11 @@ final class WritableStore extends ReadOnlyStateView implements Store {
     return List.copyOf(events.subList(0, runsAgain ? 0 : keptEvents));
   }
 
-  void count(ForbiddenOperationKind what) {
+  void count(OperationRefusedByRules3 what) {
     tolerated.merge(what, 1, Integer::sum);
   }
 
-  private void refuse(ForbiddenOperationKind what, Function<String, RuntimeException> exception) {
+  private void refuse(OperationRefusedByRules3 what, Function<String, RuntimeException> exception) {
     if (regime.hasThirdRules()) {
       throw exception.apply("the state rules refuse " + what);
     }
@@ -161,7 +161,7 @@ final class WritableStore extends ReadOnlyStateView implements Store {
     meter.charge(WorkMeter.WITHDRAWAL);
     requireRoom();
     if (account.isBridge(to)) {
-      refuse(ForbiddenOperationKind.RECIPIENT, IllegalArgumentException::new);
+      refuse(OperationRefusedByRules3.RECIPIENT, IllegalArgumentException::new);
     }
     return account.withdraw(to, gwei).index();
   }
@@ -186,7 +186,7 @@ final class WritableStore extends ReadOnlyStateView implements Store {
     // Charge one write for each member, because validating a key takes about as long.
     next.members().forEach(member -> meter.write(0));
     if (committees.isOverridden(next)) {
-      refuse(ForbiddenOperationKind.COMMITTEE, IllegalStateException::new);
+      refuse(OperationRefusedByRules3.COMMITTEE, IllegalStateException::new);
     }
   }
 

@@ -2,7 +2,7 @@ package io.hotshot4j.state.internal.front;
 
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Committee;
-import io.hotshot4j.state.internal.app.StateSettingNames;
+import io.hotshot4j.state.internal.app.StateAdviceNames;
 import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
 import io.hotshot4j.state.internal.exec.ExecutionVersions;
 import io.hotshot4j.state.internal.wire.SignedRequest;
@@ -89,7 +89,7 @@ public final class MemberDeclarationSubmitter {
       throw new IllegalStateException(
           ("failing a message needs state rules version 3; call %s on the members, and wait until"
                   + " summary().rules() or /v0/info shows the switch")
-              .formatted(StateSettingNames.APPROVE_RULES.with(3)));
+              .formatted(StateAdviceNames.APPROVE_RULES.with(3)));
     }
     node.application().l1().consentToFail(index, members());
   }

@@ -4,7 +4,7 @@ import io.hotshot4j.api.storage.StateBackend.Range;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.state.internal.backend.PermanentFailure;
+import io.hotshot4j.state.internal.backend.NonRetryableException;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
 import io.hotshot4j.state.internal.store.BackendException;
 import io.hotshot4j.state.internal.store.NonStateRecordChanges;
@@ -159,7 +159,7 @@ public final class ReceiptLog {
   Map<Long, Bytes> read(List<Long> ids) throws IOException {
     try {
       return backend.read(ids);
-    } catch (PermanentFailure e) {
+    } catch (NonRetryableException e) {
       Map<Long, Bytes> intact = new HashMap<>();
       if (ids.size() > 1) {
         for (Long id : ids) {

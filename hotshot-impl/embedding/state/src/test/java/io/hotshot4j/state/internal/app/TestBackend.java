@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.state.internal.backend.PermanentFailure;
+import io.hotshot4j.state.internal.backend.NonRetryableException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class TestBackend implements StateBackend {
     assertTrue(!ids.isEmpty() && ids.size() <= 32);
     onRead.run();
     if (ids.contains(corrupt)) {
-      throw new PermanentFailure("the file is corrupt");
+      throw new NonRetryableException("the file is corrupt");
     }
     Map<Long, Bytes> found = new HashMap<>();
     ids.forEach(id -> found.computeIfAbsent(id, records::get));

@@ -56,7 +56,7 @@ class RetryingBackendTest implements BackendOutageRetrier.Waiter {
     @Override
     public Map<Long, Bytes> read(List<Long> ids) throws IOException {
       if (isCorrupt) {
-        throw new PermanentFailure("malformed");
+        throw new NonRetryableException("malformed");
       }
       return reach().read(ids);
     }

@@ -195,7 +195,7 @@ class SqliteBackendTest extends JdbcContractTest {
   void aCorruptFileIsAPermanentFailure() throws Exception {
     Files.writeString(directory.resolve("state.db"), "not a database".repeat(100));
     try (StateBackend backend = on(this::connect)) {
-      assertThrows(PermanentFailure.class, backend::head);
+      assertThrows(NonRetryableException.class, backend::head);
     }
   }
 

@@ -48,7 +48,7 @@ class ClaimProperties {
       assertEquals(root, roots.computeIfAbsent(stored.slice(8, 8).toLong(), count -> root));
     }
 
-    BridgeAccount account = BridgeAccount.of(chain.state);
+    BridgeLedger account = BridgeLedger.of(chain.state);
     List<Withdrawal> all =
         IntStream.rangeClosed(1, 3)
             .boxed()

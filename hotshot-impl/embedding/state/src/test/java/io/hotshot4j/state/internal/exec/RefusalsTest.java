@@ -74,9 +74,9 @@ class RefusalsTest {
     // Tests written for release 4 withdraw to low addresses.
     String[] to = {BRIDGE.toHex(), "%040x".formatted(1), "ff".repeat(20)};
     assertEquals("[THREW, DONE, DONE]", statuses(calls(third, to)));
-    assertEquals(8, BridgeAccount.of(calls(third, to).trie()).held());
-    assertEquals(7, BridgeAccount.of(calls(second, to).trie()).held());
-    assertEquals(Map.of(ForbiddenOperationKind.RECIPIENT, 1), calls(second, to).tolerated());
+    assertEquals(8, BridgeLedger.of(calls(third, to).trie()).held());
+    assertEquals(7, BridgeLedger.of(calls(second, to).trie()).held());
+    assertEquals(Map.of(OperationRefusedByRules3.RECIPIENT, 1), calls(second, to).tolerated());
   }
 
   @Test
@@ -87,7 +87,7 @@ class RefusalsTest {
     third.hasMembers = true;
     assertEquals("[THREW, THREW, DONE]", statuses(calls(third, all)));
     assertEquals("[DONE, DONE, DONE]", statuses(calls(second, all)));
-    assertEquals(Map.of(ForbiddenOperationKind.COMMITTEE, 2), calls(second, all).tolerated());
+    assertEquals(Map.of(OperationRefusedByRules3.COMMITTEE, 2), calls(second, all).tolerated());
   }
 
   @Test
@@ -96,7 +96,7 @@ class RefusalsTest {
       chain.deposit(Script.address(1), 1, "90");
       chain.deposit(Script.address(1), 2, "91");
     }
-    assertEquals(Map.of(ForbiddenOperationKind.MESSAGE_WORK, 1), second.block().tolerated());
+    assertEquals(Map.of(OperationRefusedByRules3.MESSAGE_WORK, 1), second.block().tolerated());
     assertEquals(Map.of(), third.block().tolerated());
     assertEquals(3, second.read(StateView::bridgedGwei));
     assertEquals(1, third.read(StateView::bridgedGwei));

@@ -39,7 +39,7 @@ class WithdrawalCostTest {
     double micros = (threads.getCurrentThreadCpuTime() - start) / 1e3 / (measured * PER_BLOCK);
     double bytes = (double) (chain.state.size() - size) / TOTAL;
 
-    BridgeAccount account = BridgeAccount.of(chain.state);
+    BridgeLedger account = BridgeLedger.of(chain.state);
     assertEquals(TOTAL, account.count());
     System.out.printf(
         "%d withdrawals: %.1f bytes each, %.0f us of CPU each in the last tenth, a claim of %d bytes%n",

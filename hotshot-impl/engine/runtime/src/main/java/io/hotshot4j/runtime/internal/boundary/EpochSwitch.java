@@ -25,7 +25,7 @@ import io.hotshot4j.runtime.internal.apply.PayloadValidationPolicy;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
-import io.hotshot4j.runtime.internal.loop.LoopEvent;
+import io.hotshot4j.runtime.internal.loop.ComponentNotification;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.start.SecondBootstrapDetector;
 import io.hotshot4j.runtime.internal.verify.EpochContext;
@@ -201,7 +201,7 @@ public final class EpochSwitch implements EpochChangeMessageSink {
     Replica previous = loop.replace(newReplica(node, guard, stored));
     node.net().members().update();
     node.reporter().epochBegun(current.membership(), node.isMember());
-    loop.dispatch(new LoopEvent.EpochEntered(current));
+    loop.dispatch(new ComponentNotification.EpochEntered(current));
     start();
     for (PeerId member : current.peers()) {
       if (node.net().peers().isPresent(member)) {

@@ -5,7 +5,7 @@ import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.runtime.internal.apply.DamagedBlockFetcher;
 import io.hotshot4j.runtime.internal.context.NodeEventReporter;
 import io.hotshot4j.runtime.internal.disperse.StoredPayloadScanner;
-import io.hotshot4j.runtime.internal.loop.LoopEvent;
+import io.hotshot4j.runtime.internal.loop.ComponentNotification;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.repair.DamagedBlockRepairer;
@@ -51,7 +51,7 @@ public final class BlockRepairRequestForwarder implements DamagedBlockFetcher {
       BlockHeight height, Supplier<Optional<FinalBlock>> again, Throwable why, boolean essential) {
     report(height, why);
     CompletableFuture<FinalBlock> found = new CompletableFuture<>();
-    loop.post(new LoopEvent.BlockUnreadable(height, again, why, essential, found));
+    loop.post(new ComponentNotification.BlockUnreadable(height, again, why, essential, found));
     needed.complete(null);
     return found;
   }
@@ -91,7 +91,7 @@ public final class BlockRepairRequestForwarder implements DamagedBlockFetcher {
   /** Requests a block that the node can do without. */
   CompletableFuture<FinalBlock> getIfAvailable(BlockHeight height, Throwable why) {
     CompletableFuture<FinalBlock> found = new CompletableFuture<>();
-    loop.post(new LoopEvent.BlockUnreadable(height, Optional::empty, why, false, found));
+    loop.post(new ComponentNotification.BlockUnreadable(height, Optional::empty, why, false, found));
     return found;
   }
 }

@@ -8,7 +8,7 @@ import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.runtime.internal.loop.LoopEvent;
+import io.hotshot4j.runtime.internal.loop.ComponentNotification;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.range.BlockProofDeriver;
 import io.hotshot4j.runtime.internal.range.RangeFetchSession;
@@ -59,7 +59,7 @@ public final class PeerBlockRepair {
   private final Map<Integer, CommitProof> proofs = new HashMap<>();
 
   private record Request(
-      LoopEvent.BlockUnreadable wanted, BlockSearch search, FetchedBlockChainCheck chainCheck) {}
+      ComponentNotification.BlockUnreadable wanted, BlockSearch search, FetchedBlockChainCheck chainCheck) {}
 
   public PeerBlockRepair(
       NodeContext node,
@@ -75,7 +75,7 @@ public final class PeerBlockRepair {
   }
 
   /** Starts the search for a block. */
-  public void begin(LoopEvent.BlockUnreadable wanted) {
+  public void begin(ComponentNotification.BlockUnreadable wanted) {
     Runnable wake = () -> loop.execute(() -> List.copyOf(requests).forEach(this::poll));
     var search =
         new BlockSearch(node.net().ranges(), node::sources, wanted.height(), node.nanoTime(), wake);

@@ -10,7 +10,7 @@ import io.hotshot4j.runtime.internal.boundary.EpochSwitch;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.history.HistoryBackfill;
-import io.hotshot4j.runtime.internal.loop.LoopEvent;
+import io.hotshot4j.runtime.internal.loop.ComponentNotification;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
@@ -244,7 +244,7 @@ public final class SnapshotSync {
     await(begun(record));
     history.resume();
     snapshots.onBegun(height);
-    application.onRestored(block -> loop.post(new LoopEvent.StateDiscarded(block)));
+    application.onRestored(block -> loop.post(new ComponentNotification.StateDiscarded(block)));
     cursor.onStateAfter(record.block());
     cursor.goOn(height);
     application.resume();

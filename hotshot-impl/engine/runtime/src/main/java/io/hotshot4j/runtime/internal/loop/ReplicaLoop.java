@@ -43,7 +43,7 @@ public final class ReplicaLoop implements Executor {
     /** Starts the replica, before anything else runs. */
     void onStart();
 
-    void onEvent(LoopEvent event);
+    void onEvent(ComponentNotification event);
 
     /** Called after the replica has learned that a peer has come or gone. */
     void onPeer(Input.PeerChanged change);
@@ -177,12 +177,12 @@ public final class ReplicaLoop implements Executor {
    * Handles an event in the loop's next iteration, in order with the other queued tasks. Any
    * thread.
    */
-  public void post(LoopEvent event) {
+  public void post(ComponentNotification event) {
     execute(() -> dispatch(event));
   }
 
   /** Handles an event at once. On the replica thread. */
-  public void dispatch(LoopEvent event) {
+  public void dispatch(ComponentNotification event) {
     handler().onEvent(event);
   }
 

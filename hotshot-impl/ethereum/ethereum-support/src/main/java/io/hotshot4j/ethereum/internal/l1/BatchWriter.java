@@ -445,7 +445,7 @@ public final class BatchWriter implements AutoCloseable {
     return switch (kind) {
       case OVER_BUDGET -> "Wait for the budget to recover, or raise the limit";
       case PROVIDER ->
-          "The writer tries again; check the provider (" + L1SettingNames.L1_PROVIDER + ")";
+          "The writer tries again; check the provider (" + L1AdviceNames.L1_PROVIDER + ")";
       case CONFIRM ->
           "The writer tries again; check the inbox's address, and that a quorum of members reads L1";
       case PRICE_ABOVE_LIMIT -> "Wait for the price to fall, or raise the limit";

@@ -146,7 +146,7 @@ public final class FinalityPoller implements AutoCloseable {
             "{}. The rollup's finalized block does not advance meanwhile; check that the"
                 + " provider ({}) is reachable and has finished syncing",
             now,
-            L1SettingNames.L1_PROVIDER);
+            L1AdviceNames.L1_PROVIDER);
       }
       fault = Optional.of(new L1Fault(L1Fault.of(failure).kind(), now));
     }

@@ -199,7 +199,7 @@ public final class Sender {
       throw new L1Fault(
           Kind.OVER_BUDGET,
           "the daily limit of %s gas is reached (%s)"
-              .formatted(budget.limit(), L1SettingNames.GAS_PER_DAY));
+              .formatted(budget.limit(), L1AdviceNames.GAS_PER_DAY));
     }
     Optional<Fees> pooled = posted.filter(it -> it.nonce == nonce).flatMap(Attempt::pooled);
     Attempt attempt = new Attempt(call, nonce, gas, origin("", head), pooled);
@@ -501,7 +501,7 @@ public final class Sender {
                   baseFee,
                   l1.server(),
                   maxGasPrice,
-                  ownsAccount ? L1SettingNames.MAX_GAS_PRICE : L1SettingNames.PAYMENT_GAS_PRICE));
+                  ownsAccount ? L1AdviceNames.MAX_GAS_PRICE : L1AdviceNames.PAYMENT_GAS_PRICE));
     }
     BigInteger funds = readBalance();
     BigInteger gas = BigInteger.valueOf(attempt.gas);

@@ -2,7 +2,7 @@ package io.hotshot4j.program.internal.seats;
 
 import io.hotshot4j.ethereum.internal.http.ClientThreads;
 import io.hotshot4j.ethereum.internal.http.Http;
-import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
+import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.thread.RepeatingTaskThread;
@@ -141,8 +141,8 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
           "cannot read the URLs in the stake table: {}. The earlier URLs stay in use; check"
               + " {} and {}",
           now,
-          L1SettingNames.L1_PROVIDER,
-          L1SettingNames.STAKE_TABLE);
+          L1AdviceNames.L1_PROVIDER,
+          L1AdviceNames.STAKE_TABLE);
     }
     problem = now;
   }

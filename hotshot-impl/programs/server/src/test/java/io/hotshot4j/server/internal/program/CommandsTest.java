@@ -26,7 +26,7 @@ import io.hotshot4j.server.RollupProgram;
 import io.hotshot4j.server.internal.api.MachineTypes;
 import io.hotshot4j.settlement.internal.l1.BridgeKind;
 import io.hotshot4j.state.StateSummary;
-import io.hotshot4j.state.internal.app.StateSettingNames;
+import io.hotshot4j.state.internal.app.StateAdviceNames;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.typed.Counters;
@@ -184,10 +184,10 @@ class CommandsTest {
 
   @Test
   void adviceWithAnArgumentCanBeTyped() {
-    assertEquals("failL1Message(7)", StateSettingNames.APPROVE_REFUND.with(7));
+    assertEquals("failL1Message(7)", StateAdviceNames.APPROVE_REFUND.with(7));
     succeed("run --help");
-    assertEquals("'bank approve refund 7'", StateSettingNames.APPROVE_REFUND.with(7));
-    assertEquals("'bank approve rules 3'", StateSettingNames.APPROVE_RULES.with(3));
+    assertEquals("'bank approve refund 7'", StateAdviceNames.APPROVE_REFUND.with(7));
+    assertEquals("'bank approve rules 3'", StateAdviceNames.APPROVE_RULES.with(3));
     assertEquals("--l1-trusted-epoch 1", BridgeKind.ROLLUP_TRUSTED_EPOCH.with(1));
   }
 

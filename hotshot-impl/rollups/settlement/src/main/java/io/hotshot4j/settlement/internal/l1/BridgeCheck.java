@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.l1.L1Bridge;
-import io.hotshot4j.node.internal.NodeSettingNames;
+import io.hotshot4j.node.internal.NodeAdviceNames;
 import io.hotshot4j.node.members.ChangeStatus;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.node.members.Roster;
@@ -121,6 +121,6 @@ public record BridgeCheck(
   public static String noAddress() {
     return "a member has no Ethereum address, so less than a third of the stake could freeze a bridge;"
         + " first change the members, with entries from "
-        + NodeSettingNames.MEMBER_ENTRY;
+        + NodeAdviceNames.MEMBER_ENTRY;
   }
 }

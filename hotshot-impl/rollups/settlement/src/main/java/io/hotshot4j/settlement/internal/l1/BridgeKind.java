@@ -3,7 +3,7 @@ package io.hotshot4j.settlement.internal.l1;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
+import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.ethereum.internal.l1.Payment;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
@@ -38,7 +38,7 @@ public record BridgeKind(
     return new BridgeKind(
         "StateBridge",
         OptionalLong.of(chainId),
-        L1SettingNames.ROLLUP_BRIDGE,
+        L1AdviceNames.ROLLUP_BRIDGE,
         ROLLUP_TRUSTED_EPOCH);
   }
 

@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
-import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
+import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.ethereum.internal.shared.HomeFileNames;
 import io.hotshot4j.node.NodeException;
 import io.hotshot4j.node.NodeRun;
@@ -99,7 +99,7 @@ public final class ChainGuard implements SigningHold {
             file ->
                 ("it has signed states for a writer such as an adaptor, so start it with its L1 options (%s and that writer's light client)."
                         + " If no contract has this chain's states, stop it and delete %s")
-                    .formatted(L1SettingNames.L1_PROVIDER, file));
+                    .formatted(L1AdviceNames.L1_PROVIDER, file));
   }
 
   private NodeException unusable(IOException cause) {
@@ -125,7 +125,7 @@ public final class ChainGuard implements SigningHold {
                 .filter(any -> known.matched().isEmpty())
                 .orElse(
                     "it has settled before, so start it with its L1 options (%s and the contracts)"
-                        .formatted(L1SettingNames.L1_PROVIDER)));
+                        .formatted(L1AdviceNames.L1_PROVIDER)));
       } else if (reason.isEmpty()) {
         explain("it is asking its providers");
       }

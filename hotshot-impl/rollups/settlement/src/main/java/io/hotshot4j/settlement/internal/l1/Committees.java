@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
-import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
+import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.ethereum.internal.types.EthereumCommittee;
 import io.hotshot4j.ethereum.internal.types.MemberAddress;
 import io.hotshot4j.node.members.Roster;
@@ -67,7 +67,7 @@ public final class Committees {
               .formatted(
                   membership.epoch(),
                   membership.protocolVersion(),
-                  L1SettingNames.PROTOCOL_VERSION.with(3)));
+                  L1AdviceNames.PROTOCOL_VERSION.with(3)));
     }
   }
 

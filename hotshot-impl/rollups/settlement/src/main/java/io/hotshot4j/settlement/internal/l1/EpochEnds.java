@@ -3,7 +3,7 @@ package io.hotshot4j.settlement.internal.l1;
 import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.internal.l1.Batches.Batch;
-import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
+import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.settlement.internal.signing.Certificates;
 import io.hotshot4j.settlement.internal.signing.Certificates.Signers;
 import java.io.IOException;
@@ -48,7 +48,7 @@ public final class EpochEnds {
       throw new IOException(
           ("the light client is in epoch %d, but the node in use knows only epoch %s; if this"
                   + " lasts, check that node, or put the current members' URLs in %s")
-              .formatted(epoch, latest.epoch(), L1SettingNames.NODE_URLS));
+              .formatted(epoch, latest.epoch(), L1AdviceNames.NODE_URLS));
     }
     // The blocks and states that the call needs may show that the epoch has ended.
     if (!hasEnded(epoch)) {

@@ -7,7 +7,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.internal.http.ClientThreads;
 import io.hotshot4j.ethereum.internal.http.Http;
-import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
+import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.EthereumCommittee;
@@ -123,7 +123,7 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
         },
         () ->
             "no node in %s returns the committee of epoch %d; add a current member's URL"
-                .formatted(L1SettingNames.NODE_URLS, signers.epoch()));
+                .formatted(L1AdviceNames.NODE_URLS, signers.epoch()));
   }
 
   /** Returns a source that asks the sequencers only for what another source lacks. */
@@ -173,7 +173,7 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
             ("too few of the members in %s have signed block %d of epoch %d (%s). If"
                     + " the members have changed, add the new ones' URLs to %1$s and"
                     + " restart this program")
-                .formatted(L1SettingNames.NODE_URLS, height, tally.epoch, tally.progress()));
+                .formatted(L1AdviceNames.NODE_URLS, height, tally.epoch, tally.progress()));
   }
 
   /** Every node stores the whole certificate. */
@@ -196,7 +196,7 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
         () ->
             ("epoch %d has ended, but the nodes in %s lack its members' signatures on"
                     + " the end (%s). If this lasts, start those members again")
-                .formatted(signers.epoch(), L1SettingNames.NODE_URLS, tally.progress()));
+                .formatted(signers.epoch(), L1AdviceNames.NODE_URLS, tally.progress()));
   }
 
   /** Asks one node after the other until there is a result, without waiting for slow ones. */

@@ -3,7 +3,7 @@ package io.hotshot4j.settlement.internal.l1;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.ethereum.internal.http.Rpc;
-import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
+import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -44,7 +44,7 @@ public final class SealedUrls {
       return urls;
     }
     if (!table.terms().genesis().equals(genesis)) {
-      throw new IOException("it belongs to another network; check " + L1SettingNames.STAKE_TABLE);
+      throw new IOException("it belongs to another network; check " + L1AdviceNames.STAKE_TABLE);
     }
     Map<PublicKey, String> all = new LinkedHashMap<>();
     Optional<Seal> seal = latest;

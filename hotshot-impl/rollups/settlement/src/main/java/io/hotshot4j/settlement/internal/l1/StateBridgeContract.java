@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.l1.Contract;
 import io.hotshot4j.ethereum.internal.l1.L1Fault;
-import io.hotshot4j.ethereum.internal.l1.L1SettingNames;
+import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.types.AbiWriter;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
@@ -35,7 +35,7 @@ public final class StateBridgeContract extends MessageQueue {
           Kind.CONTRACT,
           ("the contract at %s is not a StateBridge that was created with this release's code for"
                   + " this L1, so its deployer may be able to take the funds; use the address from %s")
-              .formatted(address, L1SettingNames.ROLLUP_BRIDGE));
+              .formatted(address, L1AdviceNames.ROLLUP_BRIDGE));
     }
   }
 

@@ -49,7 +49,7 @@ public final class AddressFile {
                   + " peer, give it a running member's address ({})",
               file,
               FailureText.describe(e),
-              MeshSettingNames.PEERS);
+              MeshAdviceNames.PEERS);
       return Optional.empty();
     }
   }

@@ -2,7 +2,7 @@ package io.hotshot4j.transport.tcp.internal.mesh;
 
 import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
-import io.hotshot4j.transport.tcp.internal.address.MeshSettingNames;
+import io.hotshot4j.transport.tcp.internal.address.MeshAdviceNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -73,10 +73,10 @@ final class DialFailureSummary {
   private static String ifUnreachable() {
     return " (start that node, or check %s, the firewall and its %s, %s and %s)"
         .formatted(
-            MeshSettingNames.PEERS,
-            MeshSettingNames.PEER_HOST,
-            MeshSettingNames.PEER_PORT,
-            MeshSettingNames.PEER_ADDRESS);
+            MeshAdviceNames.PEERS,
+            MeshAdviceNames.PEER_HOST,
+            MeshAdviceNames.PEER_PORT,
+            MeshAdviceNames.PEER_ADDRESS);
   }
 
   /**
@@ -86,11 +86,11 @@ final class DialFailureSummary {
   private static String ifRefused(String line) {
     if (line.endsWith(RefusalReasons.OTHER_GENESIS)) {
       return " (check the address, and compare %s on both nodes)"
-          .formatted(MeshSettingNames.GENESIS);
+          .formatted(MeshAdviceNames.GENESIS);
     }
     return line.endsWith(RefusalReasons.ONLY_MEMBERS) || line.endsWith(RefusalReasons.NO_PLACE)
         ? " (check %s of the node that dials: a non-member needs %s on the other node, until a change names it)"
-            .formatted(MeshSettingNames.KEY, SettingName.PEER_OBSERVERS)
+            .formatted(MeshAdviceNames.KEY, SettingName.PEER_OBSERVERS)
         : "";
   }
 }

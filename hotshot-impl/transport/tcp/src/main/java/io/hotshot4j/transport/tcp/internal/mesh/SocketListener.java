@@ -8,7 +8,7 @@ import io.hotshot4j.transport.TransportException;
 import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
-import io.hotshot4j.transport.tcp.internal.address.MeshSettingNames;
+import io.hotshot4j.transport.tcp.internal.address.MeshAdviceNames;
 import io.hotshot4j.transport.tcp.internal.tls.TlsSocket;
 import io.hotshot4j.transport.tcp.internal.tls.TlsSocketFactory;
 import io.netty.bootstrap.ServerBootstrap;
@@ -121,7 +121,7 @@ final class SocketListener {
           "the mesh uses only loopback until it has a route to "
               + localSourceAddresses.unreached().get(0)
               + "; check the name, or set the host to listen on (%s)"
-                  .formatted(MeshSettingNames.PEER_HOST));
+                  .formatted(MeshAdviceNames.PEER_HOST));
     } else {
       waiting.end();
     }
@@ -280,8 +280,8 @@ final class SocketListener {
                         + " {}: {}. The node tries again; free the port, or set {} and {}",
                     endpoint(host),
                     done.cause().getMessage(),
-                    MeshSettingNames.PEER_HOST,
-                    MeshSettingNames.PEER_PORT);
+                    MeshAdviceNames.PEER_HOST,
+                    MeshAdviceNames.PEER_PORT);
           }
           then.run();
         });

@@ -3,7 +3,7 @@ package io.hotshot4j.node.internal;
 import io.hotshot4j.support.internal.text.SettingName;
 
 /** The names of the settings that a node's log and error messages tell the operator to use. */
-public final class NodeSettingNames {
+public final class NodeAdviceNames {
   public static final SettingName MEMBER_ENTRY =
       new SettingName("MEMBER_ENTRY", "ChangeFile.format(Seat.of(key))");
   public static final SettingName CHANGE_FILE = new SettingName("CHANGE_FILE", "ChangeFile.write");
@@ -12,5 +12,5 @@ public final class NodeSettingNames {
   public static final SettingName IMPORT_CHECKPOINT =
       new SettingName("IMPORT_CHECKPOINT", "ChainTools.checkpoint", " at %s");
 
-  private NodeSettingNames() {}
+  private NodeAdviceNames() {}
 }

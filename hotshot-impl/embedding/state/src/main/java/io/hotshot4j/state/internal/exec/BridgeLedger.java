@@ -19,20 +19,20 @@ import java.util.stream.Stream;
  * The L1 bridge's account in the state: the ether that the state machine holds, and the Merkle tree
  * of its withdrawals. Nothing here counts against work limits.
  */
-public final class BridgeAccount {
+public final class BridgeLedger {
   private static final Bytes ZERO_ADDRESS = Bytes.wrap(new byte[20]);
   private static final Bytes KEY = KeySpace.ACCOUNT.prefix();
   private static final Bytes ABSENT = encode(0, BlockTree.EMPTY);
 
   private final WriteOverlay state;
 
-  BridgeAccount(WriteOverlay state) {
+  BridgeLedger(WriteOverlay state) {
     this.state = state;
   }
 
   /** Returns the account in a state, for the current thread. */
-  public static BridgeAccount of(Trie state) {
-    return new BridgeAccount(new WriteOverlay(state));
+  public static BridgeLedger of(Trie state) {
+    return new BridgeLedger(new WriteOverlay(state));
   }
 
   /** Returns how many gwei the machine may still withdraw. */

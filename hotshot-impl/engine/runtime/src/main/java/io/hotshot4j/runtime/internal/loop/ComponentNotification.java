@@ -14,21 +14,21 @@ import java.util.function.Supplier;
  * An event that a component of the node raises on the {@link ReplicaLoop}, to reach components that
  * are created after it.
  */
-public sealed interface LoopEvent {
+public sealed interface ComponentNotification {
   /** Transactions that a proposer has received are still pending, and were forwarded again. */
-  record ForwardsRepeated() implements LoopEvent {}
+  record ForwardsRepeated() implements ComponentNotification {}
 
   /** The replica of another epoch is about to start. */
-  record EpochEntered(EpochContext epoch) implements LoopEvent {}
+  record EpochEntered(EpochContext epoch) implements ComponentNotification {}
 
   /** A snapshot has replaced the application's state after this block was accepted. */
-  record StateDiscarded(Block block) implements LoopEvent {}
+  record StateDiscarded(Block block) implements ComponentNotification {}
 
   /** The payload of a decided block has been retrieved. {@code then} runs once it is stored. */
-  record PayloadRetrieved(BlockRecord whole, Runnable then) implements LoopEvent {}
+  record PayloadRetrieved(BlockRecord whole, Runnable then) implements ComponentNotification {}
 
   /** A retrieved payload is stored, and the application is waiting for it. */
-  record PayloadStored(Block block, Payload payload) implements LoopEvent {}
+  record PayloadStored(Block block, Payload payload) implements ComponentNotification {}
 
   /**
    * The storage cannot read a decided block.
@@ -42,5 +42,5 @@ public sealed interface LoopEvent {
       Throwable why,
       boolean essential,
       CompletableFuture<FinalBlock> found)
-      implements LoopEvent {}
+      implements ComponentNotification {}
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The queue against the runs themselves. */
-class ByteQueueTest {
+class InMemoryByteLogTest {
   private record Run(long position, Bytes bytes) {}
 
   private static Bytes random(Random random, int length) {
@@ -35,7 +35,7 @@ class ByteQueueTest {
 
   private static void compare(long seed) {
     Random random = new Random(seed);
-    ByteQueue queue = new ByteQueue();
+    InMemoryByteLog queue = new InMemoryByteLog();
     ArrayDeque<Run> kept = new ArrayDeque<>();
     for (int i = 0; i < 300; i++) {
       Bytes run = random(random, random.nextInt(i % 20 == 0 ? 900_000 : 3_000));
@@ -57,7 +57,7 @@ class ByteQueueTest {
 
   @Test
   void whatIsForgottenOrNeverCameCannotBeRead() {
-    ByteQueue queue = new ByteQueue();
+    InMemoryByteLog queue = new InMemoryByteLog();
     Bytes run = random(new Random(1), 600_000);
     assertEquals(0, queue.append(List.of(run)));
     assertThrows(IllegalArgumentException.class, () -> queue.read(1, run.length()));

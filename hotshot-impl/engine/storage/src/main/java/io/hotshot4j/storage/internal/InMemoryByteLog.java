@@ -10,7 +10,7 @@ import java.util.List;
  * history into it is far cheaper than retaining separate arrays, each of which the garbage
  * collector would move between generations. Not thread-safe.
  */
-public final class ByteQueue {
+public final class InMemoryByteLog {
   private static final int CHUNK = 256 << 10;
 
   private final List<byte[]> chunks = new ArrayList<>();

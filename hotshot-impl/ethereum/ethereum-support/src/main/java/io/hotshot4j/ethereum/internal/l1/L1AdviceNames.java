@@ -3,7 +3,7 @@ package io.hotshot4j.ethereum.internal.l1;
 import io.hotshot4j.support.internal.text.SettingName;
 
 /** The settings that messages about L1 and its contracts recommend. */
-public final class L1SettingNames {
+public final class L1AdviceNames {
   public static final SettingName PROTOCOL_VERSION =
       new SettingName("PROTOCOL_VERSION", "NodeBuilder.protocolVersion");
   public static final SettingName L1_PROVIDER = new SettingName("L1_PROVIDER", "Ethereum.builder");
@@ -17,5 +17,5 @@ public final class L1SettingNames {
       new SettingName("PAYMENT_GAS_PRICE", "PaymentOptions.withMaxGasPrice");
   public static final SettingName ROLLUP_BRIDGE = new SettingName("ROLLUP_BRIDGE", "Rollup.deploy");
 
-  private L1SettingNames() {}
+  private L1AdviceNames() {}
 }

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Rules W1 to W3. */
-class BridgeAccountTest {
+class BridgeLedgerTest {
   private static final Bytes SENDER = address(7);
 
   private final Teller machine = new Teller();
@@ -36,7 +36,7 @@ class BridgeAccountTest {
   private void assertAccount(long held, long count) {
     assertEquals(
         List.of(held, count),
-        List.of(chain.read(StateView::bridgedGwei), BridgeAccount.of(chain.state).count()));
+        List.of(chain.read(StateView::bridgedGwei), BridgeLedger.of(chain.state).count()));
   }
 
   private List<Withdrawal> to(int recipient, long fromIndex) {

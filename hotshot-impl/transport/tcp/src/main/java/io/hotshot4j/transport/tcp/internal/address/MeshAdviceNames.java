@@ -6,7 +6,7 @@ import io.hotshot4j.support.internal.text.SettingName;
  * The names of the configuration options that the mesh's log and error messages tell the operator
  * to check or change.
  */
-public final class MeshSettingNames {
+public final class MeshAdviceNames {
   public static final SettingName GENESIS = new SettingName("GENESIS", "the genesis");
   public static final SettingName KEY = new SettingName("KEY", "the key");
   public static final SettingName PEERS = new SettingName("PEERS", "MeshOptions.withPeers");
@@ -15,5 +15,5 @@ public final class MeshSettingNames {
   public static final SettingName PEER_ADDRESS =
       new SettingName("PEER_ADDRESS", "MeshOptions.withAdvertised");
 
-  private MeshSettingNames() {}
+  private MeshAdviceNames() {}
 }

@@ -3,10 +3,10 @@ package io.hotshot4j.state.internal.backend;
 import java.io.IOException;
 
 /** Signals a failure that waiting does not fix, such as a corrupt database file. */
-public final class PermanentFailure extends IOException {
+public final class NonRetryableException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  public PermanentFailure(String message) {
+  public NonRetryableException(String message) {
     super(message);
   }
 }

@@ -1,7 +1,7 @@
 package io.hotshot4j.state.internal.exec;
 
 /** An operation that state rules version 3 refuses, and that earlier rules tolerate. */
-public enum ForbiddenOperationKind {
+public enum OperationRefusedByRules3 {
   RECIPIENT("a withdrawal to the bridge itself, which nobody can claim"),
   COMMITTEE(
       "a committee that the machine names or approves, although only the Members extension"
@@ -10,7 +10,7 @@ public enum ForbiddenOperationKind {
 
   private final String description;
 
-  ForbiddenOperationKind(String description) {
+  OperationRefusedByRules3(String description) {
     this.description = description;
   }
 
