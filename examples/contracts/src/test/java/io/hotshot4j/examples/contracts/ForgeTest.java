@@ -33,7 +33,8 @@ class ForgeTest {
     assumeTrue(
         platform.equals("Linux amd64"),
         "the contracts are compiled and tested on Linux amd64, this is " + platform);
-    NpmPackageInstaller packages = new NpmPackageInstaller(TARGET.resolve("tools"), npm, Tools.class);
+    NpmPackageInstaller packages =
+        new NpmPackageInstaller(TARGET.resolve("tools"), npm, Tools.class);
     packages.install(true);
     Path forge = Tools.program(packages.modules(), "forge").orElseThrow();
 

@@ -23,7 +23,8 @@ final class HomeConsensusStorage extends ForwardingStorage {
   private final Genesis genesis;
   private final PublicKey key;
 
-  HomeConsensusStorage(CryptoAndStorageProvider platform, NodeHome home, Genesis genesis, PublicKey key)
+  HomeConsensusStorage(
+      CryptoAndStorageProvider platform, NodeHome home, Genesis genesis, PublicKey key)
       throws IOException {
     super(platform.openStorage(home.consensus()));
     this.ownership =

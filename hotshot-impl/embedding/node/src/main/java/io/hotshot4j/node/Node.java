@@ -12,8 +12,8 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.crypto.Secp256k1;
-import io.hotshot4j.node.internal.MemberKeyParser;
 import io.hotshot4j.node.internal.CryptoAndStorageProvider;
+import io.hotshot4j.node.internal.MemberKeyParser;
 import io.hotshot4j.runtime.NodeBuilder;
 import io.hotshot4j.support.internal.lifecycle.CloseableStack;
 import io.hotshot4j.support.internal.text.FailureText;
@@ -577,7 +577,9 @@ public final class Node implements AutoCloseable {
                 locked.orElseThrow().keyFile());
       }
       CryptoAndStorageProvider platform =
-          findAll(CryptoAndStorageProvider.class).stream().findFirst().orElse(CryptoAndStorageProvider.SYSTEM);
+          findAll(CryptoAndStorageProvider.class).stream()
+              .findFirst()
+              .orElse(CryptoAndStorageProvider.SYSTEM);
       NodeRunLifecycle.Plan plan =
           new NodeRunLifecycle.Plan(
               locked,

@@ -229,7 +229,8 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     }
     if (application.outdated().isEmpty()) {
       run.file(HomeFileNames.MACHINE_SCHEMA)
-          .ifPresent(file -> new SchemaChangeCheck(machine, settings.tables()).update(file, run.hasRun()));
+          .ifPresent(
+              file -> new SchemaChangeCheck(machine, settings.tables()).update(file, run.hasRun()));
     }
     application.keepReceipts(settings.receiptBytes(), subscriptions::wake);
     application.decided().retain(settings.history());
@@ -275,7 +276,8 @@ final class PerRunComponentFactory<R> implements NodeExtension {
   }
 
   private static FrontendEnvironment threads(NodeRun run, Waiter waiter) {
-    SystemFrontendEnvironment scheduler = run.own(new SystemFrontendEnvironment(run.id().toString()));
+    SystemFrontendEnvironment scheduler =
+        run.own(new SystemFrontendEnvironment(run.id().toString()));
     waiter.scheduler = Optional.of(scheduler);
     return scheduler;
   }

@@ -338,6 +338,7 @@ public final class StateBuilder<R> {
    *     backend, storage and transport are closed, and no thread remains
    */
   public ReplicatedState<R> start() {
-    return new CurrentRunStateNodeProxy<>(node.start(), runs, outage, subscriptions, receiptBytes > 0);
+    return new CurrentRunStateNodeProxy<>(
+        node.start(), runs, outage, subscriptions, receiptBytes > 0);
   }
 }

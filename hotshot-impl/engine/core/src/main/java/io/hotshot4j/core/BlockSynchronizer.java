@@ -65,7 +65,10 @@ final class BlockSynchronizer {
   private Hash fetchedWhole = Hash.ZERO;
 
   BlockSynchronizer(
-      ReplicaState state, PeersToAskForBlocks suppliers, CatchUp catchUp, ViewTimeoutSchedule schedule) {
+      ReplicaState state,
+      PeersToAskForBlocks suppliers,
+      CatchUp catchUp,
+      ViewTimeoutSchedule schedule) {
     this.schedule = schedule;
     this.state = state;
     this.suppliers = suppliers;

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 
 /**
  * Sends the highest certificates to peers that have connected or are behind. In a large committee,
- * only {@linkplain ResponderSubsetSelector a few members} do so, and the others send their much shorter
- * votes.
+ * only {@linkplain ResponderSubsetSelector a few members} do so, and the others send their much
+ * shorter votes.
  */
 final class LaggingPeerUpdater {
   /**
@@ -60,7 +60,8 @@ final class LaggingPeerUpdater {
    */
   private final long[] timeoutAnswerNanos;
 
-  LaggingPeerUpdater(ReplicaState state, ViewTimeoutSchedule schedule, VoteCollectorSelector routing) {
+  LaggingPeerUpdater(
+      ReplicaState state, ViewTimeoutSchedule schedule, VoteCollectorSelector routing) {
     timeoutAnswerNanos = new long[state.committee.size()];
     Arrays.fill(timeoutAnswerNanos, Long.MIN_VALUE);
     this.state = state;

@@ -49,7 +49,8 @@ final class RejoinObserverBlockFetcher {
   private boolean hasAsked;
   private long startNanos;
 
-  RejoinObserverBlockFetcher(ReplicaState state, PeersToAskForBlocks suppliers, Certifier certifier) {
+  RejoinObserverBlockFetcher(
+      ReplicaState state, PeersToAskForBlocks suppliers, Certifier certifier) {
     this.state = state;
     this.suppliers = suppliers;
     this.certifier = certifier;

@@ -260,8 +260,8 @@ final class ReplicaState {
   }
 
   /**
-   * Whether this node is among the few that {@link ResponderSubsetSelector} picks for this attempt at a
-   * task that any member could do, such as answering a lagging peer.
+   * Whether this node is among the few that {@link ResponderSubsetSelector} picks for this attempt
+   * at a task that any member could do, such as answering a lagging peer.
    */
   boolean isResponder(long task, int attempt) {
     return ResponderSubsetSelector.include(committee.size(), memberIndex.orElse(-1), task, attempt);

@@ -78,7 +78,8 @@ final class TimeoutRouting {
    * traffic that the last transmission causes.
    */
   long waitNanos() {
-    long transit = BROADCASTS * SlowLinkTransitTime.certificateBroadcastNanos(state.committee.size());
+    long transit =
+        BROADCASTS * SlowLinkTransitTime.certificateBroadcastNanos(state.committee.size());
     long first = rule.overdueNanos() * 5 / 4;
     long wait = Math.min(first << Math.min(repeats, 8), Math.max(LONGEST_WAIT_NANOS, 4 * first));
     return wait + collectors(repeats).size() * transit;
@@ -118,7 +119,9 @@ final class TimeoutRouting {
       IntStream byStake = draws(-view - repetitions).limit(ResponderSubsetSelector.FIRST);
       IntStream inTurn =
           IntStream.range(0, size)
-              .filter(member -> ResponderSubsetSelector.isRotatedIn(size, member, view, repetitions - 1));
+              .filter(
+                  member ->
+                      ResponderSubsetSelector.isRotatedIn(size, member, view, repetitions - 1));
       chosen = IntStream.concat(chosen, IntStream.concat(byStake, inTurn));
     }
     return chosen.distinct().boxed().toList();
@@ -127,7 +130,9 @@ final class TimeoutRouting {
   private IntStream draws(long seed) {
     return IntStream.range(0, DRAWS)
         .map(
-            i -> state.leaders.leader(new View(1L + ResponderSubsetSelector.scramble(seed * DRAWS + i))));
+            i ->
+                state.leaders.leader(
+                    new View(1L + ResponderSubsetSelector.scramble(seed * DRAWS + i))));
   }
 
   /**

@@ -13,8 +13,8 @@ import java.util.OptionalLong;
 
 /**
  * Determines when the current view times out. An idle leader may use the configured view timeout.
- * Once its {@linkplain ProposalDueTime proposal is due}, {@link ExtendableViewTimer} runs and {@link
- * AdaptiveTimeoutRule} applies.
+ * Once its {@linkplain ProposalDueTime proposal is due}, {@link ExtendableViewTimer} runs and
+ * {@link AdaptiveTimeoutRule} applies.
  */
 final class ViewTimeoutSchedule {
   /**

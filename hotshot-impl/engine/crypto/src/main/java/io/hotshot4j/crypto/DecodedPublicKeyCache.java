@@ -32,7 +32,8 @@ final class DecodedPublicKeyCache {
    */
   static final int LARGE_TABLES = 100;
 
-  private final ConcurrentHashMap<PublicKey, SignatureCachingPublicKey> keys = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<PublicKey, SignatureCachingPublicKey> keys =
+      new ConcurrentHashMap<>();
 
   // Guarded by this. Whether each key's precomputed table is of the large size, and how many tables
   // of each size are in use.

@@ -164,7 +164,8 @@ public final class StoredRecords {
    */
   public static Bytes encodeSnapshot(StoredBlock decided, Bytes state) throws DecodeException {
     BlockRecord stored = BlockRecord.decode(decided.block());
-    return SnapshotWithBlockRecord.of(stored.block(), proof(decided.proof()), stored.payload(), state)
+    return SnapshotWithBlockRecord.of(
+            stored.block(), proof(decided.proof()), stored.payload(), state)
         .encoded();
   }
 

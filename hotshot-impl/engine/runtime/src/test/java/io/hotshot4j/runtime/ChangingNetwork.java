@@ -128,7 +128,8 @@ final class ChangingNetwork implements AutoCloseable {
     byte[] bytes = new byte[frame.remaining()];
     frame.duplicate().get(bytes);
     try {
-      return EpochChangeMessageCodec.decode(Bytes.wrap(bytes)) instanceof EpochChangeMessage.Ready ready
+      return EpochChangeMessageCodec.decode(Bytes.wrap(bytes))
+              instanceof EpochChangeMessage.Ready ready
           && ready.next().value() == 0;
     } catch (DecodeException e) {
       return false;

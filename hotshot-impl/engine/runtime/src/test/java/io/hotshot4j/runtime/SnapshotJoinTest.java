@@ -103,7 +103,8 @@ class SnapshotJoinTest {
     Block block = history.block(ANCHOR);
     Bytes state = states.get(ANCHOR).snapshot();
     storage.keepSnapshot(
-        SnapshotWithBlockRecord.of(block, history.proof(ANCHOR), history.payload(ANCHOR), state).encoded());
+        SnapshotWithBlockRecord.of(block, history.proof(ANCHOR), history.payload(ANCHOR), state)
+            .encoded());
     storage.prune(block.view(), block.height());
     storage.close();
   }
@@ -216,7 +217,8 @@ class SnapshotJoinTest {
     int payload = lie == Lie.WRONG_PAYLOAD ? HIGHER - 1 : HIGHER;
     CommitProof proof = source.proof(lie == Lie.PROOF_OF_ANOTHER ? HIGHER - 1 : HIGHER);
     Bytes content =
-        SnapshotWithBlockRecord.of(source.block(HIGHER), proof, source.payload(payload), state).content();
+        SnapshotWithBlockRecord.of(source.block(HIGHER), proof, source.payload(payload), state)
+            .content();
     int length = lie == Lie.TOO_LONG ? Integer.MAX_VALUE : content.length();
     return new Answers(
         lie,

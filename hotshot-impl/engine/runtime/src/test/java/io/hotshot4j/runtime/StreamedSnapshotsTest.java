@@ -205,7 +205,8 @@ class StreamedSnapshotsTest {
     node.snapshotUpTo(1).snapshots.close();
     History chain = StreamingNode.HISTORY;
     node.storage.keepSnapshot(
-        SnapshotWithBlockRecord.of(chain.block(1), chain.proof(1), chain.payload(1), Bytes.EMPTY).encoded());
+        SnapshotWithBlockRecord.of(chain.block(1), chain.proof(1), chain.payload(1), Bytes.EMPTY)
+            .encoded());
     StreamingNode switched = new StreamingNode(time, node.tally, node.storage, 100);
 
     assertEquals(2, switched.snapshotUpTo(4).offer().block().height().value());

@@ -2,9 +2,9 @@ package io.hotshot4j.l1;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import io.hotshot4j.ethereum.internal.l1.L1Fault;
 import io.hotshot4j.ethereum.internal.l1.L1Header;
-import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

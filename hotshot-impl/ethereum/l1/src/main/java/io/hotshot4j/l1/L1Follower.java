@@ -8,8 +8,8 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.L1Connection;
-import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.l1.L1AdviceNames;
+import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.shared.Ed25519Only;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
@@ -156,7 +156,8 @@ public final class L1Follower implements L1Source {
     signing = run;
     reading = Optional.of(reader);
     Rounds rounds = new Rounds(engine, run, l1.scheduler());
-    RepeatingTaskThread worker = new RepeatingTaskThread(l1.scheduler(), "hotshot-l1-follower", rounds, rounds::failed);
+    RepeatingTaskThread worker =
+        new RepeatingTaskThread(l1.scheduler(), "hotshot-l1-follower", rounds, rounds::failed);
     LOG.info("following the inbox {} on L1 through {}", inbox, l1);
     worker.start();
     return () -> {

@@ -21,8 +21,10 @@ import java.util.function.Supplier;
 
 /** The connection to one execution client. It connects on demand, and again after a failure. */
 public final class EngineClient implements AutoCloseable {
-  static final SettingName ENGINE_URL = new SettingName("ENGINE_URL", "the URL in EngineClient.builder");
-  static final SettingName JWT_SECRET = new SettingName("JWT_SECRET", "the secret in EngineClient.builder");
+  static final SettingName ENGINE_URL =
+      new SettingName("ENGINE_URL", "the URL in EngineClient.builder");
+  static final SettingName JWT_SECRET =
+      new SettingName("JWT_SECRET", "the secret in EngineClient.builder");
 
   /** Holds the largest block in hexadecimal, and 16 MiB for its blobs, which is about 60. */
   private static final int MAX_RESPONSE_BYTES = 2 * Genesis.MOST_BLOCK_BYTES + (16 << 20);

@@ -147,8 +147,7 @@ class WalletVectorsTest {
 
   private static Map<String, Object> request(Request request, Object signed)
       throws DecodeException {
-    Bytes signature =
-        SignedRequest.decode(Transaction.of(request.encoded())).signature().encoded();
+    Bytes signature = SignedRequest.decode(Transaction.of(request.encoded())).signature().encoded();
     return object(
         "secret",
         SECRET,

@@ -73,7 +73,9 @@ final class Settling implements NodeExtension {
                 .guard(rounds.kind, follower, round, Duration.ofDays(1)))
         .start();
     settings.address().ifPresent(rounds::start);
-    run.own(new RepeatingTaskThread(settings.l1().scheduler(), "hotshot-l1-contracts", rounds, rounds::failed))
+    run.own(
+            new RepeatingTaskThread(
+                settings.l1().scheduler(), "hotshot-l1-contracts", rounds, rounds::failed))
         .start();
   }
 

@@ -151,7 +151,8 @@ public final class StakedMembers implements NodeExtension {
         };
     run.own(new RepeatingTaskThread(l1.scheduler(), "hotshot-stake-table", poll, failed)).start();
     Rounds rounds = new Rounds(l1.scheduler(), run, engine, Objects.requireNonNull(channel));
-    run.own(new RepeatingTaskThread(l1.scheduler(), "hotshot-stake-rounds", rounds, rounds::failed)).start();
+    run.own(new RepeatingTaskThread(l1.scheduler(), "hotshot-stake-rounds", rounds, rounds::failed))
+        .start();
   }
 
   private void checkAtStart(L1Client l1, TableReader.Source source, Hash genesis, Duration limit) {

@@ -40,7 +40,8 @@ public final class FramesFuzz {
     seeds.put("nested-groups", nested());
     epochMessages()
         .forEach(
-            (name, message) -> seeds.put(name, EpochChangeMessageCodec.encode(message).toByteArray()));
+            (name, message) ->
+                seeds.put(name, EpochChangeMessageCodec.encode(message).toByteArray()));
     return seeds;
   }
 

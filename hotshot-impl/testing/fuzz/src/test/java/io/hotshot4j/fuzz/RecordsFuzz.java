@@ -46,7 +46,8 @@ public final class RecordsFuzz {
   private static void checkContent(SnapshotWithBlockRecord record) {
     try {
       SnapshotWithBlockRecord again =
-          SnapshotWithBlockRecord.of(record.block(), record.proof(), record.payload(), record.state());
+          SnapshotWithBlockRecord.of(
+              record.block(), record.proof(), record.payload(), record.state());
       Laws.require(again.equals(record), "payload and state are not the content");
     } catch (DecodeException e) {
       Laws.requireReason(e);

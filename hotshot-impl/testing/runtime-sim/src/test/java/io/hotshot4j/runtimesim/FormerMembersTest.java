@@ -476,7 +476,8 @@ class FormerMembersTest {
     void ask(int member, long from) {
       Ready request =
           PayloadStorageReceipt.request(signer.publicKey(), Epoch.FIRST, from).message();
-      transport.send(network.key(member).toPeerId(), EpochChangeMessageCodec.encode(request).toFrame());
+      transport.send(
+          network.key(member).toPeerId(), EpochChangeMessageCodec.encode(request).toFrame());
     }
 
     @Override
@@ -496,7 +497,8 @@ class FormerMembersTest {
                   .sign(lie.statement(Membership.of(network.genesis).domain()))
                   .toCompletableFuture()
                   .join();
-          transport.send(from, EpochChangeMessageCodec.encode(lie.signed(signature).message()).toFrame());
+          transport.send(
+              from, EpochChangeMessageCodec.encode(lie.signed(signature).message()).toFrame());
         }
       } catch (DecodeException e) {
         throw new AssertionError(e);

@@ -130,7 +130,8 @@ public final class FullDemo {
             network.lightClient);
     TallyProcess first = rollupNode(1, contract, Mnemonic.secret(RollupDemo.MNEMONIC, 1).toHex());
     Process process = first.start();
-    try (RepeatingTaskThread load = new RepeatingTaskThread("demo-load", () -> submit(first), failure -> TIMEOUT)) {
+    try (RepeatingTaskThread load =
+        new RepeatingTaskThread("demo-load", () -> submit(first), failure -> TIMEOUT)) {
       load.start();
       until("batch on L1", () -> first.number("finalized_until") > firstHeight);
       demo.say(
@@ -163,7 +164,8 @@ public final class FullDemo {
     network.join(0, StakedNetwork.FOUNDERS);
     until("ready network", () -> network.running().stream().allMatch(network::isReady));
     demo.say("4 members run with --retain 1000; filling that many blocks in another namespace ...");
-    try (RepeatingTaskThread filler = new RepeatingTaskThread("demo-filler", this::fill, failure -> Duration.ofSeconds(1))) {
+    try (RepeatingTaskThread filler =
+        new RepeatingTaskThread("demo-filler", this::fill, failure -> Duration.ofSeconds(1))) {
       filler.start();
       for (int goal = REPORTED_BLOCKS; goal <= StakedNetwork.RETAINED; goal += REPORTED_BLOCKS) {
         long height = goal;

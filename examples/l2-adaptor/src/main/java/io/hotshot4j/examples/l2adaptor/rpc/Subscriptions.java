@@ -85,7 +85,8 @@ final class Subscriptions implements AutoCloseable {
   private final ReadingMethods reading;
   private final Semaphore newHead = new Semaphore(0);
   private final AtomicLong disconnects = new AtomicLong();
-  private final RepeatingTaskThread worker = new RepeatingTaskThread("rpc-subscriptions", this::round, Subscriptions::failed);
+  private final RepeatingTaskThread worker =
+      new RepeatingTaskThread("rpc-subscriptions", this::round, Subscriptions::failed);
 
   /** Changed only while holding this. */
   private final Map<String, Subscription> all = new ConcurrentHashMap<>();

@@ -261,7 +261,8 @@ final class Submissions {
   private static void refuseIfPostponed(CompletionStage<SubmitResult> answer) {
     CompletableFuture<SubmitResult> result = answer.toCompletableFuture();
     if (!result.isDone()) {
-      result.completeExceptionally(new NotAdmittedException(IsolatedMemberSubmissionCutoff.REFUSAL));
+      result.completeExceptionally(
+          new NotAdmittedException(IsolatedMemberSubmissionCutoff.REFUSAL));
     }
   }
 

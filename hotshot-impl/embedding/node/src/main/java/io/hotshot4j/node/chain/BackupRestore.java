@@ -67,7 +67,8 @@ record BackupRestore(
                 // Write the key last, so that an interrupted restore never leaves only the key: a
                 // node that finds nothing else behaves as a new one.
                 if (key.isPresent() && !hadKey) {
-                  OwnerOnlyFileCreator.write(home.keyFile(), out -> out.write(key.get().toByteArray()));
+                  OwnerOnlyFileCreator.write(
+                      home.keyFile(), out -> out.write(key.get().toByteArray()));
                 }
               });
       Membership present = reader.epochs.at(new BlockHeight(chain.last()).next());

@@ -101,8 +101,8 @@ public enum ChainFormat {
 
   /**
    * Returns whether a header has the flag that says its payload contains an L1 entry, a signed
-   * batch of L1 messages (rule W3 in doc/spec/committee.md). {@link L1EntryInclusionRules} validates that
-   * claim.
+   * batch of L1 messages (rule W3 in doc/spec/committee.md). {@link L1EntryInclusionRules}
+   * validates that claim.
    */
   boolean announcesEntry(BlockHeader header) {
     return this == BLOCK_TREE

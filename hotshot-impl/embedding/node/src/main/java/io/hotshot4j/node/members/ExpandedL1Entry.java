@@ -43,8 +43,7 @@ record ExpandedL1Entry(List<Transaction> transactions) {
         entry.batch().messages().stream()
             .filter(message -> message.namespace() != L1Entry.NAMESPACE)
             .map(it -> new NamespacedTransaction(it.namespace(), it.data()).toTransaction());
-    return new ExpandedL1Entry(
-        Stream.concat(Stream.of(entry.toTransaction()), copies).toList());
+    return new ExpandedL1Entry(Stream.concat(Stream.of(entry.toTransaction()), copies).toList());
   }
 
   /**

@@ -114,8 +114,7 @@ final class L1EntryInclusionRules {
         context.maxTransactions() > 0 && parent.membership().supportsSettlement();
     Optional<L1Entry> entry =
         source.filter(any -> mayHaveEntry).flatMap(step(parent, ends)::choose);
-    ExpandedL1Entry content =
-        entry.map(ExpandedL1Entry::of).orElse(ExpandedL1Entry.NONE);
+    ExpandedL1Entry content = entry.map(ExpandedL1Entry::of).orElse(ExpandedL1Entry.NONE);
     if (entry.isPresent() && !fits(entry.get(), content, context)) {
       entry = Optional.empty();
       content = ExpandedL1Entry.NONE;

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Wraps an application to add changes of members. The wrapped application validates payloads and
  * state commitments. This wrapper validates the membership data in headers and, through {@link
- * L1EntryInclusionRules}, the L1 content. The engine uses the methods for dispersed payloads only in a
- * network that has them.
+ * L1EntryInclusionRules}, the L1 content. The engine uses the methods for dispersed payloads only
+ * in a network that has them.
  */
 class MembersApplication extends ForwardingApplication implements DispersedApplication {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(MembersApplication.class);

@@ -147,8 +147,8 @@ final class MembersState {
 
   /**
    * Returns this state with the L1 position (how far the chain has followed L1) from a block's
-   * header, which {@link L1EntryInclusionRules} validates. A header without a position changes nothing.
-   * After the first L1 batch, only the engine's own empty blocks have such a header.
+   * header, which {@link L1EntryInclusionRules} validates. A header without a position changes
+   * nothing. After the first L1 batch, only the engine's own empty blocks have such a header.
    */
   MembersState at(Block block) {
     return at(HeaderPart.position(base.format(), block.header()));

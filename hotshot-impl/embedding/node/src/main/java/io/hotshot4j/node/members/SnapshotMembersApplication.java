@@ -51,7 +51,8 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
   @Override
   public CompletionStage<Void> checkSnapshot(Block at, Bytes snapshot) {
     try {
-      return inner.checkSnapshot(at, MembersSnapshotCodec.split(format, at, snapshot, epochs()).own());
+      return inner.checkSnapshot(
+          at, MembersSnapshotCodec.split(format, at, snapshot, epochs()).own());
     } catch (DecodeException e) {
       return CompletableFuture.failedStage(e);
     }
@@ -60,7 +61,8 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
   @Override
   public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
     try {
-      MembersSnapshotCodec.Decoded parts = MembersSnapshotCodec.split(format, at, snapshot, epochs());
+      MembersSnapshotCodec.Decoded parts =
+          MembersSnapshotCodec.split(format, at, snapshot, epochs());
       return inner
           .restore(at, parts.own())
           .thenApply(

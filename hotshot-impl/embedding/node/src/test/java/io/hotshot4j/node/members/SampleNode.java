@@ -344,7 +344,8 @@ final class SampleNode {
   /** Stores a snapshot of the latest block. */
   void keepSnapshot() throws IOException {
     storage.keepSnapshot(
-        SnapshotWithBlockRecord.of(tip(), proof(tip()), Payload.EMPTY.encoded(), snapshot()).encoded());
+        SnapshotWithBlockRecord.of(tip(), proof(tip()), Payload.EMPTY.encoded(), snapshot())
+            .encoded());
   }
 
   /** Returns another node that has this one's ends, can read no block, and has applied none. */

@@ -21,8 +21,7 @@ import java.util.List;
  */
 public final class Request {
   /** How far the expiry may be ahead of the time of the block that executes the request. */
-  public static final Duration MAX_LIFETIME =
-      Duration.ofMillis(SignedRequest.MAX_LIFETIME_MILLIS);
+  public static final Duration MAX_LIFETIME = Duration.ofMillis(SignedRequest.MAX_LIFETIME_MILLIS);
 
   private final SignedRequest envelope;
 

@@ -2,7 +2,8 @@ package io.hotshot4j.core.internal;
 
 /**
  * Counts the bytes that a slow link would still have to send. The count falls with time, and is at
- * most {@link SlowLinkTransitTime#PROMPT_BYTES} after {@link SlowLinkTransitTime#MAX_NANOS}. Not thread-safe.
+ * most {@link SlowLinkTransitTime#PROMPT_BYTES} after {@link SlowLinkTransitTime#MAX_NANOS}. Not
+ * thread-safe.
  */
 public final class InFlightBytesEstimator {
   private final long nanosPerByte;

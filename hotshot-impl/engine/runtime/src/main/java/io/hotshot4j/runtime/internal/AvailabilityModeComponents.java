@@ -40,7 +40,8 @@ record AvailabilityModeComponents(
    * Returns the mode in which every node keeps every payload. The other mode is {@link
    * DaCommitteePayloadDelivery}.
    */
-  static AvailabilityModeComponents replicated(OutboundSender outbound, FullReplicationBlockExecution execution) {
+  static AvailabilityModeComponents replicated(
+      OutboundSender outbound, FullReplicationBlockExecution execution) {
     return new AvailabilityModeComponents(
         execution,
         (view, payload) ->

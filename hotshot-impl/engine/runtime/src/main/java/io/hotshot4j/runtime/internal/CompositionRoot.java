@@ -12,12 +12,12 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.runtime.internal.apply.ApplicationCallDependencies;
+import io.hotshot4j.runtime.internal.apply.ApplicationDivergenceCheck;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplicationStatesByBlock;
 import io.hotshot4j.runtime.internal.apply.DecidedBlockApplier;
-import io.hotshot4j.runtime.internal.apply.ApplicationDivergenceCheck;
-import io.hotshot4j.runtime.internal.apply.TransactionPreparer;
 import io.hotshot4j.runtime.internal.apply.FullReplicationBlockExecution;
+import io.hotshot4j.runtime.internal.apply.TransactionPreparer;
 import io.hotshot4j.runtime.internal.attest.AttestationSender;
 import io.hotshot4j.runtime.internal.boundary.EpochSwitch;
 import io.hotshot4j.runtime.internal.boundary.HandoverReceiptCollector;
@@ -25,16 +25,16 @@ import io.hotshot4j.runtime.internal.boundary.PastPayloadTakeover;
 import io.hotshot4j.runtime.internal.boundary.PendingEpochChangeTracker;
 import io.hotshot4j.runtime.internal.boundary.RemovedMemberPoolDrainer;
 import io.hotshot4j.runtime.internal.commit.BlockLogWriter;
+import io.hotshot4j.runtime.internal.commit.BlockRepairRequestForwarder;
 import io.hotshot4j.runtime.internal.commit.PeerBlockRepair;
 import io.hotshot4j.runtime.internal.commit.RecentTransactionLoader;
-import io.hotshot4j.runtime.internal.commit.BlockRepairRequestForwarder;
 import io.hotshot4j.runtime.internal.commit.SnapshotSync;
-import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.context.NetworkComponents;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.PeerProgressClaims;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
+import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.custody.RetrievalSink;
 import io.hotshot4j.runtime.internal.epoch.EpochEndVotingPolicy;
@@ -61,10 +61,10 @@ import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import io.hotshot4j.runtime.internal.start.ApplicationStartup;
-import io.hotshot4j.runtime.internal.start.StartupRecovery;
 import io.hotshot4j.runtime.internal.start.StartupAppStateChainCheck;
-import io.hotshot4j.runtime.internal.verify.EpochContext;
+import io.hotshot4j.runtime.internal.start.StartupRecovery;
 import io.hotshot4j.runtime.internal.verify.EpochChangeMessageSink;
+import io.hotshot4j.runtime.internal.verify.EpochContext;
 import io.hotshot4j.runtime.internal.verify.FrameVerifier;
 import io.hotshot4j.runtime.internal.verify.InlineVerifyingInbox;
 import io.hotshot4j.runtime.internal.verify.ParallelVerifyingInbox;
@@ -218,7 +218,8 @@ final class CompositionRoot {
                       app.screening()
                           .map(it -> new TransactionPreparer(it, lane, preparingLanes(node)))));
       var setting =
-          new StartupAppStateChainCheck(node, log).run(height, base.startup.knownCommitment(), lane);
+          new StartupAppStateChainCheck(node, log)
+              .run(height, base.startup.knownCommitment(), lane);
       var execution = new ApplicationDivergenceCheck(mode.execution(), states, lane, setting);
 
       var named = new NextCommitteeQuery(app, own.crypto().verifier(), node.reporter()::trouble);
@@ -227,7 +228,8 @@ final class CompositionRoot {
               node, base.loop, base.forwarder, base.guard, base.attestations, named);
       Consumer<EpochChangeMessage> broadcast =
           message -> node.net().outbound().send(Recipients.EVERYONE, message);
-      var endings = new EpochEndVotingPolicy(node.epochs().history(), named, change::book, broadcast);
+      var endings =
+          new EpochEndVotingPolicy(node.epochs().history(), named, change::book, broadcast);
       Timing timing = own.options().timing();
       Duration delay = timing.minProposeTime().plus(timing.roundStartDelay());
       var context =
@@ -261,7 +263,8 @@ final class CompositionRoot {
               change::status,
               due -> change.book().proposal(due.committee()).isPresent());
       applied =
-          new AppliedHeightNotifier(node, application, stalls, change, votes, height, log.lastDecided());
+          new AppliedHeightNotifier(
+              node, application, stalls, change, votes, height, log.lastDecided());
       boolean repairsPruned = base.startup.replacesLostSnapshot();
       cursor =
           new DecidedBlockApplier(

@@ -152,7 +152,8 @@ record DaCommitteePayloadDelivery(
         stored(retrieved.block()).filter(stored -> !stored.hasPayload());
     if (without.isPresent() && (retrieved.hasPayload() || retrieved.share().isPresent())) {
       loop.post(
-          new ComponentNotification.PayloadRetrieved(retrieved.withJustify(without.get().justify()), then));
+          new ComponentNotification.PayloadRetrieved(
+              retrieved.withJustify(without.get().justify()), then));
     } else {
       then.run();
     }

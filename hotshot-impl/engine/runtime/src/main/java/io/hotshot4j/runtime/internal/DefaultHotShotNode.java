@@ -147,7 +147,8 @@ public final class DefaultHotShotNode implements HotShotNode {
     try {
       lifecycle.waitFor("reading the storage");
       DefaultHotShotNode runtime = new DefaultHotShotNode(components, scheduling, lifecycle, hold);
-      new EngineCoordinator(runtime.node, runtime.base, runtime.applying, runtime.consensus).start();
+      new EngineCoordinator(runtime.node, runtime.base, runtime.applying, runtime.consensus)
+          .start();
       runtime.watchdog.start(components.application(), runtime.applying.stalls, runtime::status);
       return runtime;
     } catch (RuntimeException | Error e) {

@@ -111,7 +111,8 @@ final class EffectRunner implements ReplicaLoop.Effects {
     this.snapshotSync = snapshotSync;
     this.currentView = node.epochs().current().membership().root().view();
     this.attempts =
-        new EmptyBlocksAfterDaFailure(node.components().options().timing().viewTimeout(), node::nanoTime);
+        new EmptyBlocksAfterDaFailure(
+            node.components().options().timing().viewTimeout(), node::nanoTime);
     this.dispersals = new LargePayloadDelayPolicy(node::nanoTime);
   }
 

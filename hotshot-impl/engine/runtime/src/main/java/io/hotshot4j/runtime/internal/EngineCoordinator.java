@@ -7,10 +7,10 @@ import io.hotshot4j.core.ReplicaStatus;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.commit.BlockLogWriter;
-import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.loop.InboxBackpressureGate;
+import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.loop.ComponentNotification;
+import io.hotshot4j.runtime.internal.loop.InboxBackpressureGate;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.verify.EpochContext;
 import io.hotshot4j.runtime.internal.verify.VerifyingInbox;
@@ -172,7 +172,8 @@ final class EngineCoordinator implements ReplicaLoop.Handler {
           .isPresent();
     }
     Optional<ViewsAbandonedByRecovery> lost =
-        ViewsAbandonedByRecovery.of(status.record(), status.decided(), node.components().recovery());
+        ViewsAbandonedByRecovery.of(
+            status.record(), status.decided(), node.components().recovery());
     return lost.isPresent()
         && (lost.get().appearIn(message)
             || consensus.recovery.filter(it -> it.takes(message)).isPresent());

@@ -5,8 +5,8 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.start.ForcedRejoin;
 import java.util.List;
@@ -28,7 +28,8 @@ final class SigningHoldPoller {
     loop = base.loop;
     BlockHeight decided = base.log.last().height();
     isFromBackups =
-        ViewsAbandonedByRecovery.of(base.guard.record(), base.log.last(), Optional.empty()).isPresent()
+        ViewsAbandonedByRecovery.of(base.guard.record(), base.log.last(), Optional.empty())
+                .isPresent()
             || node.components()
                 .recovery()
                 .filter(plan -> plan.isFromBackups() && !decided.isAfter(plan.height()))

@@ -60,7 +60,8 @@ final class VirtualNodes {
     SimScheduling scheduling =
         new SimScheduling(universe, dice.split(), new NodeClock(universe, dice.split()), 0);
     Scheduling wrapped = wrap.apply(scheduling);
-    scheduling.onHostThread("start-" + index, () -> nodes.add(DefaultHotShotNode.start(parts, wrapped)));
+    scheduling.onHostThread(
+        "start-" + index, () -> nodes.add(DefaultHotShotNode.start(parts, wrapped)));
     run(() -> nodes.size() > index, "node " + index + " started");
   }
 

@@ -79,9 +79,7 @@ public enum L1Forgery {
   /** Returns a valid draft with nothing but an entry and its copies. */
   public static BlockDraft with(BlockDraft draft, L1Entry entry) {
     return with(
-        draft,
-        entry.batch().position().headerPrefix(),
-        ExpandedL1Entry.of(entry).transactions());
+        draft, entry.batch().position().headerPrefix(), ExpandedL1Entry.of(entry).transactions());
   }
 
   private static BlockDraft with(BlockDraft draft, Bytes prefix, List<Transaction> all) {

@@ -173,7 +173,8 @@ final class Liar extends Tap {
             ? falseTree(at)
             : new CertifiedSettlementTree(originalsBelow(at), parts.tree().certificate());
     Bytes content =
-        SnapshotWithBlockRecord.of(at, real.proof(), Bytes.EMPTY, tree.appendedTo(parts.own())).content();
+        SnapshotWithBlockRecord.of(at, real.proof(), Bytes.EMPTY, tree.appendedTo(parts.own()))
+            .content();
     var offer =
         new SnapshotResponse.Offer(at, real.proof(), content.length(), Sha256.hash(content));
     boolean isWanted = request.snapshot().equals(offer.hash());

@@ -55,6 +55,8 @@ final class SnapshotProgress {
 
   private static long snapshotHeight(Site site) throws IOException, DecodeException {
     Optional<Bytes> stored = site.snapshot();
-    return stored.isEmpty() ? 0 : SnapshotWithBlockRecord.decode(stored.get()).block().height().value();
+    return stored.isEmpty()
+        ? 0
+        : SnapshotWithBlockRecord.decode(stored.get()).block().height().value();
   }
 }

@@ -120,7 +120,8 @@ class SimSchedulerTest {
         "exception",
         finding(
             time ->
-                new RepeatingTaskThread(time, "worker", () -> Duration.parse("?"), any -> ofSeconds(1))
+                new RepeatingTaskThread(
+                        time, "worker", () -> Duration.parse("?"), any -> ofSeconds(1))
                     .start()));
     assertEquals(
         "thread",

@@ -122,7 +122,8 @@ final class Upgrades {
 
   /** Requires the switches of this seed, in order, with writes before and after each. */
   void verify() {
-    List<ExecutionVersions> all = List.of(ExecutionVersions.FIRST, SECOND_RULES, MIGRATING, MIGRATED);
+    List<ExecutionVersions> all =
+        List.of(ExecutionVersions.FIRST, SECOND_RULES, MIGRATING, MIGRATED);
     List<ExecutionVersions> planned = all.subList(all.indexOf(first), all.indexOf(last) + 1);
     long steps = regimes.values().stream().filter(ExecutionVersions::isMigrating).count();
     Violation.unless(

@@ -69,8 +69,7 @@ public final class CdnClient implements AutoCloseable {
    */
   public static Transport connect(LocalNode node, CdnClientOptions options, CdnStartup startup) {
     CdnAddress server = options.address();
-    CdnStartupGate connection =
-        new CdnStartupGate(node, options, startup, System::nanoTime);
+    CdnStartupGate connection = new CdnStartupGate(node, options, startup, System::nanoTime);
     CdnClient client = create(options, connection);
     try {
       return connection.open(client.network, client.transport());

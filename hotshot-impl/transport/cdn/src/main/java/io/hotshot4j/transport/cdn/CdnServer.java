@@ -64,7 +64,8 @@ public final class CdnServer implements AutoCloseable {
 
     /** Sets the network's quorum scheme. The default is a list of the verifier's signatures. */
     public Builder quorumScheme(QuorumScheme quorums) {
-      verifiers = new ClientVerificationConfig(verifiers.verifier(), quorums, verifiers.checkpoint());
+      verifiers =
+          new ClientVerificationConfig(verifiers.verifier(), quorums, verifiers.checkpoint());
       return this;
     }
 
@@ -81,7 +82,8 @@ public final class CdnServer implements AutoCloseable {
             "a checkpoint needs a genesis; set it with CdnServerOptions.withGenesis");
       }
       verifiers =
-          new ClientVerificationConfig(verifiers.verifier(), verifiers.quorums(), Optional.of(endingBlock));
+          new ClientVerificationConfig(
+              verifiers.verifier(), verifiers.quorums(), Optional.of(endingBlock));
       return this;
     }
 

@@ -193,8 +193,7 @@ class CdnStartupGateTest {
     node.hasMesh = hasMesh;
     var options =
         CdnClientOptions.of(SERVER, node.crypto().signer(), 0).withStoredGenesis(node.genesis());
-    CdnStartupGate connection =
-        new CdnStartupGate(node, options, node, System::nanoTime);
+    CdnStartupGate connection = new CdnStartupGate(node, options, node, System::nanoTime);
     connection.onNotice(Notice.UNREACHABLE, DOWN);
     CompletableFuture<NetworkConfig> signal = new CompletableFuture<>();
     try (Transport opened = connection.open(signal, startingAtOnce())) {

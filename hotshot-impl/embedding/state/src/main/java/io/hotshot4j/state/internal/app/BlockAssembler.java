@@ -147,8 +147,7 @@ final class BlockAssembler<R> {
    * Returns whether the requests reach the count limit or exceed half of the byte limit. The engine
    * offers only requests that fit, so a block of half the size may already lack space for more.
    */
-  private static boolean isLarge(
-      List<SignedRequest> requests, int maxTransactions, int maxBytes) {
+  private static boolean isLarge(List<SignedRequest> requests, int maxTransactions, int maxBytes) {
     return requests.size() >= Math.min(maxTransactions - 1, RequestQuarantine.MAX_REQUESTS)
         || requests.stream().mapToLong(it -> Payload.encodedLength(it.encoded())).sum()
             > maxBytes / 2;

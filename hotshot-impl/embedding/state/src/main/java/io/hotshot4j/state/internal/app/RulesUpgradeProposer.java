@@ -5,9 +5,9 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.l1.internal.EndSigning;
 import io.hotshot4j.state.internal.exec.BlockContext;
 import io.hotshot4j.state.internal.exec.MigrationFailedException;
-import io.hotshot4j.state.internal.exec.OperationRefusedByRules3;
-import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
 import io.hotshot4j.state.internal.exec.NodeLocalFailure;
+import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
+import io.hotshot4j.state.internal.exec.OperationRefusedByRules3;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
@@ -31,7 +31,8 @@ public final class RulesUpgradeProposer {
    */
   private static final long ROUNDS_BETWEEN_ATTEMPTS = 4;
 
-  private final Map<OperationRefusedByRules3, Long> counts = new EnumMap<>(OperationRefusedByRules3.class);
+  private final Map<OperationRefusedByRules3, Long> counts =
+      new EnumMap<>(OperationRefusedByRules3.class);
   private final AtomicLong tolerated = new AtomicLong();
   private volatile int approvedRules;
   private volatile EndSigning ends = () -> false;

@@ -9,7 +9,8 @@ public final class StateAdviceNames {
   public static final SettingName ROLLUP_GENESIS =
       new SettingName("ROLLUP_GENESIS", "Rollup.genesis(members, machine) or StateRules.third");
   public static final SettingName APPROVE_RULES = new SettingName("APPROVE_RULES", "approveRules");
-  public static final SettingName APPROVE_REFUND = new SettingName("APPROVE_REFUND", "failL1Message");
+  public static final SettingName APPROVE_REFUND =
+      new SettingName("APPROVE_REFUND", "failL1Message");
 
   private StateAdviceNames() {}
 }

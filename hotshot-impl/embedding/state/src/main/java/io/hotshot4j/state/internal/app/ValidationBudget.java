@@ -83,8 +83,7 @@ final class ValidationBudget {
    * Executes a request with {@link BlockExecutor#add}. Throws if the time budget runs out, or a
    * call begins after the block has reached its work limit.
    */
-  Optional<String> add(
-      BlockExecutor<?> run, int index, SignedRequest request, IntPredicate skips) {
+  Optional<String> add(BlockExecutor<?> run, int index, SignedRequest request, IntPredicate skips) {
     beforeRequest(index);
     Optional<String> objection =
         run.add(

@@ -24,9 +24,11 @@ final class WritableStore extends ReadOnlyStateView implements Store {
    * Counts the block's calls, L1 messages and hooks (such as {@code beginBlock}) that have done
    * something that later state rules refuse, by kind of operation.
    */
-  final Map<OperationRefusedByRules3, Integer> tolerated = new EnumMap<>(OperationRefusedByRules3.class);
+  final Map<OperationRefusedByRules3, Integer> tolerated =
+      new EnumMap<>(OperationRefusedByRules3.class);
 
-  private final Set<OperationRefusedByRules3> toleratedInCall = EnumSet.noneOf(OperationRefusedByRules3.class);
+  private final Set<OperationRefusedByRules3> toleratedInCall =
+      EnumSet.noneOf(OperationRefusedByRules3.class);
   private final CommitteeTable committees;
   private final ExecutionVersions regime;
   private final List<Event> events = new ArrayList<>();

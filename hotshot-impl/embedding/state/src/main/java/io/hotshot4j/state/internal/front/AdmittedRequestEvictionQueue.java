@@ -161,7 +161,9 @@ final class AdmittedRequestEvictionQueue<R> {
   }
 
   /**
-   * Updates a request's place among those that wait for block space, after a change of its priority or queue. If it was tried and could not run ({@code isPostponed}), or much later requests have run first, it stays admitted but no longer counts as waiting for space.
+   * Updates a request's place among those that wait for block space, after a change of its priority
+   * or queue. If it was tried and could not run ({@code isPostponed}), or much later requests have
+   * run first, it stays admitted but no longer counts as waiting for space.
    */
   void review(PendingRequest<R> pending, boolean isPostponed) {
     BlockSpaceWaitQueue.Position<R> at = pending.entry().position;

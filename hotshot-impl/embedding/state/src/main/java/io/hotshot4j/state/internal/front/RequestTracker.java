@@ -199,7 +199,8 @@ final class RequestTracker<R> implements RequestCheckRunner.Listener<R> {
   private PendingRequest<R> newRequest(Kind kind, List<PendingCall<R>> calls, long expiry) {
     long left = TimeUnit.MILLISECONDS.toNanos(Math.max(0, expiry - node.now()));
     long dueNanos = node.scheduler().nanoTime() + Math.min(left, node.lifetime().toNanos());
-    return new PendingRequest<>(kind, calls, expiry, dueNanos, new AdmittedRequestEvictionQueue.Entry<>());
+    return new PendingRequest<>(
+        kind, calls, expiry, dueNanos, new AdmittedRequestEvictionQueue.Entry<>());
   }
 
   private void sign(PendingRequest<R> pending, List<Transaction> transactions) {

@@ -110,7 +110,10 @@ record ReceiptLogEntry(
         checksum(receipt));
   }
 
-  /** Returns the backend records to write, by record id: one for this entry, which includes a short receipt, and one for each part of a long receipt. */
+  /**
+   * Returns the backend records to write, by record id: one for this entry, which includes a short
+   * receipt, and one for each part of a long receipt.
+   */
   Map<Long, Bytes> records(Bytes receipt) {
     Bytes inline = parts(length) == 0 ? receipt : Bytes.EMPTY;
     CanonicalWriter fields = new CanonicalWriter(FIELD_BYTES).u8(FORMAT).i64(height).i64(oldest);

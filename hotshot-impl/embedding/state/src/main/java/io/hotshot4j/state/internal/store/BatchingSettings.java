@@ -7,8 +7,8 @@ import java.time.Duration;
  *
  * @param flushBytes the heap size of the unwritten changes at which a flush begins
  * @param flushesPerSweep the number of flushes over which the deletion of a small state's obsolete
- *     records ({@link StaleRecordSweepProgress}) is spread; with 1, each flush covers all record ids,
- *     whatever the state's size
+ *     records ({@link StaleRecordSweepProgress}) is spread; with 1, each flush covers all record
+ *     ids, whatever the state's size
  * @param idsPerRead the maximum number of records in one read
  */
 public record BatchingSettings(long flushBytes, int flushesPerSweep, int idsPerRead) {

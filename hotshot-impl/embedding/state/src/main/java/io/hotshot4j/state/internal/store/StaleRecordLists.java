@@ -53,7 +53,9 @@ final class StaleRecordLists {
    * it completes.
    */
   static List<Range> read(
-      CachingTrieNodeLoader records, StaleRecordSweepProgress before, StaleRecordSweepProgress after) {
+      CachingTrieNodeLoader records,
+      StaleRecordSweepProgress before,
+      StaleRecordSweepProgress after) {
     long until = after.newest();
     List<Range> ranges = new ArrayList<>();
     for (long first = before.oldest(); first < until; first += CachingTrieNodeLoader.BATCH) {

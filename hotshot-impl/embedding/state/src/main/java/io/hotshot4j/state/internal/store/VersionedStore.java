@@ -395,7 +395,8 @@ public final class VersionedStore {
     // If obsolete records are left from before a restart, delete from all stripes (partitions of
     // the ids) at once. Otherwise a node that restarts often would never reduce the backlog.
     boolean isBacklog = until < needed && sweep.oldest() == sweep.newest();
-    StaleRecordSweepProgress after = sweep.advance(isBacklog ? StaleRecordSweepProgress.STRIPES : stripes, until);
+    StaleRecordSweepProgress after =
+        sweep.advance(isBacklog ? StaleRecordSweepProgress.STRIPES : stripes, until);
     sweepLists = 0;
     return new FlushBatch(
         head.next(version, firstId + created.size(), after.oldest(), nextStale),

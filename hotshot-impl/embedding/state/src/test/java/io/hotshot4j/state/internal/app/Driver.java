@@ -156,9 +156,7 @@ public final class Driver {
     long expiry = OnChainMemberConsent.expiry(millis);
     return IntStream.of(members)
         .mapToObj(
-            i ->
-                join(
-                    SignedRequest.sign(genesis.domain(), signer(i), approved, expiry, List.of())))
+            i -> join(SignedRequest.sign(genesis.domain(), signer(i), approved, expiry, List.of())))
         .map(SignedRequest::encoded)
         .toArray(Transaction[]::new);
   }

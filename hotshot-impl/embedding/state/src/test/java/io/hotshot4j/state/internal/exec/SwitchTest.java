@@ -66,7 +66,8 @@ class SwitchTest {
     assertEquals(ExecutionVersions.FIRST, declare(chain, OnChainMemberConsent.READY, 0, 1, 2, 3));
     assertEquals(
         ExecutionVersions.FIRST, declare(chain, OnChainMemberConsent.APPROVED, 0, 1, Chain.WALLET));
-    assertEquals(new ExecutionVersions(2, 1, false), declare(chain, OnChainMemberConsent.APPROVED, 3));
+    assertEquals(
+        new ExecutionVersions(2, 1, false), declare(chain, OnChainMemberConsent.APPROVED, 3));
     assertEquals(1, chain.run("x").get(0).result());
   }
 
@@ -79,13 +80,15 @@ class SwitchTest {
         chain.block(
             chain.signed(2, sequence, OnChainMemberConsent.expiry(Chain.EXPIRY)),
             chain.signed(2, sequence, Chain.EXPIRY, "a call that an outsider has chosen"),
-            chain.signed(2, OnChainMemberConsent.APPROVED.sequence(ExecutionVersions.FIRST), Chain.EXPIRY),
+            chain.signed(
+                2, OnChainMemberConsent.APPROVED.sequence(ExecutionVersions.FIRST), Chain.EXPIRY),
             chain.declaration(2, OnChainMemberConsent.READY),
             chain.signed(0, sequence, Chain.EXPIRY + 1),
             chain.signed(1, sequence, Chain.EXPIRY + 1),
             chain.signed(2, sequence, Chain.EXPIRY + 1));
     assertEquals(new ExecutionVersions(2, 1, false), layer.regime());
-    assertEquals(new ExecutionVersions(2, 2, true), declare(chain, OnChainMemberConsent.APPROVED, 2));
+    assertEquals(
+        new ExecutionVersions(2, 2, true), declare(chain, OnChainMemberConsent.APPROVED, 2));
   }
 
   @Test

@@ -76,7 +76,10 @@ public final class ApplicationDivergenceCheck implements BlockExecutionStrategy 
    * is applied.
    */
   public ApplicationDivergenceCheck(
-      BlockExecutionStrategy execution, ApplicationStatesByBlock states, Lane lane, Setting setting) {
+      BlockExecutionStrategy execution,
+      ApplicationStatesByBlock states,
+      Lane lane,
+      Setting setting) {
     this.execution = execution;
     this.states = states;
     this.lane = lane;

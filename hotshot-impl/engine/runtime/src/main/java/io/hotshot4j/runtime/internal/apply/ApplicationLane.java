@@ -232,7 +232,8 @@ public final class ApplicationLane {
         (verdict, failure) -> {
           Hash before = parent.reference().commitment();
           var refusal =
-              BlockBuildOutcome.Failed.of(block.header().stateCommitment(), before, verdict, failure);
+              BlockBuildOutcome.Failed.of(
+                  block.header().stateCommitment(), before, verdict, failure);
           if (refusal.isEmpty()) {
             builder.drafts.onProposalAccepted(block, parent.block());
           } else if (verdict != null || !vote.isOver()) {
@@ -354,8 +355,8 @@ public final class ApplicationLane {
 
   /**
    * Records decided blocks in the cache of application states, the pool and the submitters' pending
-   * receipts. They take effect in the order of the calls, at the latest when {@code DecidedBlockApplier} is
-   * notified that they are durable. Thread-safe.
+   * receipts. They take effect in the order of the calls, at the latest when {@code
+   * DecidedBlockApplier} is notified that they are durable. Thread-safe.
    */
   public void decided(List<FinalBlock> blocks) {
     time.decided(blocks.get(blocks.size() - 1).block().view());

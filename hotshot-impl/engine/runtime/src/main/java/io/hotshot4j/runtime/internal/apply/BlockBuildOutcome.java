@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 sealed interface BlockBuildOutcome {
   /** A block that can be proposed. Running {@code propose} proposes it. */
-  record Built(Payload payload, boolean isValidated, Runnable propose) implements BlockBuildOutcome {}
+  record Built(Payload payload, boolean isValidated, Runnable propose)
+      implements BlockBuildOutcome {}
 
   /**
    * A draft that cannot be proposed.

@@ -103,8 +103,7 @@ final class BuildSizeLimiter {
    */
   BuildSizeLimiter(ApplicationCallDependencies context) {
     targetNanos = Math.max(TARGET_NANOS, context.blockInterval().toNanos());
-    limitsItself =
-        context.application().screening().orElse(null) instanceof SelfTimedBuildMarker;
+    limitsItself = context.application().screening().orElse(null) instanceof SelfTimedBuildMarker;
   }
 
   /**

@@ -461,7 +461,8 @@ final class DraftRequester {
           });
     }
 
-    private void draft(BuildTransactionOffer offer, boolean isTrial, Consumer<BlockBuildOutcome> next) {
+    private void draft(
+        BuildTransactionOffer offer, boolean isTrial, Consumer<BlockBuildOutcome> next) {
       long began = nanoTime.getAsLong();
       // Give the test build of a suspect transaction 90% of the time allowed for a block, so that a
       // transaction is skipped as too slow only if it takes about all of that time.

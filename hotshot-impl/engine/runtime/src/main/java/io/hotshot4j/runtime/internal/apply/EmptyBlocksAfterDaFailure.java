@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The payload may also have failed because it needs a longer timeout, and quick empty blocks
  * keep the timeout short. So the 4th, 16th, 64th... pause in a row begins only after an attempt has
  * had 16 s, 64 s, 256 s... or half of the configured view timeout. Up to that limit, every pause
- * but the first also needs an attempt that has had its payload's {@linkplain SlowLinkTransitTime transit
- * time}. Thread-safe.
+ * but the first also needs an attempt that has had its payload's {@linkplain SlowLinkTransitTime
+ * transit time}. Thread-safe.
  */
 public final class EmptyBlocksAfterDaFailure {
   private static final long NANOS_PER_PAUSE = 4_000_000_000L;

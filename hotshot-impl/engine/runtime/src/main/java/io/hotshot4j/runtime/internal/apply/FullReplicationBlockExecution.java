@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The {@link BlockExecutionStrategy} for networks in which every node has every payload. The application
- * gets whole blocks, and may provide snapshots.
+ * The {@link BlockExecutionStrategy} for networks in which every node has every payload. The
+ * application gets whole blocks, and may provide snapshots.
  *
  * @param lane the lane that it is called on
  * @param preparations precede each validation

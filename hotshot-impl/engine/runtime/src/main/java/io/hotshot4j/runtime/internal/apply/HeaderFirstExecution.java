@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The {@link BlockExecutionStrategy} for dispersed payloads: the application gets each header first, and
- * its payload when that arrives.
+ * The {@link BlockExecutionStrategy} for dispersed payloads: the application gets each header
+ * first, and its payload when that arrives.
  *
  * @param needsPayload whether a vote for a block requires the validation of its payload
  * @param retrieval fetches the payload of a block that was applied without

@@ -37,7 +37,8 @@ public final class LargePayloadDelayPolicy {
     if (failures < 2 || payloadBytes < sentBytes / 2) {
       return 0;
     }
-    long transit = SlowLinkTransitTime.nanos(sentBytes, failures - 1) - (nanoTime.getAsLong() - sentNanos);
+    long transit =
+        SlowLinkTransitTime.nanos(sentBytes, failures - 1) - (nanoTime.getAsLong() - sentNanos);
     return Math.max(0, Math.min(transit, longestNanos + longestNanos / 4));
   }
 

@@ -16,10 +16,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Keeps transactions out of the pool while this member has been {@linkplain IsolatedMemberSubmissionCutoff
- * out of contact} for so long that it may have been removed from the committee. Transactions
- * submitted right after startup wait for it to reach the other members instead of being refused.
- * Any thread.
+ * Keeps transactions out of the pool while this member has been {@linkplain
+ * IsolatedMemberSubmissionCutoff out of contact} for so long that it may have been removed from the
+ * committee. Transactions submitted right after startup wait for it to reach the other members
+ * instead of being refused. Any thread.
  */
 public final class OfflineSubmissionGate {
   private static final long START_NANOS = 30_000_000_000L;

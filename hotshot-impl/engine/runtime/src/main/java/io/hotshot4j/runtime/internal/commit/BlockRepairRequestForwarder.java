@@ -1,8 +1,8 @@
 package io.hotshot4j.runtime.internal.commit;
 
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.runtime.internal.apply.DamagedBlockFetcher;
+import io.hotshot4j.runtime.internal.apply.FinalBlock;
 import io.hotshot4j.runtime.internal.context.NodeEventReporter;
 import io.hotshot4j.runtime.internal.disperse.StoredPayloadScanner;
 import io.hotshot4j.runtime.internal.loop.ComponentNotification;
@@ -91,7 +91,8 @@ public final class BlockRepairRequestForwarder implements DamagedBlockFetcher {
   /** Requests a block that the node can do without. */
   CompletableFuture<FinalBlock> getIfAvailable(BlockHeight height, Throwable why) {
     CompletableFuture<FinalBlock> found = new CompletableFuture<>();
-    loop.post(new ComponentNotification.BlockUnreadable(height, Optional::empty, why, false, found));
+    loop.post(
+        new ComponentNotification.BlockUnreadable(height, Optional::empty, why, false, found));
     return found;
   }
 }

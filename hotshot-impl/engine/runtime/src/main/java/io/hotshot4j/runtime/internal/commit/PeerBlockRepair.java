@@ -59,7 +59,9 @@ public final class PeerBlockRepair {
   private final Map<Integer, CommitProof> proofs = new HashMap<>();
 
   private record Request(
-      ComponentNotification.BlockUnreadable wanted, BlockSearch search, FetchedBlockChainCheck chainCheck) {}
+      ComponentNotification.BlockUnreadable wanted,
+      BlockSearch search,
+      FetchedBlockChainCheck chainCheck) {}
 
   public PeerBlockRepair(
       NodeContext node,

@@ -96,7 +96,8 @@ public record NetworkComponents(
       if (!ranges.awaits(from)) {
         return true;
       }
-      if (frame.length() >= NonMemberRangeSendWindow.MIN_RANGE_BYTES && nonMembers.appliesTo(self)) {
+      if (frame.length() >= NonMemberRangeSendWindow.MIN_RANGE_BYTES
+          && nonMembers.appliesTo(self)) {
         outbound.send(from, NonMemberRangeSendWindow.ACKNOWLEDGMENT);
       }
       return !ranges.onAnswer(from, (RangeResponse) codec.decode(frame), frame.length());

@@ -88,7 +88,8 @@ final class RetrievalRequestSender {
         (epoch, known) ->
             known != null && known.isAsOf(latest)
                 ? known
-                : new CandidatePayloadHolders(epochs.parts(epoch), epochs.parts(latest), formerMembers));
+                : new CandidatePayloadHolders(
+                    epochs.parts(epoch), epochs.parts(latest), formerMembers));
   }
 
   /** Sets the total length of the payloads under way, and of the answers that may be in transit. */

@@ -16,8 +16,8 @@ final class TransferTimeEstimator {
   private static final double FASTEST_NANOS_PER_BYTE = SLOWEST_NANOS_PER_BYTE / 16;
 
   /**
-   * The upper limit of all estimates. It is far above {@link SlowLinkTransitTime#MAX_NANOS}, because a
-   * payload may be abandoned after this time.
+   * The upper limit of all estimates. It is far above {@link SlowLinkTransitTime#MAX_NANOS},
+   * because a payload may be abandoned after this time.
    */
   private static final long MAX_NANOS = 300_000_000_000L;
 

@@ -109,7 +109,9 @@ public final class RoundTripProbe {
     awaited.clear();
     for (int i = 0; i < committee.size() && awaited.size() < most; i++) {
       int index =
-          next == Stage.ASKED_ALL ? i : ResponderSubsetSelector.scramble(draws++) % committee.size();
+          next == Stage.ASKED_ALL
+              ? i
+              : ResponderSubsetSelector.scramble(draws++) % committee.size();
       Member member = committee.member(index);
       PeerId peer = member.key().toPeerId();
       if (isPresent.test(peer) && lastNanos.putIfAbsent(peer, now) == null) {

@@ -18,11 +18,11 @@ import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.attest.AttestationSender;
 import io.hotshot4j.runtime.internal.boundary.PendingEpochChangeTracker;
-import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.NodeEventReporter;
 import io.hotshot4j.runtime.internal.context.ReadinessTracker;
+import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.runtime.internal.verify.EpochChangeMessageSink;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
@@ -272,7 +272,8 @@ public final class JointRecovery implements EpochChangeMessageSink {
     }
   }
 
-  private void onMessage(PeerId from, SafetySummaryMessage message, EpochChangeMessage.Ready frame) {
+  private void onMessage(
+      PeerId from, SafetySummaryMessage message, EpochChangeMessage.Ready frame) {
     int member = node.epochs().current().peers().indexOf(from);
     if (member < 0 || plan.absent().contains(key(member)) || !message.plan().equals(planHash())) {
       return;
@@ -308,7 +309,8 @@ public final class JointRecovery implements EpochChangeMessageSink {
       SafetyRecord record = loop.status().record();
       node.net().outbound().send(peer, new Certificates(record.highQc(), record.highTc()));
       restored.ownVote().ifPresent(vote -> node.net().outbound().send(peer, vote));
-      var answer = new SafetySummaryMessage(request.plan(), request.nonce(), Optional.of(summary()));
+      var answer =
+          new SafetySummaryMessage(request.plan(), request.nonce(), Optional.of(summary()));
       attestationSender
           .lane()
           .signReady(

@@ -55,7 +55,9 @@ final class RecoveryRule {
    */
   static boolean counts(SafetyRecordSummary other, SafetyRecord own, Duration sinceStart) {
     return countsUpTo(
-        other, own, SafetyRecordSummary.certified(own).value() + VIEWS_AHEAD + sinceStart.toMillis());
+        other,
+        own,
+        SafetyRecordSummary.certified(own).value() + VIEWS_AHEAD + sinceStart.toMillis());
   }
 
   /**
@@ -123,7 +125,8 @@ final class RecoveryRule {
       Map<Integer, SafetyRecordSummary> previous,
       Map<Integer, SafetyRecordSummary> round) {
     Predicate<SafetyRecordSummary> needsReset =
-        it -> it.kind() == Kind.LOST || !ViewsAbandonedByRecovery.isJump(block.view(), it.reached());
+        it ->
+            it.kind() == Kind.LOST || !ViewsAbandonedByRecovery.isJump(block.view(), it.reached());
     if (!needsReset.test(own)) {
       if (record.lastVote().isEmpty()) {
         return new Refuse(

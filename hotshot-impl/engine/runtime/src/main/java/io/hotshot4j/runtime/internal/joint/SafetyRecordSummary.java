@@ -15,7 +15,8 @@ import io.hotshot4j.core.safety.SafetyRecord;
  *     it waits for the network to pass it
  * @param highQc the view of the participant's highest quorum certificate
  */
-record SafetyRecordSummary(Kind kind, Hash start, View reached, View closed, View awaited, View highQc) {
+record SafetyRecordSummary(
+    Kind kind, Hash start, View reached, View closed, View awaited, View highQc) {
   /** The state of the record. The codes are on the wire. */
   enum Kind {
     LOST(1),

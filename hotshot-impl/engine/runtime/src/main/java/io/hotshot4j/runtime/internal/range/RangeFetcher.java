@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Owns all of this node's open requests for ranges of decided blocks. It gives each answer to one
- * requester: a {@link RangeFetchSession}, or the replica. For the searches it also chooses the supplier,
- * repeats lost requests, times them out and verifies the answers.
+ * requester: a {@link RangeFetchSession}, or the replica. For the searches it also chooses the
+ * supplier, repeats lost requests, times them out and verifies the answers.
  *
  * <p>An answer with blocks is matched by its supplier and first height. An empty answer names no
  * request, so it shows that the supplier lacks a range only if one request to that supplier is left

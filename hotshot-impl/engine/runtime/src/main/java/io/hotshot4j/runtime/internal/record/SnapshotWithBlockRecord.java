@@ -67,7 +67,8 @@ public record SnapshotWithBlockRecord(
    *
    * @param payload the encoded payload of the block
    */
-  public static SnapshotWithBlockRecord of(Block block, CommitProof proof, Bytes payload, Bytes state) {
+  public static SnapshotWithBlockRecord of(
+      Block block, CommitProof proof, Bytes payload, Bytes state) {
     int length = Math.addExact(LENGTH_BYTES + payload.length(), state.length());
     return new SnapshotWithBlockRecord(
         block,
@@ -128,7 +129,8 @@ public record SnapshotWithBlockRecord(
     Block block = Block.read(reader);
     CommitProof proof = CommitProof.read(reader);
     if (version == VERSION) {
-      return new SnapshotWithBlockRecord(block, proof, reader.raw(reader.remaining()), Optional.empty());
+      return new SnapshotWithBlockRecord(
+          block, proof, reader.raw(reader.remaining()), Optional.empty());
     }
     int origin = reader.u8();
     if (origin > 1) {

@@ -2,8 +2,8 @@ package io.hotshot4j.runtime.internal.repair;
 
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.types.BlockHeight;
-import io.hotshot4j.runtime.internal.range.RangeFetcher;
 import io.hotshot4j.runtime.internal.range.RangeFetchSession;
+import io.hotshot4j.runtime.internal.range.RangeFetcher;
 import io.hotshot4j.runtime.internal.snapshot.SourcePeers;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.transport.PeerId;

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Chooses the members to download from. No time limit can tell a slow link from a faulty member, so
  * members are compared with each other: while the main download runs, one other member at a time
  * gets a trial (a parallel download that measures its speed), and takes over if it would finish in
- * less than half the time. At most two downloads run. On the loop of {@link SnapshotDownloadCoordinator}.
+ * less than half the time. At most two downloads run. On the loop of {@link
+ * SnapshotDownloadCoordinator}.
  */
 final class DownloadSourceSelector {
   /**

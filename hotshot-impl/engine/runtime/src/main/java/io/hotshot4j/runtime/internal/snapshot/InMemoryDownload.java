@@ -77,6 +77,7 @@ final class InMemoryDownload extends SnapshotDownload {
     if (!Sha256.hash(whole).equals(offer.hash())) {
       throw new DecodeException("does not match the offered hash");
     }
-    return Optional.of(new SnapshotWithBlockRecord(offer.block(), offer.proof(), whole, Optional.empty()));
+    return Optional.of(
+        new SnapshotWithBlockRecord(offer.block(), offer.proof(), whole, Optional.empty()));
   }
 }

@@ -172,7 +172,8 @@ public final class InMemorySnapshotManager extends SnapshotManager {
   private void onTaken(DecidedBlock block, @Nullable Bytes state, @Nullable Throwable failure) {
     if (state != null && state.length() <= maxBytes) {
       var record =
-          SnapshotWithBlockRecord.of(block.block(), block.proof(), block.payload().encoded(), state);
+          SnapshotWithBlockRecord.of(
+              block.block(), block.proof(), block.payload().encoded(), state);
       ioLane.execute(() -> replace(record));
       return;
     }

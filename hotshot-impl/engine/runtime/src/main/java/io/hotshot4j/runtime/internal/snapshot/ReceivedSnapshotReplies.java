@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Holds snapshot responses until the loop of {@link SnapshotDownloadCoordinator} reads them: as many as can
- * be requested at once for a member that is being downloaded from, and one for any other. Any
- * thread.
+ * Holds snapshot responses until the loop of {@link SnapshotDownloadCoordinator} reads them: as
+ * many as can be requested at once for a member that is being downloaded from, and one for any
+ * other. Any thread.
  */
 final class ReceivedSnapshotReplies {
   private final Set<PeerId> members;

@@ -54,7 +54,11 @@ final class SnapshotChunkFileStore {
    */
   void onRecord(Optional<SnapshotWithBlockRecord> record) {
     recorded =
-        record.flatMap(SnapshotWithBlockRecord::chunks).map(SnapshotWithBlockRecord.Chunks::name).stream().toList();
+        record
+            .flatMap(SnapshotWithBlockRecord::chunks)
+            .map(SnapshotWithBlockRecord.Chunks::name)
+            .stream()
+            .toList();
   }
 
   /**

@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The transfer of one snapshot from one member. On the loop of {@link SnapshotDownloadCoordinator}. */
+/**
+ * The transfer of one snapshot from one member. On the loop of {@link SnapshotDownloadCoordinator}.
+ */
 abstract class SnapshotDownload {
   private final CandidatePeer candidate;
   private final long begunNanos;
@@ -118,7 +120,10 @@ abstract class SnapshotDownload {
   /** Returns the bytes credited to this download when its speed is compared with another's. */
   abstract long delivered();
 
-  /** Returns the bytes that this download still needs, to compare it with a competing one. It may assume the rival's greater total length, so that a member cannot win by understating its own. */
+  /**
+   * Returns the bytes that this download still needs, to compare it with a competing one. It may
+   * assume the rival's greater total length, so that a member cannot win by understating its own.
+   */
   abstract long remaining(SnapshotDownload rival);
 
   /**

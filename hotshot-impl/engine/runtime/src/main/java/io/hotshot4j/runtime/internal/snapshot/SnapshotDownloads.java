@@ -23,7 +23,9 @@ public abstract class SnapshotDownloads {
    * and must pass {@code check}.
    */
   public static SnapshotDownloads whole(
-      int chunkBytes, long maxBytes, Function<SnapshotWithBlockRecord, CompletableFuture<Boolean>> check) {
+      int chunkBytes,
+      long maxBytes,
+      Function<SnapshotWithBlockRecord, CompletableFuture<Boolean>> check) {
     return new SnapshotDownloads() {
       @Override
       CompletableFuture<Boolean> accepts(SnapshotWithBlockRecord record) {

@@ -31,10 +31,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Schedules snapshots of the application and keeps the record of the latest one in the storage. How
- * the state is taken, served, downloaded and restored depends on the format: {@link InMemorySnapshotManager}
- * or {@link StreamedSnapshotManager}.
+ * the state is taken, served, downloaded and restored depends on the format: {@link
+ * InMemorySnapshotManager} or {@link StreamedSnapshotManager}.
  */
-public abstract sealed class SnapshotManager permits InMemorySnapshotManager, StreamedSnapshotManager {
+public abstract sealed class SnapshotManager
+    permits InMemorySnapshotManager, StreamedSnapshotManager {
   /**
    * The minimum time for which a snapshot is still served after a peer has asked for it, even if a
    * newer one exists.
@@ -336,7 +337,8 @@ public abstract sealed class SnapshotManager permits InMemorySnapshotManager, St
    * @return the previous snapshot, for {@link #putBack} if the application rejects this one
    * @throws IOException if it cannot be kept
    */
-  public synchronized Optional<SnapshotWithBlockRecord> replaceBy(SnapshotWithBlockRecord record) throws IOException {
+  public synchronized Optional<SnapshotWithBlockRecord> replaceBy(SnapshotWithBlockRecord record)
+      throws IOException {
     Optional<SnapshotWithBlockRecord> before = load();
     store(record);
     if (storage.snapshot().isEmpty()) {
@@ -515,7 +517,8 @@ public abstract sealed class SnapshotManager permits InMemorySnapshotManager, St
   }
 
   /** Returns the call that restores a snapshot and yields the commitment to the restored state. */
-  Supplier<CompletionStage<Hash>> restoration(SnapshotWithBlockRecord record) throws DecodeException {
+  Supplier<CompletionStage<Hash>> restoration(SnapshotWithBlockRecord record)
+      throws DecodeException {
     Bytes state = record.state();
     if (application instanceof SnapshotApplication able) {
       return () -> able.restore(record.block(), state);

@@ -335,7 +335,8 @@ public final class StreamedSnapshotManager extends SnapshotManager {
   }
 
   @Override
-  Supplier<CompletionStage<Hash>> restoration(SnapshotWithBlockRecord record) throws DecodeException {
+  Supplier<CompletionStage<Hash>> restoration(SnapshotWithBlockRecord record)
+      throws DecodeException {
     Hash state = record.block().header().stateCommitment();
     return record.chunks().isEmpty()
         ? super.restoration(record)
@@ -343,7 +344,8 @@ public final class StreamedSnapshotManager extends SnapshotManager {
   }
 
   /** Restores a stored snapshot, and verifies it again on the way. On the application lane. */
-  private CompletionStage<Void> restore(SnapshotWithBlockRecord record, SnapshotWithBlockRecord.Chunks stored) {
+  private CompletionStage<Void> restore(
+      SnapshotWithBlockRecord record, SnapshotWithBlockRecord.Chunks stored) {
     ChunkFile file = files.open(stored.name());
     SnapshotChunks chunks =
         () -> {

@@ -183,7 +183,8 @@ final class StreamedSnapshotServer {
    * Returns a response that describes this snapshot. It includes the requested piece if the request
    * names this snapshot and the piece exists.
    */
-  SnapshotResponse answer(SnapshotWithBlockRecord record, SnapshotRequest request) throws IOException {
+  SnapshotResponse answer(SnapshotWithBlockRecord record, SnapshotRequest request)
+      throws IOException {
     long length = length(record);
     int units = (int) Math.min(Integer.MAX_VALUE, (length - 1) / LENGTH_UNIT + 1);
     var offer =

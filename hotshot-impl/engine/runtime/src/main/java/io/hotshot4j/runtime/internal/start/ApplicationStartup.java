@@ -20,11 +20,11 @@ import io.hotshot4j.runtime.internal.health.WatchedApplication;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
-import io.hotshot4j.runtime.internal.snapshot.Restorer;
-import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
-import io.hotshot4j.runtime.internal.snapshot.SnapshotDownloadCoordinator;
-import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshotManager;
 import io.hotshot4j.runtime.internal.snapshot.InMemorySnapshotManager;
+import io.hotshot4j.runtime.internal.snapshot.Restorer;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotDownloadCoordinator;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
+import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshotManager;
 import io.hotshot4j.runtime.internal.verify.PayloadCommitmentCheck;
 import io.hotshot4j.support.internal.chain.NoSkipAheadStorage;
 import io.hotshot4j.support.internal.text.FailureText;
@@ -114,7 +114,8 @@ public final class ApplicationStartup {
 
   /** Whether the node fetches a snapshot if its own is unusable and the blocks below are pruned. */
   public boolean replacesLostSnapshot() {
-    return snapshots instanceof StreamedSnapshotManager && components.objectionToSnapshots().isEmpty();
+    return snapshots instanceof StreamedSnapshotManager
+        && components.objectionToSnapshots().isEmpty();
   }
 
   public SnapshotManager snapshots() {
@@ -147,7 +148,9 @@ public final class ApplicationStartup {
     state
         .filter(it -> it.height().equals(BlockHeight.GENESIS))
         .ifPresent(
-            it -> StartupAppStateChainCheck.requireInitialState(components.genesis(), it.commitment()));
+            it ->
+                StartupAppStateChainCheck.requireInitialState(
+                    components.genesis(), it.commitment()));
     if (!(components.storage() instanceof NoSkipAheadStorage)
         && !WatchedApplication.overrides(durable, "onStart", "stateCommitmentAtStart")) {
       database = state;
@@ -208,7 +211,8 @@ public final class ApplicationStartup {
   public Optional<BlockHeight> begin(BlockHeight last, boolean optional) {
     if (!components.supportsSnapshots()
         || node.sources().members().isEmpty()
-        || (components.assignment().isDispersed() && snapshots instanceof StreamedSnapshotManager)) {
+        || (components.assignment().isDispersed()
+            && snapshots instanceof StreamedSnapshotManager)) {
       return Optional.empty();
     }
     Optional<BlockHeight> begun = snapshotJoin(last).beginWithStored();

@@ -20,9 +20,9 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.core.Recovered;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
+import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
@@ -247,7 +247,8 @@ public final class StartupRecovery {
           .warn(
               "was forced to rejoin and moves the network past view "
                   + safety.record().orElseThrow().floor()
-                  + ". Do not force the next start (remove %s)".formatted(SettingName.FORCE_REJOIN));
+                  + ". Do not force the next start (remove %s)"
+                      .formatted(SettingName.FORCE_REJOIN));
     }
     SafetyGuard guard = guard(safety);
     checkRollback(guard, certificates);

@@ -3,8 +3,8 @@ package io.hotshot4j.runtime.internal.wire;
 import io.hotshot4j.api.types.DecodeException;
 
 /**
- * The type of a frame. The code is sent on the wire and never reused. {@link EpochChangeMessageCodec}
- * uses the codes 19 to 21.
+ * The type of a frame. The code is sent on the wire and never reused. {@link
+ * EpochChangeMessageCodec} uses the codes 19 to 21.
  */
 enum FrameKind {
   PROPOSAL(1, 8, false),

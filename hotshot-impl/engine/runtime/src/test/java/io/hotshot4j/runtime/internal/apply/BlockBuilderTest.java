@@ -68,7 +68,8 @@ class BlockBuilderTest {
   private final List<Hash> skipped = new ArrayList<>();
   private final Tasks lane = new Tasks();
   private final UnfinishedCallbacks reads = new UnfinishedCallbacks(lane);
-  private final EmptyBlocksAfterDaFailure attempts = new EmptyBlocksAfterDaFailure(Duration.ZERO, () -> 0);
+  private final EmptyBlocksAfterDaFailure attempts =
+      new EmptyBlocksAfterDaFailure(Duration.ZERO, () -> 0);
   private Optional<NextEpoch> end = Optional.empty();
   private long now = START;
   private Hash initial = INITIAL;

@@ -32,8 +32,8 @@ import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
-import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import io.hotshot4j.runtime.internal.snapshot.InMemorySnapshotManager;
+import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import io.hotshot4j.storage.MemoryStorage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -118,7 +118,8 @@ class RestoreTest {
               any -> {},
               Duration.ZERO,
               () -> false),
-          new FullReplicationBlockExecution(application, snapshots, states, tasks, Optional.empty()),
+          new FullReplicationBlockExecution(
+              application, snapshots, states, tasks, Optional.empty()),
           Membership.of(genesis),
           new OneEpoch(genesis),
           new SystemScheduling("test"),

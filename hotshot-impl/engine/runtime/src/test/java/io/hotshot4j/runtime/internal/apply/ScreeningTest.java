@@ -19,8 +19,8 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.internal.SlowLinkTransitTime;
-import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.ForwardScreeningQueue;
+import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
@@ -56,7 +56,8 @@ class ScreeningTest {
   private final Set<String> refused = new HashSet<>();
   private final List<String> done = new ArrayList<>();
   private final Screened application = new Screened();
-  private final ForwardScreeningQueue queue = pool.screenForwards(application, worker::execute, () -> {});
+  private final ForwardScreeningQueue queue =
+      pool.screenForwards(application, worker::execute, () -> {});
 
   private final class Screened implements Application, Screening {
     @Override

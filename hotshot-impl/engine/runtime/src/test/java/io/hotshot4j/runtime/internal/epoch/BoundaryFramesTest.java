@@ -66,7 +66,8 @@ class BoundaryFramesTest {
     MemoryStorage storage = MemoryStorage.create();
     storage.recover();
     PayloadAssignment assignment = PayloadAssignment.of(GENESIS, Chains.key(0));
-    epochs = new EpochTable(GENESIS, counting(), storage, assignment, EpochChangeSettings.defaults());
+    epochs =
+        new EpochTable(GENESIS, counting(), storage, assignment, EpochChangeSettings.defaults());
     reader =
         new FrameVerifier(
             new FrameVerifier.Shared(

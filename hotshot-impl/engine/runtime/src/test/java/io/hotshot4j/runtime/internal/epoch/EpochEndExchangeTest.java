@@ -147,7 +147,8 @@ class EpochEndExchangeTest {
 
     pieces.add(top);
     BlockHeight reached = pieces.below();
-    pieces.add(EpochEndProofChunker.piece(end, new BlockHeight(reached.value() - 1))); // Leaves a gap.
+    pieces.add(
+        EpochEndProofChunker.piece(end, new BlockHeight(reached.value() - 1))); // Leaves a gap.
     pieces.add(new Piece(qc, top.descending().subList(0, 2), Optional.empty())); // Goes back.
     assertEquals(new BlockHeight(601 - Piece.MAX_LEAVES + 1), pieces.below());
   }

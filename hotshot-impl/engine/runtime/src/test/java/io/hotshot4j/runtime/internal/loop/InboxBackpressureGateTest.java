@@ -14,7 +14,8 @@ class InboxBackpressureGateTest {
   private int statements;
   private final List<String> troubles = new ArrayList<>();
   private final InboxBackpressureGate backpressure =
-      new InboxBackpressureGate(() -> InboxBackpressureGate.objection(false, statements, 0), troubles::add);
+      new InboxBackpressureGate(
+          () -> InboxBackpressureGate.objection(false, statements, 0), troubles::add);
 
   @Test
   void statementsThatWaitCloseIt() {
@@ -39,7 +40,10 @@ class InboxBackpressureGateTest {
   @Test
   void soDoBlocksThatAreNotWrittenAndCallsThatAreNotMade() {
     assertTrue(InboxBackpressureGate.objection(true, 0, 0).isPresent());
-    assertEquals(Optional.empty(), InboxBackpressureGate.objection(false, 0, InboxBackpressureGate.MAX_CALLS));
-    assertTrue(InboxBackpressureGate.objection(false, 0, InboxBackpressureGate.MAX_CALLS + 1).isPresent());
+    assertEquals(
+        Optional.empty(),
+        InboxBackpressureGate.objection(false, 0, InboxBackpressureGate.MAX_CALLS));
+    assertTrue(
+        InboxBackpressureGate.objection(false, 0, InboxBackpressureGate.MAX_CALLS + 1).isPresent());
   }
 }

@@ -33,7 +33,8 @@ class RangeFetcherTest {
           peer -> true,
           1 << 20,
           () -> now);
-  private final RangeFetchSession search = new RangeFetchSession(fetcher, () -> List.of(PEER), false, () -> {});
+  private final RangeFetchSession search =
+      new RangeFetchSession(fetcher, () -> List.of(PEER), false, () -> {});
 
   private void want(long... heights) {
     LongStream.of(heights).forEach(from -> search.want(from, from + 1, SECOND));

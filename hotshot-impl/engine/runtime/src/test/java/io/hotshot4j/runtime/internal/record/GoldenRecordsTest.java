@@ -124,9 +124,11 @@ class GoldenRecordsTest {
 
   @Test
   void streamedSnapshot() throws IOException, DecodeException {
-    var chunks = new SnapshotWithBlockRecord.Chunks(SnapshotFileName.of(true, Samples.BLOCK), 5L << 30);
+    var chunks =
+        new SnapshotWithBlockRecord.Chunks(SnapshotFileName.of(true, Samples.BLOCK), 5L << 30);
     SnapshotWithBlockRecord record =
-        SnapshotWithBlockRecord.streamed(Samples.BLOCK, Samples.PROOF, Samples.PAYLOAD.encoded(), chunks);
+        SnapshotWithBlockRecord.streamed(
+            Samples.BLOCK, Samples.PROOF, Samples.PAYLOAD.encoded(), chunks);
     Golden.assertGolden("records/snapshot-streamed", record.encoded());
     assertEquals(record, SnapshotWithBlockRecord.decode(Golden.bytes("records/snapshot-streamed")));
     assertThrows(DecodeException.class, record::state);

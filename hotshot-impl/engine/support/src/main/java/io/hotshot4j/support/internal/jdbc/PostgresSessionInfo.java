@@ -45,7 +45,8 @@ public record PostgresSessionInfo(boolean isPooled, String searchPath, Optional<
       if (row.getBoolean(2)) {
         throw readOnly("the server is read-only");
       }
-      return new PostgresSessionInfo(isPooled, row.getString(4), Optional.ofNullable(row.getString(5)));
+      return new PostgresSessionInfo(
+          isPooled, row.getString(4), Optional.ofNullable(row.getString(5)));
     }
   }
 

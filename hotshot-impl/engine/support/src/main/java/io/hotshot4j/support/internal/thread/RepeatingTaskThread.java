@@ -18,7 +18,8 @@ public final class RepeatingTaskThread implements AutoCloseable {
    * Creates a worker with a thread of this name. {@code failed} receives any exception that a round
    * throws and returns the delay before the next round.
    */
-  public RepeatingTaskThread(String name, Round round, Function<RuntimeException, Duration> failed) {
+  public RepeatingTaskThread(
+      String name, Round round, Function<RuntimeException, Duration> failed) {
     this(Scheduler.SYSTEM, name, round, failed);
   }
 

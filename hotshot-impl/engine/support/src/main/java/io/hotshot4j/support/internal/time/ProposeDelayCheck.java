@@ -57,6 +57,9 @@ public final class ProposeDelayCheck {
                 + " %d ms, which is half of %s. Shorten the wait, or set that timeout to twice the"
                 + " wait")
             .formatted(
-                isDefault ? "min" : "max", wait.toMillis(), half.toMillis(), SettingName.VIEW_TIMEOUT));
+                isDefault ? "min" : "max",
+                wait.toMillis(),
+                half.toMillis(),
+                SettingName.VIEW_TIMEOUT));
   }
 }

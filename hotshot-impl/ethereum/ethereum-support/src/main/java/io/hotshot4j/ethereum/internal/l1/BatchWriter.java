@@ -90,7 +90,9 @@ public final class BatchWriter implements AutoCloseable {
     this.sender = sender;
     this.destination = destination;
     standby = new WriterStandby(l1, () -> this.interval);
-    worker = new RepeatingTaskThread(l1.scheduler(), "hotshot-l1-writer", this::roundAndWatch, this::failed);
+    worker =
+        new RepeatingTaskThread(
+            l1.scheduler(), "hotshot-l1-writer", this::roundAndWatch, this::failed);
   }
 
   /** Makes this writer confirm an inbox after each round in which L1 answers, and returns it. */

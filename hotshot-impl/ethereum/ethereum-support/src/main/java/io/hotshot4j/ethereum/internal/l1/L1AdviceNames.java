@@ -10,7 +10,8 @@ public final class L1AdviceNames {
   public static final SettingName STAKE_TABLE =
       new SettingName("STAKE_TABLE", "the table in L1Contracts.memberUrls");
   public static final SettingName NODE_URLS = new SettingName("NODE_URLS", "the list of node URLs");
-  public static final SettingName GAS_PER_DAY = new SettingName("GAS_PER_DAY", "the builder's gasPerDay");
+  public static final SettingName GAS_PER_DAY =
+      new SettingName("GAS_PER_DAY", "the builder's gasPerDay");
   public static final SettingName MAX_GAS_PRICE =
       new SettingName("MAX_GAS_PRICE", "the builder's maxGasPrice");
   public static final SettingName PAYMENT_GAS_PRICE =

@@ -41,7 +41,8 @@ public final class WebModule {
    * @throws IOException if that fails; the message says what is missing
    */
   public static void bundle(Path tools, Path file) throws IOException, InterruptedException {
-    NpmPackageInstaller packages = new NpmPackageInstaller(tools.toAbsolutePath(), Path.of("npm"), WebModule.class);
+    NpmPackageInstaller packages =
+        new NpmPackageInstaller(tools.toAbsolutePath(), Path.of("npm"), WebModule.class);
     try {
       packages.install(false);
     } catch (IOException e) {

@@ -164,7 +164,8 @@ class CommandsTest {
   @Tag("slow")
   void theLibraryAdvisesOnlyOptionsOfThisProgram(SettingName setting) {
     assertNull(
-        System.getProperty(SettingName.property(setting.id())), "an earlier test has left its names");
+        System.getProperty(SettingName.property(setting.id())),
+        "an earlier test has left its names");
     assertEquals(
         ProgramNames.SEQUENCER.allSettings().keySet(), BANK.names().allSettings().keySet());
     String command =

@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * client's pool.
  */
 public final class Relay {
-  public static final SettingName ETH_URL = new SettingName("ETH_URL", "EngineClient.Builder.ethUrl");
+  public static final SettingName ETH_URL =
+      new SettingName("ETH_URL", "EngineClient.Builder.ethUrl");
 
   private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
   private static final long POLL_MILLIS = 40;

@@ -75,6 +75,7 @@ final class PostgresDialect implements Dialect {
 
   @Override
   public String elsewhere() {
-    return "another database or schema in " + new SettingName("QUERY_DATABASE", "QueryStore.onServer");
+    return "another database or schema in "
+        + new SettingName("QUERY_DATABASE", "QueryStore.onServer");
   }
 }

@@ -47,7 +47,8 @@ final class ServerSessions implements DataSource {
     throw new SQLFeatureNotSupportedException("the role is part of the address");
   }
 
-  private void configureSession(Statement statement, PostgresSessionInfo facts) throws SQLException {
+  private void configureSession(Statement statement, PostgresSessionInfo facts)
+      throws SQLException {
     statement.execute(
         PostgresDialect.limits("SESSION")
             + "SET idle_session_timeout = 0; SET default_transaction_isolation = 'read committed'"

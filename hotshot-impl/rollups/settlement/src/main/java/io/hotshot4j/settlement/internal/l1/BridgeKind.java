@@ -36,10 +36,7 @@ public record BridgeKind(
   /** Returns the bridge of a state machine, on the L1 with this chain ID. */
   public static BridgeKind state(long chainId) {
     return new BridgeKind(
-        "StateBridge",
-        OptionalLong.of(chainId),
-        L1AdviceNames.ROLLUP_BRIDGE,
-        ROLLUP_TRUSTED_EPOCH);
+        "StateBridge", OptionalLong.of(chainId), L1AdviceNames.ROLLUP_BRIDGE, ROLLUP_TRUSTED_EPOCH);
   }
 
   /** Returns the contract's creation code with its arguments. */

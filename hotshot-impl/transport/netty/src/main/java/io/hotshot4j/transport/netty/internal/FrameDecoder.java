@@ -212,7 +212,8 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
     return true;
   }
 
-  private void refuse(ChannelHandlerContext context, CloseConnectionException.Kind kind, String why) {
+  private void refuse(
+      ChannelHandlerContext context, CloseConnectionException.Kind kind, String why) {
     discard();
     context.fireExceptionCaught(new CloseConnectionException(kind, why));
   }

@@ -95,7 +95,8 @@ public final class Heartbeat extends ChannelInboundHandlerAdapter {
   private void giveUp(ChannelHandlerContext context, long silentNanos) {
     stop();
     String why = "nothing received for " + TimeUnit.NANOSECONDS.toMillis(silentNanos) + " ms";
-    context.fireExceptionCaught(new CloseConnectionException(CloseConnectionException.Kind.TIMEOUT, why));
+    context.fireExceptionCaught(
+        new CloseConnectionException(CloseConnectionException.Kind.TIMEOUT, why));
   }
 
   @Override

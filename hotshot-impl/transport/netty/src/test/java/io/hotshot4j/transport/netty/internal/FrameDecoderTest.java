@@ -73,7 +73,8 @@ class FrameDecoderTest {
       receive((byte) 7);
     }
     now++;
-    CloseConnectionException refused = assertThrows(CloseConnectionException.class, () -> receive((byte) 7));
+    CloseConnectionException refused =
+        assertThrows(CloseConnectionException.class, () -> receive((byte) 7));
     assertEquals(CloseConnectionException.Kind.TIMEOUT, refused.kind());
     assertEquals(0, held(), "what had arrived is let go of");
     receive(new byte[100]);
@@ -117,7 +118,8 @@ class FrameDecoderTest {
     assertEquals(1024 - 5, decoder.rest().remaining());
     now = TimeUnit.SECONDS.toNanos(60) + 1;
     decoder.filled(decoder.rest().put((byte) 2));
-    CloseConnectionException refused = assertThrows(CloseConnectionException.class, channel::checkException);
+    CloseConnectionException refused =
+        assertThrows(CloseConnectionException.class, channel::checkException);
     assertEquals(CloseConnectionException.Kind.TIMEOUT, refused.kind());
     assertEquals(0, decoder.rest().remaining());
     assertEquals(0, held());
@@ -140,7 +142,8 @@ class FrameDecoderTest {
     other.writeInbound(Unpooled.wrappedBuffer(new byte[300_000]));
     assertEquals(14 * PART, unfinished.total(), "the first has made room");
     channel.runPendingTasks();
-    CloseConnectionException refused = assertThrows(CloseConnectionException.class, channel::checkException);
+    CloseConnectionException refused =
+        assertThrows(CloseConnectionException.class, channel::checkException);
     assertEquals(CloseConnectionException.Kind.BUSY, refused.kind());
     other.finishAndReleaseAll();
     assertEquals(0, unfinished.total());

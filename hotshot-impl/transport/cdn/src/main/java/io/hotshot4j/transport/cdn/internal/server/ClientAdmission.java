@@ -33,7 +33,9 @@ final class ClientAdmission {
    * registration, and is only read.
    */
   ClientAdmission(
-      ServerSettings options, GenesisAndStartRules bootstrap, Map<PublicKey, ClientSession> sessions) {
+      ServerSettings options,
+      GenesisAndStartRules bootstrap,
+      Map<PublicKey, ClientSession> sessions) {
     this.options = options;
     this.bootstrap = bootstrap;
     this.sessions = sessions;

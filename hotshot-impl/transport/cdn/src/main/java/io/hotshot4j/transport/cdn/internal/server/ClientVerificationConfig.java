@@ -19,13 +19,15 @@ import java.util.SortedMap;
  * @param quorums for the ends of epochs
  * @param checkpoint the hash of a block that ended an epoch; no chain without it is followed
  */
-public record ClientVerificationConfig(Verifier verifier, QuorumScheme quorums, Optional<Hash> checkpoint) {
+public record ClientVerificationConfig(
+    Verifier verifier, QuorumScheme quorums, Optional<Hash> checkpoint) {
   /**
    * Returns the settings for a network whose certificates are lists of signatures, without a
    * checkpoint.
    */
   public static ClientVerificationConfig of(Verifier verifier) {
-    return new ClientVerificationConfig(verifier, new SignatureListScheme(verifier), Optional.empty());
+    return new ClientVerificationConfig(
+        verifier, new SignatureListScheme(verifier), Optional.empty());
   }
 
   /** A {@link SignatureList} of whatever signature length the verifier accepts. */

@@ -237,7 +237,8 @@ final class GenesisAndStartRules {
     }
     List<ClientJoinRequest> members = candidates.subList(0, nodes);
     long chainId = members.get(0).chainId();
-    Committee committee = Committee.ofEqualStake(members.stream().map(ClientJoinRequest::key).toList());
+    Committee committee =
+        Committee.ofEqualStake(members.stream().map(ClientJoinRequest::key).toList());
     List<Bytes> data = members.stream().map(ClientJoinRequest::data).toList();
     Genesis founded =
         Genesis.of(committee)

@@ -53,7 +53,8 @@ public final class RelayServer implements AutoCloseable {
    * @throws IOException if the port cannot be bound, with a message for the operator
    */
   public static RelayServer start(
-      ServerSettings options, ClientVerificationConfig verifiers, long frameBytes) throws IOException {
+      ServerSettings options, ClientVerificationConfig verifiers, long frameBytes)
+      throws IOException {
     EventLoops loops = new EventLoops(options.threads(), "hotshot-cdn-server");
     FrameMemory memory =
         FrameMemory.within(

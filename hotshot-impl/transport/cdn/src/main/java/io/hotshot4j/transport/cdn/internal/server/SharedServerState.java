@@ -83,7 +83,10 @@ final class SharedServerState {
    * lock.
    */
   SharedServerState(
-      ServerSettings options, ClientVerificationConfig verifiers, FrameMemory memory, Executor executor) {
+      ServerSettings options,
+      ClientVerificationConfig verifiers,
+      FrameMemory memory,
+      Executor executor) {
     this.options = options;
     this.verifiers = verifiers;
     this.memory = memory;

@@ -36,7 +36,10 @@ class FrameMemoryTest {
   private final FrameMemory memory = FrameMemory.within(1 << 30, 1_024_000, 16 * MEGABYTE, 1);
   private final SharedServerState hub =
       new SharedServerState(
-          TestServer.settings(), ClientVerificationConfig.of(Ed25519.verifier()), memory, Runnable::run);
+          TestServer.settings(),
+          ClientVerificationConfig.of(Ed25519.verifier()),
+          memory,
+          Runnable::run);
   private final List<ByteBuf> frames = new ArrayList<>();
   private final List<EmbeddedChannel> channels = new ArrayList<>();
   private final List<ClientSession> sessions = new ArrayList<>();

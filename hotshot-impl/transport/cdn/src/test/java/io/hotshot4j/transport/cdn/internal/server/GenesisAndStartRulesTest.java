@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
 /** The cases P-11 (a) to (e) and what follows from them. */
 class GenesisAndStartRulesTest {
   private static final long CHAIN = 7;
-  private static final ClientVerificationConfig TRUST = ClientVerificationConfig.of(Ed25519.verifier());
+  private static final ClientVerificationConfig TRUST =
+      ClientVerificationConfig.of(Ed25519.verifier());
 
   private final GenesisAndStartRules bootstrap =
       founding(3, Availability.ALL, Optional.empty(), ApplicationGenesis.NONE);
@@ -75,7 +76,8 @@ class GenesisAndStartRulesTest {
   }
 
   private static ClientJoinRequest fresh(int id) {
-    return new ClientJoinRequest(key(id), CHAIN, instance(id), false, Optional.empty(), Bytes.EMPTY, 0);
+    return new ClientJoinRequest(
+        key(id), CHAIN, instance(id), false, Optional.empty(), Bytes.EMPTY, 0);
   }
 
   private static ClientJoinRequest restarted(int id, Genesis genesis) {
@@ -134,7 +136,8 @@ class GenesisAndStartRulesTest {
   @Test
   void aGenesisOfAnotherSizeIsNotAdoptedOnAClaimAboutItsLatestEpoch() {
     Optional<Genesis> small = Optional.of(genesisOf(1));
-    ClientJoinRequest claimant = new ClientJoinRequest(key(1), CHAIN, instance(1), true, small, Bytes.EMPTY, 3);
+    ClientJoinRequest claimant =
+        new ClientJoinRequest(key(1), CHAIN, instance(1), true, small, Bytes.EMPTY, 3);
     join(claimant);
     assertEquals(Optional.empty(), bootstrap.genesis());
     assertFalse(bootstrap.start(true));

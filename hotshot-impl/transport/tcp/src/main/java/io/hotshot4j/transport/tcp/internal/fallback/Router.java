@@ -87,7 +87,8 @@ public final class Router {
         if (FallbackTransportFrame.kind(frame) == FallbackTransportFrame.ESCAPED) {
           return deliver(isFirst, from, FallbackTransportFrame.body(frame));
         }
-        onOwnFrame(isFirst, from, FallbackTransportFrame.kind(frame), FallbackTransportFrame.body(frame));
+        onOwnFrame(
+            isFirst, from, FallbackTransportFrame.kind(frame), FallbackTransportFrame.body(frame));
         return Admission.ACCEPTED;
       }
 

@@ -116,14 +116,16 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
 
   private static KeyAndAddressAuthenticator.Keys generateKeys() {
     try {
-      return new KeyAndAddressAuthenticator.Keys(TlsContext.generate(), DiffieHellmanKey.generate());
+      return new KeyAndAddressAuthenticator.Keys(
+          TlsContext.generate(), DiffieHellmanKey.generate());
     } catch (GeneralSecurityException e) {
       throw new TransportException("this JVM cannot create a TLS 1.3 key on the curve P-256", e);
     }
   }
 
   private Components createParts(MeshTransportSettings settings) {
-    KeyAndAddressAuthenticator identity = new KeyAndAddressAuthenticator(settings.genesis(), settings.crypto());
+    KeyAndAddressAuthenticator identity =
+        new KeyAndAddressAuthenticator(settings.genesis(), settings.crypto());
     Optional<AddressFile.Content> before = settings.addressFile().flatMap(AddressFile::read);
     TlsSocketFactory sockets = new TlsSocketFactory();
     SocketListener listener =
@@ -210,7 +212,8 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
   }
 
   private void begin(KeyAndAddressAuthenticator.Credentials credentials, InboundHandler handler) {
-    PeerLinkManager created = new PeerLinkManager(components, credentials, meshMembers, topics, handler);
+    PeerLinkManager created =
+        new PeerLinkManager(components, credentials, meshMembers, topics, handler);
     configured.forEach(created::dial);
     links = created;
     generation++;

@@ -158,7 +158,8 @@ final class MeshFrameSender {
    * Broadcasts to the members that are reached through a relay. They get whole frames, and take no
    * part in the exchange of erasure-coded pieces.
    */
-  private void sendOnPaths(Map<PeerId, RelayedPeerSession> paths, Topic topic, OutgoingFrame frame) {
+  private void sendOnPaths(
+      Map<PeerId, RelayedPeerSession> paths, Topic topic, OutgoingFrame frame) {
     Bytes payload = Bytes.wrap(frame.payload());
     Hash digest = Sha256.hash(payload);
     for (RelayedPeerSession path : paths.values()) {

@@ -5,12 +5,12 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
-import io.hotshot4j.transport.tcp.internal.relay.MeshForRelayEndpoints;
 import io.hotshot4j.transport.tcp.internal.relay.DiffieHellmanCertificate;
+import io.hotshot4j.transport.tcp.internal.relay.MeshForRelayEndpoints;
 import io.hotshot4j.transport.tcp.internal.relay.RelayFrameBody;
-import io.hotshot4j.transport.tcp.internal.relay.RelayedPeerSession;
 import io.hotshot4j.transport.tcp.internal.relay.RelayPathManager;
 import io.hotshot4j.transport.tcp.internal.relay.RelayQueues;
+import io.hotshot4j.transport.tcp.internal.relay.RelayedPeerSession;
 import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
 import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
@@ -44,7 +44,8 @@ final class MeshRelayAdapter implements MeshForRelayEndpoints, RelayQueues.Links
   private final RelayQueues queues;
   private final RelayPathManager relayPaths;
 
-  MeshRelayAdapter(Mesh.Components parts, KeyAndAddressAuthenticator.Credentials credentials, Owner owner) {
+  MeshRelayAdapter(
+      Mesh.Components parts, KeyAndAddressAuthenticator.Credentials credentials, Owner owner) {
     this.parts = parts;
     this.self = parts.identity().self;
     this.owner = owner;

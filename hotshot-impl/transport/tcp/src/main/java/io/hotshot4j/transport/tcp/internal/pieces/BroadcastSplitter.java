@@ -45,7 +45,10 @@ public final class BroadcastSplitter {
    * transfer.
    */
   public BroadcastSplitter(
-      PeerId self, PieceExchangeMeshAccess pieceTransport, AsyncErasureCoder coder, long minSaving) {
+      PeerId self,
+      PieceExchangeMeshAccess pieceTransport,
+      AsyncErasureCoder coder,
+      long minSaving) {
     this.self = self;
     this.pieceTransport = pieceTransport;
     this.coder = coder;

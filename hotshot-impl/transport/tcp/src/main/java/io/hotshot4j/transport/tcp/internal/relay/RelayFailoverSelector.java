@@ -60,7 +60,10 @@ final class RelayFailoverSelector {
    * so that not all members choose the same relay.
    */
   RelayFailoverSelector(
-      PeerId member, MeshForRelayEndpoints mesh, Function<PeerId, RelayedPeerSession> newPath, int turn) {
+      PeerId member,
+      MeshForRelayEndpoints mesh,
+      Function<PeerId, RelayedPeerSession> newPath,
+      int turn) {
     this.member = member;
     this.mesh = mesh;
     this.newPath = newPath;

@@ -80,7 +80,9 @@ public final class RelayPathManager {
   private RelayFailoverSelector detour(PeerId member) {
     return relayPaths.computeIfAbsent(
         member,
-        any -> new RelayFailoverSelector(member, mesh, relay -> open(member, relay), random.nextInt()));
+        any ->
+            new RelayFailoverSelector(
+                member, mesh, relay -> open(member, relay), random.nextInt()));
   }
 
   private RelayedPeerSession open(PeerId member, PeerId relay) {

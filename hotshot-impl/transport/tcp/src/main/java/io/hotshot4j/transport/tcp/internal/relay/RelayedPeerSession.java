@@ -63,7 +63,8 @@ public final class RelayedPeerSession {
       HmacAuthenticator outgoing,
       HmacAuthenticator incoming) {}
 
-  RelayedPeerSession(HmacAuthenticator.End self, PeerId member, PeerId relay, RelayQueues queues, long now) {
+  RelayedPeerSession(
+      HmacAuthenticator.End self, PeerId member, PeerId relay, RelayQueues queues, long now) {
     this.self = self;
     this.member = member;
     this.relay = relay;
@@ -161,8 +162,7 @@ public final class RelayedPeerSession {
   synchronized void report(boolean asks, boolean needsRelay, Set<Topic> own, long now) {
     long lost = Math.max(0, control.missed() + bulk.missed());
     Bytes report =
-        new RelayPathAck(
-                asks, needsRelay, now, echo, control.highest(), bulk.highest(), lost, own)
+        new RelayPathAck(asks, needsRelay, now, echo, control.highest(), bulk.highest(), lost, own)
             .encoded();
     seal(Kind.REPORT, report, Sha256.hash(report));
   }

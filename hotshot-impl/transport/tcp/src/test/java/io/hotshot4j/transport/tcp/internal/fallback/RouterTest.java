@@ -97,7 +97,8 @@ class RouterTest implements InboundHandler {
     if (isAnswered) {
       fromFirst.onFrame(
           PEER,
-          FallbackTransportFrame.of(FallbackTransportFrame.ANSWER, FallbackTransportFrame.body(first.sent.get(0))));
+          FallbackTransportFrame.of(
+              FallbackTransportFrame.ANSWER, FallbackTransportFrame.body(first.sent.get(0))));
     }
   }
 
@@ -157,7 +158,8 @@ class RouterTest implements InboundHandler {
 
   @Test
   void aFrameOverBothArrivesOnceEvenIfItLooksLikeAProbe() {
-    ByteBuffer frame = FallbackTransportFrame.of(FallbackTransportFrame.PROBE, ByteBuffer.allocate(8));
+    ByteBuffer frame =
+        FallbackTransportFrame.of(FallbackTransportFrame.PROBE, ByteBuffer.allocate(8));
     router.send(PEER, frame);
     fromSecond.onFrame(PEER, first.sent.get(0).duplicate());
     fromFirst.onFrame(PEER, first.sent.get(0).duplicate());
@@ -185,7 +187,8 @@ class RouterTest implements InboundHandler {
     Runnable probe =
         () ->
             fromFirst.onFrame(
-                PEER, FallbackTransportFrame.of(FallbackTransportFrame.PROBE, ByteBuffer.allocate(8)));
+                PEER,
+                FallbackTransportFrame.of(FallbackTransportFrame.PROBE, ByteBuffer.allocate(8)));
     for (int i = 0; i < 100; i++) {
       now += PrimaryPathFailureDetector.BUSY_INTERVAL;
       assertEquals(List.of(1, 0), copies(probe));

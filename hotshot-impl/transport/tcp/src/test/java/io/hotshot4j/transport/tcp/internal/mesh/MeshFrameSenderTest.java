@@ -34,7 +34,8 @@ class MeshFrameSenderTest {
     direct.isMember = true;
     direct.isPresent = true;
     direct.topics = Set.of(TOPIC);
-    MeshFrameSender outbox = new MeshFrameSender(Map.of(direct.id, direct), new Counters(), this::nanoTime);
+    MeshFrameSender outbox =
+        new MeshFrameSender(Map.of(direct.id, direct), new Counters(), this::nanoTime);
     outbox.setPaths(mesh.pathsOf(0));
     onClock = () -> outbox.setPaths(Map.of());
     outbox.broadcast(TOPIC, FORWARD.toFrame(), new BroadcastSplitter(id(0), null, null, 0));

@@ -109,12 +109,16 @@ class RelayPathManagerTest {
     mesh.inject(greeting(0, 2, own));
     mesh.inject(
         greeting(
-            0, 2, new DiffieHellmanCertificate(real.process(), own.exchangeKey(), real.signature())));
+            0,
+            2,
+            new DiffieHellmanCertificate(real.process(), own.exchangeKey(), real.signature())));
     Bytes notAPoint = Bytes.wrap(own.exchangeKey().toByteArray(), 0, 90);
     Hash subject = DiffieHellmanCertificate.subject(Hash.ZERO, notAPoint);
     mesh.inject(
         greeting(
-            3, 2, new DiffieHellmanCertificate(Hash.ZERO, notAPoint, VirtualMesh.sign(3, subject))));
+            3,
+            2,
+            new DiffieHellmanCertificate(Hash.ZERO, notAPoint, VirtualMesh.sign(3, subject))));
     assertEquals(List.of(), mesh.passed);
     mesh.inject(greeting(0, 2, real));
     assertFalse(mesh.passed.isEmpty());
@@ -295,7 +299,8 @@ class RelayPathManagerTest {
   void aPathOpensAlthoughManyMembersForgeAndReplayCertificates() {
     int members = 20;
     VirtualMesh mesh = new VirtualMesh(members, 1);
-    List<DiffieHellmanCertificate> old = List.of(mesh.node(0).certificate, mesh.node(1).certificate);
+    List<DiffieHellmanCertificate> old =
+        List.of(mesh.node(0).certificate, mesh.node(1).certificate);
     IntStream.of(0, 1).forEach(mesh::restart);
     mesh.missing.remove(1);
     mesh.drops = frame -> frame.relay() != 2;
