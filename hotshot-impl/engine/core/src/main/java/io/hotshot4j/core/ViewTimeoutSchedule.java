@@ -341,11 +341,7 @@ final class ViewTimeoutSchedule {
     if (clock.hasProposal()) {
       // Once the proposal has arrived, limits the extra time granted for building it to twice what
       // it took. More would only prolong a view that some members have left.
-      long built = clock.awaitedNanos(state.now);
-      extension = Math.min(extension, 2 * built);
-      // A leader extends its own deadline by at least the time that it took to build. Its own
-      // validation may reuse the result of the build, but the voters must execute the block.
-      extension = Math.max(extension, state.leads(state.view()) ? built : 0);
+      extension = Math.min(extension, 2 * clock.awaitedNanos(state.now));
     }
     long at = Math.min(limit, clock.deadlineNanos(limit) + extension);
     state.setTimer(TimerKind.VIEW, Math.max(at, passedOverUntilNanos.orElse(at)));

@@ -42,7 +42,6 @@ class ProposalPipelineTest {
   private final int loaded = genesis.maxBlockBytes() / 32 + 1;
   private final List<Effect> effects = new ArrayList<>();
   private Replica replica = replica(LEADER);
-  private long nowNanos;
 
   private Replica replica(int member) {
     return fixture.replica(genesis.committee().member(member).key(), Fixture.fastTiming());
@@ -64,7 +63,7 @@ class ProposalPipelineTest {
   }
 
   private void step(Input input) {
-    effects.addAll(replica.step(nowNanos, input));
+    effects.addAll(replica.step(0, input));
   }
 
   private void hear(int from, Message message) {
@@ -276,23 +275,6 @@ class ProposalPipelineTest {
             now, new Input.PeerChanged(genesis.committee().member(OTHER).key().toPeerId(), true)));
 
     assertEquals(next, lastViewTimer());
-  }
-
-  /** The leader's own validation takes no time if it reuses the result of the build. */
-  @Test
-  void aLeaderGivesTheVotersAsLongToExecuteItsBlockAsItTookToBuild() {
-    replica = fixture.replica(genesis.committee().member(1).key(), Timing.defaults());
-    step(new Input.Started());
-    step(new Input.PoolChanged(1));
-    long deadline = lastViewTimer();
-    Block block = block(1, header("", 0));
-
-    nowNanos = 250_000_000;
-    step(new Input.Built(ONE, genesis.block().commitment(), block.header()));
-    hear(1, fixture.proposal(block, root, Optional.empty()));
-    step(new Input.Validated(block.commitment(), true));
-
-    assertEquals(deadline + nowNanos, lastViewTimer());
   }
 
   private long lastViewTimer() {
