@@ -19,7 +19,7 @@ import io.hotshot4j.runtime.internal.context.BlockRetentionPolicy;
 import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.runtime.internal.net.DenyListTransport;
@@ -57,7 +57,7 @@ public final class NodeBuilder {
   public static final int DEFAULT_VOTE_BROADCAST_LIMIT = Limits.VOTE_TO_EVERYONE_MEMBERS;
 
   /** The default for {@link #changePatience}: 10 minutes. */
-  public static final Duration DEFAULT_CHANGE_PATIENCE = EpochChangeSettings.DEFAULT_CHANGE_TIMEOUT;
+  public static final Duration DEFAULT_CHANGE_PATIENCE = EpochSettings.DEFAULT_CHANGE_TIMEOUT;
 
   private static final Duration MAX_CHANGE_TIMEOUT = Duration.ofDays(365);
 
@@ -76,7 +76,7 @@ public final class NodeBuilder {
   private Optional<JointRecoveryConsent> recovery = Optional.empty();
   private int protocolVersion = SigningDomain.PROTOCOL_VERSION;
   private Duration changePatience = DEFAULT_CHANGE_PATIENCE;
-  private Optional<EpochChangeSettings.Checkpoint> checkpoint = Optional.empty();
+  private Optional<EpochSettings.Checkpoint> checkpoint = Optional.empty();
   private Supplier<Optional<String>> reasonToStay = Optional::empty;
   private Function<Committee, Map<PublicKey, String>> discounted = any -> Map.of();
   private Set<PeerId> denied = Set.of();
@@ -342,7 +342,7 @@ public final class NodeBuilder {
   public NodeBuilder checkpoint(BlockHeight height, Hash leaf) {
     checkpoint =
         Optional.of(
-            new EpochChangeSettings.Checkpoint(
+            new EpochSettings.Checkpoint(
                 Objects.requireNonNull(height, "height"), Objects.requireNonNull(leaf, "leaf")));
     return this;
   }
@@ -444,7 +444,7 @@ public final class NodeBuilder {
                 options,
                 new VoteBroadcastPolicy(voteBroadcastLimit, commitVotes),
                 forceRejoin,
-                new EpochChangeSettings(
+                new EpochSettings(
                     SigningDomain.highestVersion(),
                     protocolVersion,
                     changePatience,

@@ -21,7 +21,7 @@ import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.runtime.internal.DefaultHotShotNode;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
@@ -59,7 +59,7 @@ final class ChangingNetwork implements AutoCloseable {
   final Map<Integer, HotShotNode> nodes = new TreeMap<>();
   final Set<String> submitted = new TreeSet<>();
   NodeOptions options = TestNetwork.OPTIONS;
-  EpochChangeSettings settings = EpochChangeSettings.defaults();
+  EpochSettings settings = EpochSettings.defaults();
   boolean forcesRejoin;
 
   /** Whether former members' requests for receipts are lost, so that nobody takes over payloads. */

@@ -19,8 +19,8 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings.Checkpoint;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
 import io.hotshot4j.storage.MemoryStorage;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** HS-28, T-15: whole nodes change their members and their protocol version. */
 class EpochChangeTest {
-  private static final Duration CHANGE_TIMEOUT = EpochChangeSettings.DEFAULT_CHANGE_TIMEOUT;
+  private static final Duration CHANGE_TIMEOUT = EpochSettings.DEFAULT_CHANGE_TIMEOUT;
 
   @ParameterizedTest
   @Tag("slow")
@@ -160,7 +160,7 @@ class EpochChangeTest {
   @Tag("slow")
   void aLateMemberRejoinsOnceThePatienceHasRunOut() {
     try (var network = new ChangingNetwork(Availability.ALL)) {
-      network.settings = new EpochChangeSettings(1, 1, Duration.ZERO, Optional.empty());
+      network.settings = new EpochSettings(1, 1, Duration.ZERO, Optional.empty());
       network.start(0, 1, 2, 3);
       network.changeTo(0, 1, 2, 4);
       network.start(4);
@@ -175,15 +175,15 @@ class EpochChangeTest {
   @Test
   void theVersionRisesWhenAllAllowItAndAnOlderReleaseWaits() {
     try (var network = new ChangingNetwork(Availability.ALL)) {
-      network.settings = new EpochChangeSettings(1, 1, CHANGE_TIMEOUT, Optional.empty());
+      network.settings = new EpochSettings(1, 1, CHANGE_TIMEOUT, Optional.empty());
       network.start(0, 4);
-      network.settings = new EpochChangeSettings(3, 3, CHANGE_TIMEOUT, Optional.empty());
+      network.settings = new EpochSettings(3, 3, CHANGE_TIMEOUT, Optional.empty());
       network.start(1, 2, 3);
       network.awaitProgress();
       assertEquals(1, network.node(1).epochs().latest().protocolVersion());
 
       network.stop(0);
-      network.settings = new EpochChangeSettings(3, 2, CHANGE_TIMEOUT, Optional.empty());
+      network.settings = new EpochSettings(3, 2, CHANGE_TIMEOUT, Optional.empty());
       network.start(0);
       network.await("version 2", node -> node.epochStatus().membership().protocolVersion() == 2);
       assertEquals(NodeReadiness.Reason.VERSION_UNKNOWN, network.node(4).readiness().reason());
@@ -254,13 +254,13 @@ class EpochChangeTest {
       network.changeTo(0, 1, 2);
       Block root = network.node(0).epochs().latest().root();
       network.settings =
-          new EpochChangeSettings(
+          new EpochSettings(
               1, 1, CHANGE_TIMEOUT, Optional.of(new Checkpoint(root.height(), root.commitment())));
       network.start(4);
       network.awaitProgress();
 
       network.settings =
-          new EpochChangeSettings(
+          new EpochSettings(
               1, 1, CHANGE_TIMEOUT, Optional.of(new Checkpoint(root.height(), Hash.ZERO)));
       network.stop(4);
       var refusal = assertThrows(RuntimeException.class, () -> network.start(4));
@@ -278,7 +278,7 @@ class EpochChangeTest {
       network.awaitProgress();
       network.wipe(3);
       network.settings =
-          new EpochChangeSettings(
+          new EpochSettings(
               1,
               1,
               CHANGE_TIMEOUT,
@@ -290,7 +290,7 @@ class EpochChangeTest {
       Block decided = network.node(0).decided(new BlockHeight(2)).orElseThrow().block();
       network.wipe(3);
       network.settings =
-          new EpochChangeSettings(
+          new EpochSettings(
               1,
               1,
               CHANGE_TIMEOUT,

@@ -31,7 +31,7 @@ import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.disperse.PayloadRetrieval;
 import io.hotshot4j.runtime.internal.disperse.StoredPayloadScanner;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.inbox.InboxFrame;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
@@ -128,7 +128,7 @@ class RetrievalTest {
       assignment = PayloadAssignment.of(genesis, key);
       var epochs =
           new EpochTable(
-              genesis, Ed25519.quorumScheme(), storage, assignment, EpochChangeSettings.defaults());
+              genesis, Ed25519.quorumScheme(), storage, assignment, EpochSettings.defaults());
       var codec = new WireCodec(WireLimits.of(genesis, Ed25519.quorumScheme()));
       var pending = new PendingRequests();
       var nonMembers = new NonMemberSendLimits(epochs.current().peers(), time::nanoTime);

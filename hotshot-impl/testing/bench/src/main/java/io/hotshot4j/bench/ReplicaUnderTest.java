@@ -18,7 +18,7 @@ import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.runtime.internal.DefaultHotShotNode;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.lane.SystemScheduling;
 import io.hotshot4j.storage.FileStorage;
 import io.hotshot4j.storage.MemoryStorage;
@@ -70,7 +70,7 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
                     new BareCustody(genesis, key),
                     VoteBroadcastPolicy.DEFAULT,
                     false,
-                    EpochChangeSettings.defaults(),
+                    EpochSettings.defaults(),
                     BlockPacing.NONE,
                     Optional.empty(),
                     Optional.empty()),

@@ -131,9 +131,16 @@ public final class Sequencer implements AutoCloseable {
   }
 
   /**
-   * Starts either kind of node. One with a data directory can warm up the JVM. The node closes the
-   * execution, even if it fails to start.
+   * <<<<<<< HEAD Starts either kind of node. One with a data directory can warm up the JVM. The
+   * node closes the execution, even if it fails to start. ======= Starts a node that executes
+   * blocks. The node closes the execution, even if it fails to start. >>>>>>> parent of 717c53a25
+   * (Delete an unused overload and constant)
    */
+  public static Sequencer start(SequencerSettings settings, Execution execution) {
+    return start(settings, Optional.of(execution), false);
+  }
+
+  /** Starts either kind of node. One with a state directory can warm up the JVM. */
   public static Sequencer start(
       SequencerSettings settings, Optional<Execution> execution, boolean warmsUp) {
     if (execution.isPresent() && settings.queryServer().isPresent()) {

@@ -23,7 +23,7 @@ import io.hotshot4j.runtime.internal.commit.BlockLogWriter;
 import io.hotshot4j.runtime.internal.commit.SnapshotSync;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings.Checkpoint;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
 import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.runtime.internal.health.SkippedLeaderTurnMonitor;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;

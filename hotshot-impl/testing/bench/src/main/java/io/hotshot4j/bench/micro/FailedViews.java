@@ -22,7 +22,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.custody.RetrievalSink;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.inbox.InboxFrame;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
@@ -143,7 +143,7 @@ final class FailedViews {
                       crypto.quorums(),
                       MemoryStorage.create(),
                       assignment,
-                      EpochChangeSettings.defaults()),
+                      EpochSettings.defaults()),
                   codec,
                   none,
                   crypto.verifier(),

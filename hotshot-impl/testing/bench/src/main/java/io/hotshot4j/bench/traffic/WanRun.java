@@ -13,7 +13,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.storage.MemoryStorage;
 import java.nio.ByteBuffer;
@@ -112,7 +112,7 @@ final class WanRun {
               NodeOptions.defaults().withStartMode(StartMode.FOUNDING),
               new VoteBroadcastPolicy(settings.voteBroadcastLimit, settings.commitVotes),
               false,
-              EpochChangeSettings.defaults());
+              EpochSettings.defaults());
       nodes.start(parts, UnaryOperator.identity());
     }
   }

@@ -5,7 +5,7 @@ import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtimesim.check.PayloadWatch;
 import io.hotshot4j.runtimesim.disk.DiskFaults;
 import io.hotshot4j.runtimesim.disk.Platter;
@@ -39,7 +39,7 @@ public final class Host {
   private TreeMap<String, byte[]> backup = new TreeMap<>();
   private NodeOptions options;
   private PacingPlan pacing = PacingPlan.NONE;
-  private EpochChangeSettings settings = EpochChangeSettings.defaults();
+  private EpochSettings settings = EpochSettings.defaults();
   private Runnable boundaryWatcher = () -> {};
   private boolean restarting;
   private boolean dead;
@@ -109,7 +109,7 @@ public final class Host {
     return options.withTiming(pacing.timing(index, options.timing()));
   }
 
-  EpochChangeSettings settings() {
+  EpochSettings settings() {
     return settings;
   }
 
@@ -275,7 +275,7 @@ public final class Host {
   }
 
   /** Restarts the node with other settings, unless it has them. */
-  public void upgrade(EpochChangeSettings next) {
+  public void upgrade(EpochSettings next) {
     if (!settings.equals(next)) {
       settings = next;
       shutDown();

@@ -15,7 +15,7 @@ import io.hotshot4j.runtime.internal.context.BlockRetentionPolicy;
 import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtimesim.disk.DiskFaults;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.disk.SimDisk;
@@ -133,10 +133,10 @@ public final class SimProcess {
       int allowedVersion) {
     var storage = DiskStorage.open(disk, segmentBytes, () -> (int) dice.number(), () -> writing);
     var epochs =
-        new EpochChangeSettings(
+        new EpochSettings(
             SigningDomain.highestVersion(),
             allowedVersion,
-            EpochChangeSettings.DEFAULT_CHANGE_TIMEOUT,
+            EpochSettings.DEFAULT_CHANGE_TIMEOUT,
             Optional.empty());
     return DefaultHotShotNode.start(
         new NodeComponents(

@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SignerSet;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.sim.kit.Dice;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -48,6 +48,9 @@ import java.util.stream.IntStream;
  * </ul>
  */
 public final class Succession {
+  /** No succession goes beyond this protocol version. */
+  public static final int HIGHEST_VERSION = 7;
+
   /** How a step differs from the one before. */
   public enum Kind {
     GENESIS,
@@ -111,7 +114,7 @@ public final class Succession {
     availability = new Availability(dice.chance(0.25) ? 1 + dice.below(smallest) : 0);
     patience =
         faulty < 0 && dice.chance(0.6)
-            ? EpochChangeSettings.DEFAULT_CHANGE_TIMEOUT
+            ? EpochSettings.DEFAULT_CHANGE_TIMEOUT
             : Duration.ofMillis(dice.pick(List.of(0, 300, 1_000, 3_000)));
     // Half of the dispersed runs of version 2 start in version 3. The others may switch to it.
     if (availability.isDispersed() && firstVersion == 2 && variants.chance(0.5)) {
@@ -291,8 +294,8 @@ public final class Succession {
   }
 
   /** Returns the settings of a release that implements and allows this version. */
-  public EpochChangeSettings settings(int version) {
-    return new EpochChangeSettings(version, version, patience, Optional.empty());
+  public EpochSettings settings(int version) {
+    return new EpochSettings(version, version, patience, Optional.empty());
   }
 
   @Override

@@ -16,7 +16,7 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.core.internal.BlockPacing;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.runtime.internal.verify.EpochContext;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
@@ -55,7 +55,7 @@ public record NodeComponents(
     PayloadAssignment assignment,
     VoteBroadcastPolicy voting,
     boolean forcesRejoin,
-    EpochChangeSettings epochSettings,
+    EpochSettings epochSettings,
     BlockPacing pacing,
     Optional<JointRecoveryConsent> recovery,
     Optional<BlockRetentionPolicy> history) {
@@ -72,7 +72,7 @@ public record NodeComponents(
       NodeOptions options,
       VoteBroadcastPolicy voting,
       boolean forcesRejoin,
-      EpochChangeSettings epochSettings) {
+      EpochSettings epochSettings) {
     this(
         genesis,
         crypto,
@@ -106,7 +106,7 @@ public record NodeComponents(
         options,
         VoteBroadcastPolicy.DEFAULT,
         false,
-        EpochChangeSettings.defaults());
+        EpochSettings.defaults());
   }
 
   /** Returns a copy with this application. */

@@ -21,7 +21,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.rules.Thresholds;
 import io.hotshot4j.core.verify.CertificateVerifier;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings.Checkpoint;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
 import io.hotshot4j.runtime.internal.verify.EpochContext;
 import io.hotshot4j.runtime.internal.verify.KnownEpochs;
 import java.io.IOException;
@@ -65,7 +65,7 @@ public final class EpochTable implements KnownEpochs {
       QuorumScheme quorums,
       ConsensusStorage storage,
       PayloadAssignment assignment,
-      EpochChangeSettings settings) {
+      EpochSettings settings) {
     this.epochs = new Epochs(genesis, quorums, settings.highestVersion());
     this.quorums = quorums;
     this.storage = storage;

@@ -66,8 +66,7 @@ class BoundaryFramesTest {
     MemoryStorage storage = MemoryStorage.create();
     storage.recover();
     PayloadAssignment assignment = PayloadAssignment.of(GENESIS, Chains.key(0));
-    epochs =
-        new EpochTable(GENESIS, counting(), storage, assignment, EpochChangeSettings.defaults());
+    epochs = new EpochTable(GENESIS, counting(), storage, assignment, EpochSettings.defaults());
     reader =
         new FrameVerifier(
             new FrameVerifier.Shared(

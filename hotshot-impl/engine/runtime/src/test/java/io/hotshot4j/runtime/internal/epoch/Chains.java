@@ -56,7 +56,7 @@ final class Chains {
     return Ed25519.signer(pair).sign(statement).toCompletableFuture().join();
   }
 
-  static EpochTable table(EpochChangeSettings settings) throws IOException {
+  static EpochTable table(EpochSettings settings) throws IOException {
     MemoryStorage storage = MemoryStorage.create();
     storage.recover();
     return new EpochTable(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Which blocks may replace unreadable ones when a former committee can certify others. */
 class ConfirmationTest {
-  private final EpochTable table = Chains.table(EpochChangeSettings.defaults());
+  private final EpochTable table = Chains.table(EpochSettings.defaults());
   private final Map<BlockHeight, Leaf> readable = new HashMap<>();
   private final FetchedBlockChainCheck chainCheck =
       new FetchedBlockChainCheck(

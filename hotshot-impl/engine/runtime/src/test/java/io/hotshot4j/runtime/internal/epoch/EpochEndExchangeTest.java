@@ -20,7 +20,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.QuorumCertificate;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings.Checkpoint;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings.Checkpoint;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ends;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.EndsRequest;
@@ -40,8 +40,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that lags gets the ends from one that is ahead, through frames of the smallest limit. */
 class EpochEndExchangeTest {
-  private final Side ahead = new Side(EpochChangeSettings.defaults());
-  private final Side behind = new Side(EpochChangeSettings.defaults());
+  private final Side ahead = new Side(EpochSettings.defaults());
+  private final Side behind = new Side(EpochSettings.defaults());
   private long now;
 
   EpochEndExchangeTest() throws IOException {}
@@ -52,7 +52,7 @@ class EpochEndExchangeTest {
     final Deque<Bytes> sent = new ArrayDeque<>();
     final List<String> rejections = new ArrayList<>();
 
-    Side(EpochChangeSettings settings) throws IOException {
+    Side(EpochSettings settings) throws IOException {
       epochs = Chains.table(settings);
       exchange =
           new EpochEndExchange(
@@ -187,6 +187,6 @@ class EpochEndExchangeTest {
 
   private Side side(BlockHeight height, Hash leaf) throws IOException {
     return new Side(
-        new EpochChangeSettings(1, 1, Duration.ZERO, Optional.of(new Checkpoint(height, leaf))));
+        new EpochSettings(1, 1, Duration.ZERO, Optional.of(new Checkpoint(height, leaf))));
   }
 }

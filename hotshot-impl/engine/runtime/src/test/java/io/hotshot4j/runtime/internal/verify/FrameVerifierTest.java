@@ -23,7 +23,7 @@ import io.hotshot4j.runtime.internal.NoApplication;
 import io.hotshot4j.runtime.internal.custody.PayloadAndShareCache;
 import io.hotshot4j.runtime.internal.custody.PayloadAssignment;
 import io.hotshot4j.runtime.internal.custody.RetrievalSink;
-import io.hotshot4j.runtime.internal.epoch.EpochChangeSettings;
+import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
@@ -78,7 +78,7 @@ class FrameVerifierTest {
                   crypto.quorums(),
                   MemoryStorage.create(),
                   memory.assignment(),
-                  EpochChangeSettings.defaults()),
+                  EpochSettings.defaults()),
               codec,
               NONE,
               crypto.verifier(),

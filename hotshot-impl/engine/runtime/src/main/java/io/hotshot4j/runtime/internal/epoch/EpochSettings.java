@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * @param discounted the members of a committee that count towards no quorum for a change, each with
  *     the reason
  */
-public record EpochChangeSettings(
+public record EpochSettings(
     int highestVersion,
     int allowedVersion,
     Duration changeTimeout,
@@ -37,7 +37,7 @@ public record EpochChangeSettings(
   public static final Duration DEFAULT_CHANGE_TIMEOUT = Duration.ofMinutes(10);
 
   /** Creates the settings of a host that adds no conditions. */
-  public EpochChangeSettings(
+  public EpochSettings(
       int highestVersion,
       int allowedVersion,
       Duration changeTimeout,
@@ -74,8 +74,8 @@ public record EpochChangeSettings(
   }
 
   /** Returns the default settings, which allow no upgrade of the protocol version. */
-  public static EpochChangeSettings defaults() {
-    return new EpochChangeSettings(
+  public static EpochSettings defaults() {
+    return new EpochSettings(
         SigningDomain.highestVersion(),
         SigningDomain.PROTOCOL_VERSION,
         DEFAULT_CHANGE_TIMEOUT,
