@@ -249,7 +249,7 @@ public interface ReplicatedState<R> extends AutoCloseable {
 
   /**
    * Returns metrics by name, for {@code HotShotMeters.ofState} or another metrics library: the
-   * version of the state rules, and the number of operations applied since this node started that
+   * version of the state rules, and the number of operations applied since the engine last started that
    * later rules would refuse.
    */
   default Map<String, Double> metrics() {

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A precomputed table of {@link PointMultiplesTable} for a valid public key A, which makes
+ * A valid public key A with a precomputed {@link PointMultiplesTable}, which makes
  * verification four to five times as fast. It pays off for members, which sign repeatedly. For
  * public data only. Thread-safe.
  *

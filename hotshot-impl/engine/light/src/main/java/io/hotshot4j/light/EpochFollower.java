@@ -39,7 +39,7 @@ public final class EpochFollower {
   }
 
   /**
-   * Returns whether this library implements the protocol version needed to verify the next epoch
+   * Returns whether this library implements the protocol version and certificate scheme needed to verify the next epoch
    * end.
    */
   public boolean canContinue() {

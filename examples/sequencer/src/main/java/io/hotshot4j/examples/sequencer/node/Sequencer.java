@@ -130,17 +130,15 @@ public final class Sequencer implements AutoCloseable {
     return start(settings, Disk::of);
   }
 
-  /**
-   * <<<<<<< HEAD Starts either kind of node. One with a data directory can warm up the JVM. The
-   * node closes the execution, even if it fails to start. ======= Starts a node that executes
-   * blocks. The node closes the execution, even if it fails to start. >>>>>>> parent of 717c53a25
-   * (Delete an unused overload and constant)
-   */
+  /** Starts a node that executes blocks. It closes the execution, even if it fails to start. */
   public static Sequencer start(SequencerSettings settings, Execution execution) {
     return start(settings, Optional.of(execution), false);
   }
 
-  /** Starts either kind of node. One with a state directory can warm up the JVM. */
+  /**
+   * Starts a node, which executes blocks if {@code execution} is present. A node with a data
+   * directory can warm up the JVM. It closes the execution, even if it fails to start.
+   */
   public static Sequencer start(
       SequencerSettings settings, Optional<Execution> execution, boolean warmsUp) {
     if (execution.isPresent() && settings.queryServer().isPresent()) {

@@ -73,7 +73,7 @@ public final class CdnTimingCacheFile {
               duration(root, "maxProposeTime"),
               count(root, "minTransactions"),
               duration(root, "roundStartDelay"));
-      // The checksum is optional: a file without one is accepted.
+      // Accept a file without a checksum, because earlier releases wrote none.
       if (text.contains("\"checksum\"") && root.field("checksum").integer() != checksum(timing)) {
         throw new IOException("its checksum is wrong");
       }

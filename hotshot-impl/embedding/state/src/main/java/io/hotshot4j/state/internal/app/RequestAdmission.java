@@ -293,8 +293,9 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker {
 
   @Override
   public List<Runnable> prepare(Payload payload) {
-    // Verify signatures in advance only up to the cost MAX_WEIGHT. A costlier block comes from a
-    // leader that ignores this limit, and verifying the rest counts against the voter's time limit.
+    // Verify signatures in advance only up to the cost MAX_WEIGHT. Verifying the rest counts
+    // against the voter's time limit. A costlier block is not rejected, because it may come from
+    // an honest leader of release 3, which has no such limit.
     List<Transaction> all = L1EntryCodec.requests(payload.transactions());
     int count = 0;
     for (int weight = 0; count < all.size() && weight < BlockAssembler.MAX_WEIGHT; count++) {

@@ -83,7 +83,7 @@ public final class RulesUpgradeProposer {
   }
 
   /**
-   * Returns the number of operations applied since the node's start that the current state rules
+   * Returns the number of operations applied since the engine last started that the current state rules
    * tolerate and later rules would refuse.
    */
   public long tolerated() {

@@ -36,7 +36,7 @@ public record EpochSettings(
   /** The default of {@link #changeTimeout}. */
   public static final Duration DEFAULT_CHANGE_TIMEOUT = Duration.ofMinutes(10);
 
-  /** Creates the settings of a host that adds no conditions. */
+  /** Creates settings with no {@link #reasonToStay} and no {@link #discounted} members. */
   public EpochSettings(
       int highestVersion,
       int allowedVersion,

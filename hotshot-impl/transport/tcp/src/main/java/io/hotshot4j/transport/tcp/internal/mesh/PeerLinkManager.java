@@ -328,7 +328,7 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
 
   /**
    * Records the highest epoch that a rejected peer claims. A peer that states no epoch (0) is
-   * assumed to be one epoch ahead.
+   * assumed to be one epoch ahead, because a node of release 3 cannot state its epoch.
    */
   @Override
   public void onUnadmitted(long epoch) {
