@@ -256,6 +256,7 @@ final class BlockBuilder {
       public void draft(
           BuildTransactionOffer offer, boolean validates, Consumer<BlockBuildOutcome> next) {
         long called = scheduling.nanoTime();
+        boolean isTrial = isFinished;
         BuildContext building =
             new BuildContext(
                 effect.view(),
@@ -278,7 +279,7 @@ final class BlockBuilder {
               } else {
                 // Record the build time, except for a test build of a suspect transaction after the
                 // proposal, which may have waited for the proposal's validation.
-                if (!isFinished || offer.all().isEmpty()) {
+                if (!isTrial || offer.all().isEmpty()) {
                   drafts.size.onBuilt(offer.all(), draft.payload(), nanos);
                 }
                 complete(draft, validates, next);

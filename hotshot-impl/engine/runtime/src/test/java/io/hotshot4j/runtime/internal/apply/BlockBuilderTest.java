@@ -297,6 +297,27 @@ class BlockBuilderTest {
   }
 
   @Test
+  void aDraftThatEndsAfterTheProposalStillLimitsTheNextOffer() {
+    List<Integer> offers = offersToThrowing(offer -> false);
+    var timely = build;
+    var resumed = new CompletableFuture<Void>();
+    build = (context, stamp) -> timely.apply(context, stamp).thenCombine(resumed, (it, any) -> it);
+    BlockBuilder.Job job = job();
+    start(job);
+    build = timely;
+    now += 1_000;
+    job.onLate();
+    lane.run();
+    now += 19_000;
+    resumed.complete(null);
+    lane.run();
+
+    start(job());
+
+    assertEquals(List.of(20, 1), offers.stream().filter(count -> count > 0).toList());
+  }
+
+  @Test
   void aTransactionThatFailsOnlyBesideAnotherIsNotSkipped() {
     offersToThrowing(offer -> offer.containsAll(List.of(filler(3, 0), filler(9, 0))));
 
