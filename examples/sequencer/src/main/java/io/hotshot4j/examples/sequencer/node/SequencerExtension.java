@@ -30,10 +30,12 @@ import io.hotshot4j.support.internal.time.BlockSpacingCodec;
 import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.nats.NatsOptions;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -198,21 +200,21 @@ final class SequencerExtension implements NodeExtension {
   /** Returns the executor, which the node manages, or else the sequencer's own application. */
   private Application application(NodeRun run) {
     engine = Optional.empty();
-    boolean hasSnapshots = Retainer.needsSnapshots(settings, state);
-    var chain = new StoredChain(run.storage(), run.file("latest-tree"), this::repair, hasSnapshots);
+    StoredChain chain = storedChain(run, run.file("latest-tree"));
     ArchiveWriter writer = run.own(database.writer(chain, settings.retrieval()));
     archive = writer;
     settings.queryServer().ifPresent(server -> gateway.state().needs(writer::trouble));
     if (execution.isPresent()) {
       return execution.get().begin(run, gateway::roster);
     }
-    return hasSnapshots
+    return Retainer.needsSnapshots(settings, state)
         ? new ForgettingSequencer(decideLog()).ignoreHeaderData()
         : new SequencerApplication(decideLog()).ignoreHeaderData();
   }
 
-  private void repair(long height) {
-    LogPayloads.requestRepair(engine, height);
+  private StoredChain storedChain(NodeRun run, Optional<Path> treeFile) {
+    LongConsumer repair = height -> LogPayloads.requestRepair(engine, height);
+    return new StoredChain(run.storage(), treeFile, repair, settings.retention());
   }
 
   private DecideLog decideLog() {
@@ -262,9 +264,7 @@ final class SequencerExtension implements NodeExtension {
     // Added again, so that it stops reading the log before the engine closes that.
     run.own(writer);
     if (Retainer.needsSnapshots(settings, state)) {
-      run.own(
-          requireNonNull(retainer)
-              .begin(node, new StoredChain(run.storage(), Optional.empty(), this::repair, true)));
+      run.own(requireNonNull(retainer).begin(node, storedChain(run, Optional.empty())));
     }
     treeCheck.ifPresent(check -> run.own(check.begin(this::confirmTree)));
     LOG.info("node is running in view {}", node.status().view());

@@ -12,6 +12,7 @@ import io.hotshot4j.light.NamespaceTree;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.query.DecidedLog;
 import io.hotshot4j.query.QueryException;
+import io.hotshot4j.query.Retention;
 import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.storage.StorageView;
 import java.io.IOException;
@@ -29,10 +30,11 @@ import org.slf4j.LoggerFactory;
  * only a shortcut that is verified before use, so it is not synced. Thread-safe.
  *
  * @param repair gets the height of each block that a read finds damaged or without its payload
- * @param hasSnapshots whether a start can replace an unreadable block with a snapshot
+ * @param retention the node's. Only a node that prunes can replace an unreadable block with a
+ *     snapshot when it starts
  */
 record StoredChain(
-    ConsensusStorage storage, Optional<Path> file, LongConsumer repair, boolean hasSnapshots)
+    ConsensusStorage storage, Optional<Path> file, LongConsumer repair, Retention retention)
     implements DecidedLog {
   private static final Logger LOG = LoggerFactory.getLogger(StoredChain.class);
 
@@ -102,7 +104,7 @@ record StoredChain(
     try {
       // The empty tree makes the next start read an unreadable block. Without snapshots that start
       // could fail, so the old tree stays, and the node goes on voting.
-      if (file.isPresent() && (hasSnapshots || tree.size() > 0)) {
+      if (file.isPresent() && (!retention.isAll() || tree.size() > 0)) {
         Files.write(file.get(), tree.encoded().toByteArray());
       }
     } catch (IOException e) {

@@ -113,7 +113,8 @@ class ReclaimTest {
       // A closed writer notes that a rebuild is due, and copies nothing.
       var writer =
           database.writer(
-              new StoredChain(MemoryStorage.create(), Optional.empty(), height -> {}, true), true);
+              new StoredChain(MemoryStorage.create(), Optional.empty(), height -> {}, RETENTION),
+              true);
       writer.close();
       writer.resumeFrom(150);
       assertTrue(database.trouble().orElseThrow().contains("it has block 40 of 150"));
