@@ -7,9 +7,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A valid public key A with a precomputed {@link PointMultiplesTable}, which makes
- * verification four to five times as fast. It pays off for members, which sign repeatedly. For
- * public data only. Thread-safe.
+ * A valid public key A with a precomputed {@link PointMultiplesTable}, which makes verification
+ * four to five times as fast. It pays off for members, which sign repeatedly. For public data only.
+ * Thread-safe.
  *
  * <p>It accepts a signature (R, S) if R is the encoding of [S]B - [k]A. Every such signature
  * satisfies {@code doc/spec/protocol.md#ed25519-validation-rules}, but a signer can make other

@@ -39,8 +39,8 @@ public final class EpochFollower {
   }
 
   /**
-   * Returns whether this library implements the protocol version and certificate scheme needed to verify the next epoch
-   * end.
+   * Returns whether this library implements the protocol version and certificate scheme needed to
+   * verify the next epoch end.
    */
   public boolean canContinue() {
     Epochs epochs = current();

@@ -67,7 +67,8 @@ final class HostRules {
         .should()
         .accessTargetWhere(
             DescribedPredicate.describe("uses a shared thread", HostRules::usesSharedThread))
-        .because("the library must not wait for the host: use FutureTimeouts, Parallel or an executor");
+        .because(
+            "the library must not wait for the host: use FutureTimeouts, Parallel or an executor");
   }
 
   private static boolean usesSharedThread(JavaAccess<?> access) {

@@ -8,7 +8,8 @@ import java.util.function.LongSupplier;
 /**
  * The time budget that all checks of L1 contracts share when a node starts on a stored chain. A
  * working L1 provider can still reveal a wrong setting within it, and an unresponsive one hardly
- * delays the node. Each start of the engine has its own budget, which only the starting thread uses.
+ * delays the node. Each start of the engine has its own budget, which only the starting thread
+ * uses.
  */
 public final class L1StartupTimeBudget {
   private static final Duration TOTAL = Duration.ofSeconds(2);

@@ -69,8 +69,8 @@ final class ClosedSegmentIndex {
   /**
    * Opens the index file of the segment after which recovery would resume reading the log.
    *
-   * @throws IOException also if the segment has grown since it was indexed. Release 1, which keeps no
-   *     indexes, can cause that after a downgrade, but only in the last indexed segment
+   * @throws IOException also if the segment has grown since it was indexed. Release 1, which keeps
+   *     no indexes, can cause that after a downgrade, but only in the last indexed segment
    */
   IndexFile openLast(long segment) throws IOException {
     IndexFile index = IndexFile.open(disk, pages, segment);

@@ -83,8 +83,8 @@ public final class RulesUpgradeProposer {
   }
 
   /**
-   * Returns the number of operations applied since the engine last started that the current state rules
-   * tolerate and later rules would refuse.
+   * Returns the number of operations applied since the engine last started that the current state
+   * rules tolerate and later rules would refuse.
    */
   public long tolerated() {
     return tolerated.get();
