@@ -38,7 +38,7 @@ module io.hotshot4j.support {
       io.hotshot4j.rollup,
       io.hotshot4j.state,
       io.hotshot4j.storage;
-  // The driver instantiates TimedSockets.
+  // The driver instantiates WriteTimeoutSocketFactory.
   exports io.hotshot4j.support.internal.jdbc to
       io.hotshot4j.query,
       io.hotshot4j.state,

@@ -487,7 +487,7 @@ public final class Node implements AutoCloseable {
           extensions.get(i).prepare(this); // prepare may add extensions to the list.
         }
         if (warmsUp) {
-          extensions.add(0, new WarmUpExtension(findAll(WarmUpWorkload.class)));
+          extensions.add(0, new WarmUpOnStartExtension(findAll(WarmUpWorkload.class)));
         }
         Node node = create(home.map(it -> it.isLocked() ? it : open.add(it.lock())));
         undo = node::close;

@@ -29,8 +29,8 @@ import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.node.members.Members;
 import io.hotshot4j.state.internal.app.InitialStatePeerCheck;
 import io.hotshot4j.state.internal.app.L1EntrySelector;
-import io.hotshot4j.state.internal.app.L1SignOnlyFallbackApplication;
 import io.hotshot4j.state.internal.app.StateApplication;
+import io.hotshot4j.state.internal.app.UnsupportedVersionL1Application;
 import io.hotshot4j.state.internal.backend.BackendOutageRetrier;
 import io.hotshot4j.state.internal.backend.JdbcBackend;
 import io.hotshot4j.state.internal.backend.RetryingBackend;
@@ -41,7 +41,7 @@ import io.hotshot4j.state.internal.front.FrontendEnvironment;
 import io.hotshot4j.state.internal.front.RequestFrontend;
 import io.hotshot4j.state.internal.front.SystemFrontendEnvironment;
 import io.hotshot4j.state.internal.receipt.Subscriptions;
-import io.hotshot4j.state.internal.store.BatchingSettings;
+import io.hotshot4j.state.internal.store.BackendBatchSettings;
 import io.hotshot4j.state.internal.store.Flusher;
 import io.hotshot4j.state.internal.store.VersionRetention;
 import io.hotshot4j.state.internal.store.VersionedStore;
@@ -50,7 +50,7 @@ import io.hotshot4j.state.machine.WorkLimits;
 import io.hotshot4j.state.typed.Table;
 import io.hotshot4j.state.typed.TypedMachine;
 import io.hotshot4j.storage.MemoryStorage;
-import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.time.Duration;
 import java.util.List;
@@ -180,7 +180,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
   }
 
   private static void warnAtFirstStart(Genesis genesis, StateMachine<?> machine) {
-    if (GenesisStateVersions.of(genesis).rules() == 1) {
+    if (GenesisRulesAndMachineVersion.of(genesis).rules() == 1) {
       LOG.get()
           .warn(
               "the genesis has state rules version 1, which lacks upgrades and messages from L1. If this"
@@ -241,7 +241,9 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     run.own(
         Flusher.start(
             application.decided().versions(),
-            backend instanceof JdbcBackend ? BatchingSettings.DATABASE : BatchingSettings.SMALL,
+            backend instanceof JdbcBackend
+                ? BackendBatchSettings.DATABASE
+                : BackendBatchSettings.SMALL,
             time.orElse(io.hotshot4j.support.internal.time.Scheduler.SYSTEM),
             failure -> {
               if (!waiter.isOver()) {
@@ -377,7 +379,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
 
   Application application() {
     StateApplication<R> state = Objects.requireNonNull(opened).application();
-    return endSigning.isPresent() ? new L1SignOnlyFallbackApplication(state) : state;
+    return endSigning.isPresent() ? new UnsupportedVersionL1Application(state) : state;
   }
 
   @Override

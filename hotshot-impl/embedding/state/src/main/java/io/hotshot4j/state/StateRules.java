@@ -1,7 +1,7 @@
 package io.hotshot4j.state;
 
 import io.hotshot4j.api.types.Genesis;
-import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 
 /**
  * Selects the state rules with which a network starts. The rules of version 2 limit work, allow
@@ -27,7 +27,7 @@ public final class StateRules {
    *     io.hotshot4j.state.machine.StateMachine#machineVersion version}, at least 1
    */
   public static Genesis second(Genesis genesis, int machineVersion) {
-    return new GenesisStateVersions(2, machineVersion).applyTo(genesis);
+    return new GenesisRulesAndMachineVersion(2, machineVersion).applyTo(genesis);
   }
 
   /** Like {@link #second(Genesis, int)}, with state rules version 3. Use it for new networks. */
@@ -36,6 +36,6 @@ public final class StateRules {
       throw new IllegalArgumentException(
           "the machine version must be at least 1, not " + machineVersion);
     }
-    return new GenesisStateVersions(3, machineVersion).applyTo(genesis);
+    return new GenesisRulesAndMachineVersion(3, machineVersion).applyTo(genesis);
   }
 }

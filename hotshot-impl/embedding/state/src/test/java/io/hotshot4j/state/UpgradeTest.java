@@ -16,7 +16,7 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
 import io.hotshot4j.storage.MemoryStorage;
-import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -138,7 +138,8 @@ class UpgradeTest {
                 .transport(node -> network.endpoint(node.id()))
                 .start();
     Genesis unnamed =
-        new GenesisStateVersions(3, GenesisStateVersions.UNNAMED).applyTo(Driver.GENESIS);
+        new GenesisRulesAndMachineVersion(3, GenesisRulesAndMachineVersion.UNNAMED)
+            .applyTo(Driver.GENESIS);
     Driver.mentions(
         assertThrows(HotShotException.class, () -> found.apply(unnamed)), "cannot begin");
     found.apply(StateRules.third(unnamed, 1)).close();

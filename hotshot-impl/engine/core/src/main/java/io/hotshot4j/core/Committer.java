@@ -29,14 +29,14 @@ final class Committer {
   private final BlockSynchronizer synchronizer;
   private final CatchUp catchUp;
   private final CommitVoteHandler commitVotes;
-  private final Certifier certifier;
+  private final QuorumCertificateHandler certifier;
 
   Committer(
       ReplicaState state,
       BlockSynchronizer synchronizer,
       CatchUp catchUp,
       CommitVoteHandler commitVotes,
-      Certifier certifier) {
+      QuorumCertificateHandler certifier) {
     this.commitVotes = commitVotes;
     this.certifier = certifier;
     this.catchUp = catchUp;

@@ -23,7 +23,7 @@ final class Leader {
   private final ReplicaState state;
   private final BlockSynchronizer synchronizer;
   private final ProposalDueTime time;
-  private final ProposalPipeline pipeline;
+  private final EarlyBlockBuildScheduler pipeline;
   private Stage stage = Stage.DONE;
   private long delayedUntil;
   private QuorumCertificate justify;
@@ -32,7 +32,7 @@ final class Leader {
     this.state = state;
     this.synchronizer = synchronizer;
     this.time = time;
-    this.pipeline = new ProposalPipeline(state);
+    this.pipeline = new EarlyBlockBuildScheduler(state);
     this.justify = state.record.highQc();
   }
 

@@ -38,7 +38,7 @@ final class RejoinObserverBlockFetcher {
 
   private final ReplicaState state;
   private final PeersToAskForBlocks suppliers;
-  private final Certifier certifier;
+  private final QuorumCertificateHandler certifier;
 
   /** When each observer may be asked next, in the order in which they appeared. */
   private final Map<PeerId, Long> dueNanos = new LinkedHashMap<>();
@@ -50,7 +50,7 @@ final class RejoinObserverBlockFetcher {
   private long startNanos;
 
   RejoinObserverBlockFetcher(
-      ReplicaState state, PeersToAskForBlocks suppliers, Certifier certifier) {
+      ReplicaState state, PeersToAskForBlocks suppliers, QuorumCertificateHandler certifier) {
     this.state = state;
     this.suppliers = suppliers;
     this.certifier = certifier;

@@ -35,7 +35,7 @@ import java.util.function.Predicate;
 
 /**
  * The HotShot protocol as a pure state machine: propose ({@link Leader}), vote ({@link Voter}),
- * certify and lock ({@link Certifier}), decide ({@link Committer}), time out ({@link
+ * certify and lock ({@link QuorumCertificateHandler}), decide ({@link Committer}), time out ({@link
  * TimeoutVoteHandler}). {@code doc/spec/protocol.md} is the specification. A replica runs one
  * epoch, and stops once it has decided the block that ends it.
  *
@@ -72,7 +72,7 @@ public final class Replica implements Input.Visitor {
   private final RejoinObserverBlockFetcher observerBlockFetcher;
   private final Leader leader;
   private final Voter voter;
-  private final Certifier certifier;
+  private final QuorumCertificateHandler certifier;
   private final CommitVoteHandler commitVotes;
   private final TimeoutVoteHandler timeouts;
   private final Presence presence;
@@ -129,7 +129,9 @@ public final class Replica implements Input.Visitor {
     schedule = new ViewTimeoutSchedule(state, presence, rule, proposalTime);
     synchronizer = new BlockSynchronizer(state, suppliers, catchUp, schedule);
     MisbehaviourReporter misbehaviour = new MisbehaviourReporter(state);
-    certifier = new Certifier(state, synchronizer, schedule, routing, misbehaviour, this::enter);
+    certifier =
+        new QuorumCertificateHandler(
+            state, synchronizer, schedule, routing, misbehaviour, this::enter);
     commitVotes = new CommitVoteHandler(state, misbehaviour);
     committer = new Committer(state, synchronizer, catchUp, commitVotes, certifier);
     observerBlockFetcher = new RejoinObserverBlockFetcher(state, suppliers, certifier);

@@ -18,7 +18,7 @@ final class TimeoutVoteHandler {
   private final ViewTimeoutSchedule schedule;
   private final TimeoutRouting routing;
   private final LaggingPeerUpdater peerUpdater;
-  private final Certifier certifier;
+  private final QuorumCertificateHandler certifier;
   private final Retransmitter retransmitter;
   private final MisbehaviourReporter misbehaviour;
   private final BiConsumer<View, EntryReason> enter;
@@ -40,7 +40,7 @@ final class TimeoutVoteHandler {
       ViewTimeoutSchedule schedule,
       TimeoutRouting routing,
       LaggingPeerUpdater peerUpdater,
-      Certifier certifier,
+      QuorumCertificateHandler certifier,
       Retransmitter retransmitter,
       MisbehaviourReporter misbehaviour,
       BiConsumer<View, EntryReason> enter) {

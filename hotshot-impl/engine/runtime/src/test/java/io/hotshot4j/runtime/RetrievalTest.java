@@ -54,7 +54,7 @@ import io.hotshot4j.runtime.internal.verify.PayloadCommitmentCheck;
 import io.hotshot4j.runtime.internal.verify.PeerRequestSink;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
 import io.hotshot4j.runtime.internal.verify.RejectedFrameCounter;
-import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
+import io.hotshot4j.runtime.internal.verify.ReplicaConsensusPosition;
 import io.hotshot4j.runtime.internal.wire.Samples;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
@@ -168,7 +168,7 @@ class RetrievalTest {
               retrieval,
               pending,
               new RejectedFrameCounter(time::nanoTime),
-              () -> new ReplicaProgress(view, view, view, log.lastDecided()),
+              () -> new ReplicaConsensusPosition(view, view, view, log.lastDecided()),
               this,
               new EpochChangeMessageSink() {});
       reader = new FrameVerifier(shared, max -> List.of());

@@ -10,9 +10,9 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.SigningDomain;
 import io.hotshot4j.support.internal.file.DurableFiles;
-import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.json.JsonObject;
+import io.hotshot4j.support.internal.json.JsonFileFieldReader;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.IOException;
@@ -156,9 +156,10 @@ public final class GenesisFile {
     if (genesis.availability().isDispersed()) {
       fields.add("\"daCommittee\" : " + genesis.availability().committeeSize());
     }
-    GenesisStateVersions rules = GenesisStateVersions.of(genesis);
+    GenesisRulesAndMachineVersion rules = GenesisRulesAndMachineVersion.of(genesis);
     boolean hasRules = rules.isSupported() && rules.rules() > 1;
-    Bytes application = hasRules ? GenesisStateVersions.otherData(genesis) : genesis.application();
+    Bytes application =
+        hasRules ? GenesisRulesAndMachineVersion.otherData(genesis) : genesis.application();
     fields.add("\"application\" : \"" + application.toHex() + '"');
     if (hasRules) {
       fields.add("\"stateRules\" : " + rules.rules());
@@ -183,7 +184,7 @@ public final class GenesisFile {
 
   /** Like {@link #parse(String)}, for an extended format. */
   public static Genesis parse(String text, Extension extension) {
-    JsonObject root = new JsonObject(Json.parseStrictly(text), "the genesis");
+    JsonFileFieldReader root = new JsonFileFieldReader(Json.parseStrictly(text), "the genesis");
     root.allowOnly(FIELDS);
     List<Entry> entries = new ArrayList<>();
     for (Object member : root.list("members")) {
@@ -194,16 +195,16 @@ public final class GenesisFile {
         plain.withApplication(
             extension.application(plain, entries.stream().map(Entry::additions).toList()));
     if (root.has("stateRules") || root.has("machineVersion")) {
-      int rules = (int) root.number("stateRules", 1, 1, GenesisStateVersions.LATEST);
+      int rules = (int) root.number("stateRules", 1, 1, GenesisRulesAndMachineVersion.LATEST);
       int version = (int) root.number("machineVersion", rules < 3 ? 1 : 0, 1, Integer.MAX_VALUE);
-      genesis = new GenesisStateVersions(rules, version).applyTo(genesis);
+      genesis = new GenesisRulesAndMachineVersion(rules, version).applyTo(genesis);
     }
     String hash = root.text("hash");
     if (!hash.isEmpty() && !hash.equalsIgnoreCase(genesis.hash().toString())) {
       throw new IllegalArgumentException(
           ("'hash' is %s, but the other fields have hash %s: if you changed them on purpose,"
                   + " correct or remove it")
-              .formatted(JsonObject.shorten(hash), genesis.hash()));
+              .formatted(JsonFileFieldReader.shorten(hash), genesis.hash()));
     }
     return genesis;
   }
@@ -211,7 +212,7 @@ public final class GenesisFile {
   private record Entry(Member member, Map<String, String> additions) {}
 
   private static Entry entry(@Nullable Object value, String name, Extension extension) {
-    JsonObject member = new JsonObject(value, name);
+    JsonFileFieldReader member = new JsonFileFieldReader(value, name);
     Set<String> known = new HashSet<>(extension.memberFields());
     known.addAll(List.of("key", "stake"));
     if (member.has("ethereum") && !known.contains("ethereum")) {
@@ -245,7 +246,7 @@ public final class GenesisFile {
     }
   }
 
-  private static Genesis withSettings(Genesis defaults, JsonObject root) {
+  private static Genesis withSettings(Genesis defaults, JsonFileFieldReader root) {
     int max = Integer.MAX_VALUE;
     int daCommittee = (int) root.number("daCommittee", 0, 1, defaults.committee().size());
     return defaults
@@ -263,13 +264,14 @@ public final class GenesisFile {
                 : Hash.ZERO);
   }
 
-  private static <T> T hex(JsonObject root, String field, Function<String, T> parser, String form) {
+  private static <T> T hex(
+      JsonFileFieldReader root, String field, Function<String, T> parser, String form) {
     String text = root.text(field);
     try {
       return parser.apply(text);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "'" + field + "' is '" + JsonObject.shorten(text) + "', not " + form, e);
+          "'" + field + "' is '" + JsonFileFieldReader.shorten(text) + "', not " + form, e);
     }
   }
 }

@@ -3,7 +3,7 @@ package io.hotshot4j.engine;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.engine.BlockRules.Place;
-import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ final class Fees {
   private static final int SURVEYS_BEFORE_SWITCH = 4;
 
   /** The genesis rules of a network that starts with fee addresses. */
-  static final GenesisStateVersions SECOND_RULES = new GenesisStateVersions(2, 1);
+  static final GenesisRulesAndMachineVersion SECOND_RULES = new GenesisRulesAndMachineVersion(2, 1);
 
   private final boolean isFromGenesis;
   private final FeeRecipients recipients;
@@ -47,7 +47,7 @@ final class Fees {
   private boolean hasLoggedSwitch;
 
   Fees(Genesis genesis, FeeRecipients recipients, Optional<Bytes> address, InstantSource clock) {
-    this.isFromGenesis = GenesisStateVersions.of(genesis).rules() >= SECOND_RULES.rules();
+    this.isFromGenesis = GenesisRulesAndMachineVersion.of(genesis).rules() >= SECOND_RULES.rules();
     this.recipients = recipients;
     this.address = address;
     this.attempts = Interval.doubling(30, 3600, clock);

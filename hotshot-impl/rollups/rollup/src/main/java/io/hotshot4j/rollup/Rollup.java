@@ -34,7 +34,7 @@ import io.hotshot4j.state.StateBuilder;
 import io.hotshot4j.state.StateRules;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.request.RequestException;
-import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.support.internal.time.Scheduler;
 import java.io.IOException;
 import java.net.URI;
@@ -104,7 +104,7 @@ public final class Rollup<R> implements AutoCloseable {
   public static Genesis genesis(List<Seat> members) {
     requireAddresses(new Roster(members));
     long chainId = new SecureRandom().nextLong(1, 1L << 53); // JSON parsers keep 53 bits.
-    return new GenesisStateVersions(3, GenesisStateVersions.UNNAMED)
+    return new GenesisRulesAndMachineVersion(3, GenesisRulesAndMachineVersion.UNNAMED)
         .applyTo(Settlement.genesis(members).withChainId(chainId));
   }
 

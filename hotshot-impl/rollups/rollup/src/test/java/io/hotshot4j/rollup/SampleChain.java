@@ -25,7 +25,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.StateProof;
 import io.hotshot4j.state.StateRules;
-import io.hotshot4j.state.internal.exec.KeyProofs;
+import io.hotshot4j.state.internal.exec.StateKeyProofFactory;
 import io.hotshot4j.state.internal.trie.Trie;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +130,7 @@ final class SampleChain {
         block,
         Optional.of(votes(block, QUORUM)),
         List.of(),
-        KeyProofs.of(state, Bytes.ofUtf8(key)));
+        StateKeyProofFactory.of(state, Bytes.ofUtf8(key)));
   }
 
   /** Proves the key "alice". */
@@ -145,6 +145,6 @@ final class SampleChain {
   }
 
   private static StateProof ofAlice() {
-    return KeyProofs.of(STATE, Bytes.ofUtf8("alice"));
+    return StateKeyProofFactory.of(STATE, Bytes.ofUtf8("alice"));
   }
 }

@@ -168,7 +168,7 @@ final class HostRules {
         || name.equals(root + ".settlement.internal.l1.Registration")
         || name.equals(root + ".state.internal.app.SimulatedL1Inbox")
         || name.equals(root + ".transport.nats.internal.LocalSessionKeys")
-        || name.equals(root + ".transport.tcp.internal.mesh.KeyAndAddressAuthenticator")
+        || name.equals(root + ".transport.tcp.internal.mesh.KeyAndAddressSignerVerifier")
         || name.equals(root + ".transport.cdn.internal.client.ClientHandshake");
   }
 

@@ -24,7 +24,7 @@ import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.FinalityVerifier;
 import io.hotshot4j.light.StateProof;
-import io.hotshot4j.state.internal.exec.KeyProofs;
+import io.hotshot4j.state.internal.exec.StateKeyProofFactory;
 import io.hotshot4j.state.internal.trie.Trie;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,7 +103,7 @@ public final class StateProofsFuzz {
   }
 
   private static StateProof prove(Bytes key) {
-    return KeyProofs.of(TRIE, key);
+    return StateKeyProofFactory.of(TRIE, key);
   }
 
   private static Bytes encoded(StateProof proof) {

@@ -163,6 +163,6 @@ final class ChainExport {
     if (snapshot.isPresent()) {
       state.readChunks(settings, (offset, chunk) -> file.record(ChainFileFormat.CHUNK, chunk));
     }
-    return new BlockRange(first, last, file.written());
+    return new DefaultChainReport(first, last, file.written());
   }
 }

@@ -218,7 +218,7 @@ final class ChainImport {
     if (snapshot.isPresent()) {
       throw fault(file.last, "the snapshot refers to a block that is not in the file");
     }
-    return new BlockRange(file.first, height - 1 - unproven.size(), file.read());
+    return new DefaultChainReport(file.first, height - 1 - unproven.size(), file.read());
   }
 
   /**

@@ -64,7 +64,7 @@ final class HomeVerifier {
             Optional.of(height)
                 .filter(it -> first <= it && it <= last)
                 .map(it -> state.block(it).block()));
-    return new BlockRange(first, last, bytes);
+    return new DefaultChainReport(first, last, bytes);
   }
 
   /**

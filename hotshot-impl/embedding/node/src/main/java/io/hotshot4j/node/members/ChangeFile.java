@@ -16,7 +16,7 @@ import io.hotshot4j.node.internal.MemberKeyParser;
 import io.hotshot4j.node.internal.NodeAdviceNames;
 import io.hotshot4j.support.internal.file.DurableFiles;
 import io.hotshot4j.support.internal.json.Json;
-import io.hotshot4j.support.internal.json.JsonObject;
+import io.hotshot4j.support.internal.json.JsonFileFieldReader;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.TextFileDecoder;
 import java.io.IOException;
@@ -168,7 +168,7 @@ public final class ChangeFile {
     return read(
         file,
         "a change file, as from " + NodeAdviceNames.CHANGE_FILE,
-        root -> change(new JsonObject(root, "the change"), verifier));
+        root -> change(new JsonFileFieldReader(root, "the change"), verifier));
   }
 
   /**
@@ -210,7 +210,7 @@ public final class ChangeFile {
     }
   }
 
-  private static Change change(JsonObject root, Verifier verifier) {
+  private static Change change(JsonFileFieldReader root, Verifier verifier) {
     root.allowOnly(FIELDS);
     for (String field : new TreeSet<>(FIELDS)) {
       if (!root.has(field) && !field.equals("approvals")) {
@@ -235,7 +235,7 @@ public final class ChangeFile {
     change.next().seats().forEach(seat -> seat.verify(verifier));
     List<ChangeApproval> approvals = new ArrayList<>();
     for (Object item : list(root, "approvals")) {
-      JsonObject approval = new JsonObject(item, "an approval");
+      JsonFileFieldReader approval = new JsonFileFieldReader(item, "an approval");
       approval.allowOnly(Set.of("key", "signature"));
       approvals.add(
           new ChangeApproval(
@@ -246,7 +246,7 @@ public final class ChangeFile {
     return approved;
   }
 
-  private static Signature signature(JsonObject approval) {
+  private static Signature signature(JsonFileFieldReader approval) {
     String text = approval.text("signature");
     // An Ed25519 signature of another length is a copying mistake, which the message should name.
     return new Signature(
@@ -275,10 +275,12 @@ public final class ChangeFile {
    */
   public static Roster parseMembers(String json) {
     return roster(
-        new JsonObject(Json.parseStrictly(json), "the text"), "members", Ed25519.verifier());
+        new JsonFileFieldReader(Json.parseStrictly(json), "the text"),
+        "members",
+        Ed25519.verifier());
   }
 
-  private static Roster roster(JsonObject parent, String field, Verifier verifier) {
+  private static Roster roster(JsonFileFieldReader parent, String field, Verifier verifier) {
     List<Seat> seats = new ArrayList<>();
     for (Object entry : list(parent, field)) {
       seats.add(seat(entry, "entry %d of '%s'".formatted(seats.size() + 1, field), verifier));
@@ -290,7 +292,7 @@ public final class ChangeFile {
   }
 
   private static Seat seat(@Nullable Object item, String where, Verifier verifier) {
-    JsonObject entry = new JsonObject(item, where);
+    JsonFileFieldReader entry = new JsonFileFieldReader(item, where);
     entry.allowOnly(Set.of("key", "stake", "ethereum"));
     try {
       Member member =
@@ -335,14 +337,14 @@ public final class ChangeFile {
                         + ". Keys of other schemes than Ed25519 need the Java API and their verifier"));
   }
 
-  private static List<?> list(JsonObject parent, String field) {
+  private static List<?> list(JsonFileFieldReader parent, String field) {
     if (parent.has(field) && !(parent.get(field) instanceof List)) {
       throw new IllegalArgumentException("'" + field + "' is not a list");
     }
     return parent.list(field);
   }
 
-  private static Bytes hex(JsonObject node, String field, int bytes) {
+  private static Bytes hex(JsonFileFieldReader node, String field, int bytes) {
     String text = node.text(field);
     if (!text.matches("(0[xX])?\\p{XDigit}{" + 2 * bytes + "}")) {
       throw new IllegalArgumentException(

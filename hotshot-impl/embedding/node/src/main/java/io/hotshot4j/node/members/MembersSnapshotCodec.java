@@ -47,7 +47,7 @@ final class MembersSnapshotCodec {
   static Bytes of(Bytes tree, MembersState state) {
     CanonicalWriter writer = new CanonicalWriter(tree.length()).raw(tree);
     state.base().unlisted().forEach(roster -> roster.writeAddresses(writer));
-    if (state.latest().isPresent() || !state.transfer().equals(PartlyReceivedChanges.NONE)) {
+    if (state.latest().isPresent() || !state.transfer().equals(PartlyReceivedMemberChanges.NONE)) {
       writer.u8(state.latest().isPresent() ? 1 : 0);
       state
           .latest()
@@ -135,7 +135,8 @@ final class MembersSnapshotCodec {
 
   private static MembersState afterEnd(Block block, CanonicalReader reader, MembersState state)
       throws DecodeException {
-    HeaderPart.Ending ending = HeaderPart.Ending.of(state.base().format(), block.header());
+    HeaderMembershipData.Ending ending =
+        HeaderMembershipData.Ending.of(state.base().format(), block.header());
     Roster next =
         ending.roster().isPresent()
             ? ending.roster().get()
@@ -150,11 +151,12 @@ final class MembersSnapshotCodec {
   private static MembersState readChanges(Block at, CanonicalReader reader, MembersState first)
       throws DecodeException {
     int members = first.membership().committee().size();
-    Optional<HeaderPart.Summary> found = HeaderPart.summary(first.base().format(), at, members);
+    Optional<HeaderMembershipData.Summary> found =
+        HeaderMembershipData.summary(first.base().format(), at, members);
     if (found.isEmpty()) {
       return first;
     }
-    HeaderPart.Summary summary = found.get();
+    HeaderMembershipData.Summary summary = found.get();
     boolean isSettled = summary.change().equals(Hash.ZERO) && summary.transfer().equals(Hash.ZERO);
     Optional<MembersState.Complete> latest =
         isSettled || reader.u8() == 0
@@ -163,8 +165,10 @@ final class MembersSnapshotCodec {
                 new MembersState.Complete(
                     ChangeDescriptor.read(reader), new Roster(Seat.readAll(reader))));
     long link = summary.installment().isPresent() ? at.height().value() : summary.link();
-    PartlyReceivedChanges assembly =
-        isSettled ? PartlyReceivedChanges.NONE : PartlyReceivedChanges.read(reader, members);
+    PartlyReceivedMemberChanges assembly =
+        isSettled
+            ? PartlyReceivedMemberChanges.NONE
+            : PartlyReceivedMemberChanges.read(reader, members);
     MembersState state = new MembersState(first.base(), summary.number(), link, latest, assembly);
     if (!state.summary(summary.link(), summary.installment()).equals(summary)
         || latest.filter(it -> !it.roster().hash().equals(it.descriptor().roster())).isPresent()) {

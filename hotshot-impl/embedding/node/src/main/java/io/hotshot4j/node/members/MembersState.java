@@ -52,7 +52,7 @@ final class MembersState {
   private final long number;
   private final long link;
   private final Optional<Complete> latest;
-  private final PartlyReceivedChanges assembly;
+  private final PartlyReceivedMemberChanges assembly;
   private final Optional<L1Position> position;
   private final Hash changeHash;
   private final Hash transferHash;
@@ -62,7 +62,7 @@ final class MembersState {
       long number,
       long link,
       Optional<Complete> latest,
-      PartlyReceivedChanges assembly) {
+      PartlyReceivedMemberChanges assembly) {
     this(base, number, link, latest, assembly, Optional.empty());
   }
 
@@ -71,7 +71,7 @@ final class MembersState {
       long number,
       long link,
       Optional<Complete> latest,
-      PartlyReceivedChanges assembly,
+      PartlyReceivedMemberChanges assembly,
       Optional<L1Position> position) {
     this.position = position;
     this.base = base;
@@ -90,7 +90,7 @@ final class MembersState {
         () ->
             Objects.requireNonNull(cache.updateAndGet(it -> it == null ? Roster.of(genesis) : it));
     Base base = new Base(format, Membership.of(genesis), first, first, List.of());
-    return new MembersState(base, 0, 0, Optional.empty(), PartlyReceivedChanges.NONE);
+    return new MembersState(base, 0, 0, Optional.empty(), PartlyReceivedMemberChanges.NONE);
   }
 
   Base base() {
@@ -133,7 +133,7 @@ final class MembersState {
     return due().map(next -> List.of(roster(), next.roster())).orElseGet(() -> List.of(roster()));
   }
 
-  PartlyReceivedChanges transfer() {
+  PartlyReceivedMemberChanges transfer() {
     return assembly;
   }
 
@@ -151,7 +151,7 @@ final class MembersState {
    * nothing. After the first L1 batch, only the engine's own empty blocks have such a header.
    */
   MembersState at(Block block) {
-    return at(HeaderPart.position(base.format(), block.header()));
+    return at(HeaderMembershipData.position(base.format(), block.header()));
   }
 
   MembersState at(Optional<L1Position> named) {
@@ -182,13 +182,14 @@ final class MembersState {
         : summary(link, Optional.empty()).encoded();
   }
 
-  HeaderPart.Summary summary(long previous, Optional<Installment> installment) {
-    return new HeaderPart.Summary(number, previous, changeHash, transferHash, installment);
+  HeaderMembershipData.Summary summary(long previous, Optional<MemberChangeFragment> installment) {
+    return new HeaderMembershipData.Summary(
+        number, previous, changeHash, transferHash, installment);
   }
 
   /** Returns the application's part of a header that ends the epoch. */
   Bytes ending(NextEpoch next) {
-    return HeaderPart.Ending.of(number, link, rosterOf(next)).at(position).encoded();
+    return HeaderMembershipData.Ending.of(number, link, rosterOf(next)).at(position).encoded();
   }
 
   private Roster rosterOf(NextEpoch next) {
@@ -204,22 +205,22 @@ final class MembersState {
    * large change is spread over several headers.
    */
   Bytes carrying(Change change, int proposer, long timeMillis) {
-    Installment installment = nextInstallment(change, proposer);
+    MemberChangeFragment installment = nextInstallment(change, proposer);
     return with(installment, proposer, link, timeMillis, null)
         .summary(link, Optional.of(installment))
         .encoded();
   }
 
-  private Installment nextInstallment(Change change, int proposer) {
+  private MemberChangeFragment nextInstallment(Change change, int proposer) {
     ChangeDescriptor descriptor = change.descriptor();
-    Optional<PartlyReceivedChanges.PartialChange> arriving = assembly.arriving(descriptor);
+    Optional<PartlyReceivedMemberChanges.PartialChange> arriving = assembly.arriving(descriptor);
     if (arriving.isPresent()) {
-      return Installment.of(change, List.of(), arriving.get().seats().size());
+      return MemberChangeFragment.of(change, List.of(), arriving.get().seats().size());
     }
     Committee committee = membership().committee();
     SignerSet counted = assembly.signers(proposer, descriptor);
     long stake = committee.weightOf(counted);
-    int full = Installment.full(change.approvals());
+    int full = MemberChangeFragment.full(change.approvals());
     List<ChangeApproval> more = new ArrayList<>();
     for (ChangeApproval approval : change.approvals()) {
       if (stake < committee.quorum()
@@ -230,8 +231,8 @@ final class MembersState {
       }
     }
     return stake < committee.quorum()
-        ? Installment.ofApprovals(descriptor, more)
-        : Installment.of(change, more, 0);
+        ? MemberChangeFragment.ofApprovals(descriptor, more)
+        : MemberChangeFragment.of(change, more, 0);
   }
 
   // ---------------------------------------------------------------- applying
@@ -271,11 +272,11 @@ final class MembersState {
     if (base.format().isSilent(header)) {
       return this;
     }
-    Optional<Installment> installment;
+    Optional<MemberChangeFragment> installment;
     try {
       installment =
-          HeaderPart.summary(base.format(), block, membership().committee().size())
-              .flatMap(HeaderPart.Summary::installment);
+          HeaderMembershipData.summary(base.format(), block, membership().committee().size())
+              .flatMap(HeaderMembershipData.Summary::installment);
     } catch (DecodeException e) {
       throw ChangeException.invalid(String.valueOf(e.getMessage()));
     }
@@ -304,7 +305,7 @@ final class MembersState {
   /** Returns the initial state of the next epoch, given the current epoch's last block. */
   MembersState begin(Block ending, long lastNumber, Roster next) {
     List<Roster> unlisted = new ArrayList<>(base.unlisted());
-    if (next.seats().size() > HeaderPart.Ending.MAX_LISTED) {
+    if (next.seats().size() > HeaderMembershipData.Ending.MAX_LISTED) {
       unlisted.add(next);
     }
     return new MembersState(
@@ -317,19 +318,19 @@ final class MembersState {
             lastNumber,
             ending.height().value(),
             Optional.empty(),
-            PartlyReceivedChanges.NONE)
+            PartlyReceivedMemberChanges.NONE)
         .at(ending);
   }
 
   private MembersState with(
-      Installment installment,
+      MemberChangeFragment installment,
       int proposer,
       long height,
       long timeMillis,
       @Nullable Verifier verifier) {
     ChangeDescriptor descriptor = installment.descriptor();
     descriptor.requireUnexpired(timeMillis);
-    Optional<PartlyReceivedChanges.PartialChange> begun = assembly.arriving(descriptor);
+    Optional<PartlyReceivedMemberChanges.PartialChange> begun = assembly.arriving(descriptor);
     if (begun.isPresent()) {
       if (!installment.approvals().isEmpty() || installment.seats().isEmpty()) {
         throw ChangeException.invalid("an approved change must continue with members only");
@@ -343,8 +344,9 @@ final class MembersState {
     SignerSet all = counted.union(added);
     boolean isQuorum = committee.weightOf(all) >= committee.quorum();
     boolean isFull =
-        added.size() == Installment.full(installment.approvals())
-            && installment.equals(Installment.ofApprovals(descriptor, installment.approvals()));
+        added.size() == MemberChangeFragment.full(installment.approvals())
+            && installment.equals(
+                MemberChangeFragment.ofApprovals(descriptor, installment.approvals()));
     if (counted.intersects(added) || !(isQuorum || isFull)) {
       throw new ChangeException("too_few_approvals", "the change has too few distinct approvals");
     }
@@ -357,23 +359,23 @@ final class MembersState {
           verifier);
     }
     if (!isQuorum) {
-      PartlyReceivedChanges tallied =
-          assembly.with(proposer, new PartlyReceivedChanges.Tally(descriptor, all));
+      PartlyReceivedMemberChanges tallied =
+          assembly.with(proposer, new PartlyReceivedMemberChanges.Tally(descriptor, all));
       return new MembersState(base, number, height, latest, tallied);
     }
-    PartlyReceivedChanges.PartialChange approved =
-        new PartlyReceivedChanges.PartialChange(descriptor, List.of(), descriptor.roster());
-    return withSeats(installment, PartlyReceivedChanges.NONE, approved, height, verifier);
+    PartlyReceivedMemberChanges.PartialChange approved =
+        new PartlyReceivedMemberChanges.PartialChange(descriptor, List.of(), descriptor.roster());
+    return withSeats(installment, PartlyReceivedMemberChanges.NONE, approved, height, verifier);
   }
 
   private MembersState withSeats(
-      Installment installment,
-      PartlyReceivedChanges others,
-      PartlyReceivedChanges.PartialChange before,
+      MemberChangeFragment installment,
+      PartlyReceivedMemberChanges others,
+      PartlyReceivedMemberChanges.PartialChange before,
       long height,
       @Nullable Verifier verifier) {
     ChangeDescriptor descriptor = installment.descriptor();
-    PartlyReceivedChanges.PartialChange arriving = before.with(installment);
+    PartlyReceivedMemberChanges.PartialChange arriving = before.with(installment);
     if (verifier != null) {
       roster().verifyNew(installment.seats(), verifier);
     }

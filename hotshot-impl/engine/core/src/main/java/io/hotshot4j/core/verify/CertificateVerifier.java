@@ -67,7 +67,7 @@ public final class CertificateVerifier implements CertificateCheck {
         || !quorums.isProven(committee, qc.statement(domain), qc.signers(), qc.proof())) {
       return Optional.empty();
     }
-    QuorumCertificate proven = CertificateFrameDetacher.of(qc);
+    QuorumCertificate proven = CertificateProofCopier.of(qc);
     known.remember(proven);
     return Optional.of(proven);
   }
@@ -86,7 +86,7 @@ public final class CertificateVerifier implements CertificateCheck {
             committee, certificate.statement(domain), signers, certificate.proof())) {
       return Optional.empty();
     }
-    DaCertificate proven = CertificateFrameDetacher.of(certificate);
+    DaCertificate proven = CertificateProofCopier.of(certificate);
     known.remember(proven);
     return Optional.of(proven);
   }
@@ -103,7 +103,7 @@ public final class CertificateVerifier implements CertificateCheck {
             && committee.weightOf(signers) >= thresholds.quorum()
             && quorums.isProven(
                 committee, certificate.statement(domain), signers, certificate.proof())
-        ? Optional.of(CertificateFrameDetacher.of(certificate))
+        ? Optional.of(CertificateProofCopier.of(certificate))
         : Optional.empty();
   }
 
@@ -118,7 +118,7 @@ public final class CertificateVerifier implements CertificateCheck {
     if (highQc.isEmpty() || !tc.groups().stream().allMatch(group -> isProven(tc, group))) {
       return Optional.empty();
     }
-    TimeoutCertificate proven = CertificateFrameDetacher.of(tc, highQc.get());
+    TimeoutCertificate proven = CertificateProofCopier.of(tc, highQc.get());
     known.remember(proven);
     return Optional.of(proven);
   }

@@ -17,10 +17,10 @@ import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.ApplicationStatesByBlock;
 import io.hotshot4j.runtime.internal.apply.DecidedBlockApplier;
 import io.hotshot4j.runtime.internal.apply.FullReplicationBlockExecution;
-import io.hotshot4j.runtime.internal.apply.TransactionPreparer;
+import io.hotshot4j.runtime.internal.apply.PreValidationTaskRunner;
 import io.hotshot4j.runtime.internal.attest.AttestationSender;
+import io.hotshot4j.runtime.internal.boundary.DataHandoverAckCollector;
 import io.hotshot4j.runtime.internal.boundary.EpochSwitch;
-import io.hotshot4j.runtime.internal.boundary.HandoverReceiptCollector;
 import io.hotshot4j.runtime.internal.boundary.PastPayloadTakeover;
 import io.hotshot4j.runtime.internal.boundary.PendingEpochChangeTracker;
 import io.hotshot4j.runtime.internal.boundary.RemovedMemberPoolDrainer;
@@ -216,7 +216,7 @@ final class CompositionRoot {
                       states,
                       lane,
                       app.screening()
-                          .map(it -> new TransactionPreparer(it, lane, preparingLanes(node)))));
+                          .map(it -> new PreValidationTaskRunner(it, lane, preparingLanes(node)))));
       var setting =
           new StartupAppStateChainCheck(node, log)
               .run(height, base.startup.knownCommitment(), lane);
@@ -322,7 +322,7 @@ final class CompositionRoot {
               loop,
               base.guard,
               applying.change,
-              new HandoverReceiptCollector(node, loop, base.log, mode.scanner(), retainedFrom),
+              new DataHandoverAckCollector(node, loop, base.log, mode.scanner(), retainedFrom),
               new PastPayloadTakeover(
                   node, loop, base.log, applying.history, mode.scanner(), base.attestations));
       logWriter =

@@ -16,7 +16,7 @@ import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.runtime.internal.apply.ApplicationLane;
 import io.hotshot4j.runtime.internal.apply.EmptyBlocksAfterDaFailure;
-import io.hotshot4j.runtime.internal.apply.LargePayloadDelayPolicy;
+import io.hotshot4j.runtime.internal.apply.LargePayloadSendBackoff;
 import io.hotshot4j.runtime.internal.apply.PendingBuild;
 import io.hotshot4j.runtime.internal.attest.AttestationSender;
 import io.hotshot4j.runtime.internal.commit.BlockLogWriter;
@@ -31,7 +31,7 @@ import io.hotshot4j.runtime.internal.loop.Timers;
 import io.hotshot4j.runtime.internal.loop.TransactionForwarder;
 import io.hotshot4j.runtime.internal.loop.VoteBackpressure;
 import io.hotshot4j.runtime.internal.start.SafetyRollbackDetector;
-import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
+import io.hotshot4j.runtime.internal.verify.ReplicaConsensusPosition;
 import io.hotshot4j.runtime.internal.verify.ReplicaWorkItem;
 import io.hotshot4j.support.internal.time.Backoff;
 import java.util.Map;
@@ -69,7 +69,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
   private final AttestationSender attestationSender;
   private final SnapshotSync snapshotSync;
   private final EmptyBlocksAfterDaFailure attempts;
-  private final LargePayloadDelayPolicy dispersals;
+  private final LargePayloadSendBackoff dispersals;
 
   private View currentView;
   private StepTimer.Span viewSpan = StepTimer.Span.NONE;
@@ -113,7 +113,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
     this.attempts =
         new EmptyBlocksAfterDaFailure(
             node.components().options().timing().viewTimeout(), node::nanoTime);
-    this.dispersals = new LargePayloadDelayPolicy(node::nanoTime);
+    this.dispersals = new LargePayloadSendBackoff(node::nanoTime);
   }
 
   /** Begins another epoch, and drops the build of the previous one. */
@@ -297,7 +297,7 @@ final class EffectRunner implements ReplicaLoop.Effects {
 
   /** Whether the view of a proposal has ended without its certificate, as far as is known. */
   private boolean isAbandoned(Effect.Validate effect) {
-    ReplicaProgress progress = loop.progress();
+    ReplicaConsensusPosition progress = loop.progress();
     View view = effect.block().view();
     return effect.checkClock() && progress.view().isAfter(view) && !progress.highQc().equals(view);
   }

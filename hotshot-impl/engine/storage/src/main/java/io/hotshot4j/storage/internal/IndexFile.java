@@ -63,24 +63,24 @@ final class IndexFile {
     this.stamp = stamp;
   }
 
-  private IndexTable entries() {
-    return new IndexTable(pages, head.segment(), stamp, 1, head.entries(), ENTRY_BYTES);
+  private IndexFileRecordTable entries() {
+    return new IndexFileRecordTable(pages, head.segment(), stamp, 1, head.entries(), ENTRY_BYTES);
   }
 
-  private IndexTable leaves() {
+  private IndexFileRecordTable leaves() {
     return behind(entries(), head.entries(), LEAF_BYTES);
   }
 
-  private IndexTable older() {
+  private IndexFileRecordTable older() {
     return behind(leaves(), head.older(), LEAF_BYTES);
   }
 
-  private IndexTable segments() {
+  private IndexFileRecordTable segments() {
     return behind(older(), head.segments(), SEGMENT_BYTES);
   }
 
-  private IndexTable behind(IndexTable table, int size, int recordBytes) {
-    return new IndexTable(pages, head.segment(), stamp, table.end(), size, recordBytes);
+  private IndexFileRecordTable behind(IndexFileRecordTable table, int size, int recordBytes) {
+    return new IndexFileRecordTable(pages, head.segment(), stamp, table.end(), size, recordBytes);
   }
 
   static String name(long segment) {
@@ -150,7 +150,7 @@ final class IndexFile {
     if (head.entries() == head.undecided()) {
       return null;
     }
-    IndexTable entries = entries();
+    IndexFileRecordTable entries = entries();
     // Guess the row by counting back from the last one: heights are consecutive, except that
     // entries of older heights may precede them.
     long last = entries.row(head.entries() - 1).key();
@@ -205,7 +205,7 @@ final class IndexFile {
     return key >>> KEY_SHIFT << KEY_SHIFT;
   }
 
-  private static List<Integer> found(IndexTable table, Hash leaf) throws IOException {
+  private static List<Integer> found(IndexFileRecordTable table, Hash leaf) throws IOException {
     long first = leafKey(leaf, 0);
     long guess = Math.multiplyHigh(first, 2L * table.size());
     List<Integer> numbers = new ArrayList<>();
@@ -251,7 +251,7 @@ final class IndexFile {
         rows);
   }
 
-  private static LogCheckpoint.Row segment(IndexTable.Row row) {
+  private static LogCheckpoint.Row segment(IndexFileRecordTable.Row row) {
     ByteBuffer source = row.page().duplicate().position(row.at());
     SegmentSummary summary =
         new SegmentSummary(source.getLong(), source.getLong(), source.getLong(), source.getLong());
@@ -260,7 +260,7 @@ final class IndexFile {
   }
 
   private BlockIndexEntry entry(int number) throws IOException {
-    IndexTable.Row row = entries().row(number);
+    IndexFileRecordTable.Row row = entries().row(number);
     ByteBuffer source = row.page().duplicate().position(row.at());
     long key = source.getLong();
     byte[] leaf = new byte[Hash.LENGTH];

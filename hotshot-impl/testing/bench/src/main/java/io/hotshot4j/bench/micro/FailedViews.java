@@ -32,7 +32,7 @@ import io.hotshot4j.runtime.internal.verify.FrameVerifier;
 import io.hotshot4j.runtime.internal.verify.PeerRequestSink;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
 import io.hotshot4j.runtime.internal.verify.RejectedFrameCounter;
-import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
+import io.hotshot4j.runtime.internal.verify.ReplicaConsensusPosition;
 import io.hotshot4j.runtime.internal.verify.ReplicaWorkItem;
 import io.hotshot4j.runtime.internal.wire.WireCodec;
 import io.hotshot4j.runtime.internal.wire.WireLimits;
@@ -151,7 +151,9 @@ final class FailedViews {
                   RetrievalSink.NOTHING,
                   new PendingRequests(),
                   new RejectedFrameCounter(() -> 0),
-                  () -> new ReplicaProgress(view, CERTIFIED, View.GENESIS, BlockHeight.GENESIS),
+                  () ->
+                      new ReplicaConsensusPosition(
+                          view, CERTIFIED, View.GENESIS, BlockHeight.GENESIS),
                   new NoRequests(),
                   new EpochChangeMessageSink() {}),
               max -> List.of());

@@ -73,8 +73,9 @@ public final class ChangesFuzz {
       Laws.canonical(
           data,
           200,
-          input -> HeaderPart.Ending.of(ChainFormat.BLOCK_TREE, block.header().ending(NEXT)),
-          HeaderPart::encoded);
+          input ->
+              HeaderMembershipData.Ending.of(ChainFormat.BLOCK_TREE, block.header().ending(NEXT)),
+          HeaderMembershipData::encoded);
     }
   }
 

@@ -22,7 +22,7 @@ import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.state.Backend;
 import io.hotshot4j.state.internal.app.StateApplication;
-import io.hotshot4j.state.internal.store.BatchingSettings;
+import io.hotshot4j.state.internal.store.BackendBatchSettings;
 import io.hotshot4j.state.request.Request;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -103,7 +103,7 @@ final class Member<A extends Application> {
             universe.time::nowNanos);
     // The backends lag by different amounts, so that a restart executes blocks again.
     var versions = next.decided().versions();
-    versions.writeBehind(BatchingSettings.of(4_000L * index), versions::writeFlush);
+    versions.writeBehind(BackendBatchSettings.of(4_000L * index), versions::writeFlush);
     next.initialize();
     run.settings.l1Messages.ifPresent(any -> next.l1().follow(run.inbox));
     machine = next;

@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.tcp.MeshOptions;
 import io.hotshot4j.transport.tcp.internal.pieces.AsyncErasureCoder;
-import io.hotshot4j.transport.tcp.internal.pieces.BroadcastSplitter;
+import io.hotshot4j.transport.tcp.internal.pieces.ErasureCodedBroadcastSender;
 import io.hotshot4j.transport.tcp.internal.pieces.PieceExchangeMeshAccess;
 import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
 import io.hotshot4j.transport.tcp.internal.wire.OutgoingFrame;
@@ -32,7 +32,7 @@ final class ByteCounts {
     sentToCdn[peers.indexOf(from)] += frame.remaining();
     sentByCdn += (long) frame.remaining() * to.size();
     var splitter =
-        new BroadcastSplitter(
+        new ErasureCodedBroadcastSender(
             from,
             new Pieces(from, to),
             new AsyncErasureCoder(Runnable::run),

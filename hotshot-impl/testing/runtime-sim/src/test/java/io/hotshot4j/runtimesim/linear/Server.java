@@ -23,8 +23,8 @@ import io.hotshot4j.state.internal.exec.ExecutionVersions;
 import io.hotshot4j.state.internal.exec.UnsupportedVersionFailure;
 import io.hotshot4j.state.internal.front.FrontendContext;
 import io.hotshot4j.state.internal.front.RequestFrontend;
+import io.hotshot4j.state.internal.store.BackendBatchSettings;
 import io.hotshot4j.state.internal.store.BackendException;
-import io.hotshot4j.state.internal.store.BatchingSettings;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import java.time.Duration;
 import java.util.BitSet;
@@ -113,7 +113,7 @@ final class Server {
       VersionedStore versions = state.decided().versions();
       if (cluster.backendsLag && index > 0) {
         versions.writeBehind(
-            BatchingSettings.of(4_000L * index),
+            BackendBatchSettings.of(4_000L * index),
             () -> whileRunning(SECOND / 20, () -> write(versions)));
       }
       Application application =

@@ -7,8 +7,8 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.SigningDomain;
-import io.hotshot4j.transport.cdn.internal.server.ClientVerificationConfig;
 import io.hotshot4j.transport.cdn.internal.server.FrameMemory;
+import io.hotshot4j.transport.cdn.internal.server.HandshakeAndEpochVerifiers;
 import io.hotshot4j.transport.cdn.internal.server.RelayServer;
 import io.hotshot4j.transport.cdn.internal.server.ServerStatus;
 import java.io.IOException;
@@ -47,16 +47,16 @@ public final class CdnServer implements AutoCloseable {
    * @param verifier the verifier for the network's signature scheme
    */
   public static Builder builder(CdnServerOptions options, Verifier verifier) {
-    return new Builder(options, ClientVerificationConfig.of(verifier));
+    return new Builder(options, HandshakeAndEpochVerifiers.of(verifier));
   }
 
   /** Configures a server beyond its options. Not thread-safe. */
   public static final class Builder {
     private final CdnServerOptions options;
-    private ClientVerificationConfig verifiers;
+    private HandshakeAndEpochVerifiers verifiers;
     private int protocolVersion;
 
-    private Builder(CdnServerOptions options, ClientVerificationConfig verifiers) {
+    private Builder(CdnServerOptions options, HandshakeAndEpochVerifiers verifiers) {
       this.options = options;
       this.verifiers = verifiers;
       this.protocolVersion = options.defaultVersion();
@@ -65,7 +65,7 @@ public final class CdnServer implements AutoCloseable {
     /** Sets the network's quorum scheme. The default is a list of the verifier's signatures. */
     public Builder quorumScheme(QuorumScheme quorums) {
       verifiers =
-          new ClientVerificationConfig(verifiers.verifier(), quorums, verifiers.checkpoint());
+          new HandshakeAndEpochVerifiers(verifiers.verifier(), quorums, verifiers.checkpoint());
       return this;
     }
 
@@ -82,7 +82,7 @@ public final class CdnServer implements AutoCloseable {
             "a checkpoint needs a genesis; set it with CdnServerOptions.withGenesis");
       }
       verifiers =
-          new ClientVerificationConfig(
+          new HandshakeAndEpochVerifiers(
               verifiers.verifier(), verifiers.quorums(), Optional.of(endingBlock));
       return this;
     }

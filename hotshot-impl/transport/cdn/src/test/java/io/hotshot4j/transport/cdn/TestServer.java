@@ -3,7 +3,7 @@ package io.hotshot4j.transport.cdn;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.cdn.internal.client.ClientSettings;
-import io.hotshot4j.transport.cdn.internal.server.ClientVerificationConfig;
+import io.hotshot4j.transport.cdn.internal.server.HandshakeAndEpochVerifiers;
 import io.hotshot4j.transport.cdn.internal.server.RelayServer;
 import io.hotshot4j.transport.cdn.internal.server.ServerSettings;
 import java.io.IOException;
@@ -46,7 +46,7 @@ public final class TestServer {
     try {
       return RelayServer.start(
           options(nodes, genesis, handshake, idle, admission).settings(),
-          ClientVerificationConfig.of(Ed25519.verifier()),
+          HandshakeAndEpochVerifiers.of(Ed25519.verifier()),
           frameBytes);
     } catch (IOException e) {
       throw new AssertionError(e);

@@ -2,10 +2,10 @@ package io.hotshot4j.transport.nats;
 
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.transport.nats.internal.CaFileSslContextFactory;
 import io.hotshot4j.transport.nats.internal.ClusterAccessSettings;
 import io.hotshot4j.transport.nats.internal.LoginCredentials;
 import io.hotshot4j.transport.nats.internal.ServerUrl;
-import io.hotshot4j.transport.nats.internal.Tls;
 import java.nio.file.Path;
 import java.util.List;
 import javax.net.ssl.SSLContext;
@@ -89,7 +89,7 @@ public final class NatsOptions {
    * @throws IllegalArgumentException if the file cannot be read or holds no certificate
    */
   public NatsOptions withCaFile(Path file) {
-    return withSslContext(Tls.trusting(file));
+    return withSslContext(CaFileSslContextFactory.trusting(file));
   }
 
   /**

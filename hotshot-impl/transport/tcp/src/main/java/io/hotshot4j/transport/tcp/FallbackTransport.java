@@ -13,7 +13,7 @@ import io.hotshot4j.transport.netty.internal.EventLoops;
 import io.hotshot4j.transport.netty.internal.OutboundFrameChecks;
 import io.hotshot4j.transport.tcp.internal.DisconnectReasonHolder;
 import io.hotshot4j.transport.tcp.internal.PeerDiscovery;
-import io.hotshot4j.transport.tcp.internal.fallback.Router;
+import io.hotshot4j.transport.tcp.internal.fallback.FallbackTransportRouter;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;
@@ -55,7 +55,7 @@ public final class FallbackTransport implements ReportingTransport {
   private final EventLoops timer = new EventLoops(1, "hotshot-fallback");
   private final DisconnectReasonHolder problem = new DisconnectReasonHolder();
   private final Map<Path, String> problems = new EnumMap<>(Path.class); // Guarded by itself.
-  private volatile @Nullable Router router;
+  private volatile @Nullable FallbackTransportRouter router;
   private volatile boolean isClosed;
 
   private FallbackTransport(Transport first, Transport second) {
@@ -90,7 +90,7 @@ public final class FallbackTransport implements ReportingTransport {
 
   /** Returns how a peer is reached, or empty if it is not. */
   public Optional<Path> path(PeerId peer) {
-    Router running = router;
+    FallbackTransportRouter running = router;
     if (running == null || isClosed) {
       return Optional.empty();
     }
@@ -105,7 +105,8 @@ public final class FallbackTransport implements ReportingTransport {
   public CompletionStage<@Nullable Void> start(Set<Topic> topics, InboundHandler handler) {
     PeerDiscovery discovery =
         first instanceof MeshTransport mesh ? mesh.directory() : PeerDiscovery.NONE;
-    Router created = new Router(first, second, discovery, handler, System::nanoTime);
+    FallbackTransportRouter created =
+        new FallbackTransportRouter(first, second, discovery, handler, System::nanoTime);
     synchronized (this) {
       if (isClosed || router != null) {
         return CompletableFuture.failedFuture(
@@ -114,10 +115,11 @@ public final class FallbackTransport implements ReportingTransport {
       }
       router = created;
       discovery.useFallback(created::hasSecond);
-      timer.scheduleWithFixedDelay(created::tick, 0, Router.TICK_MILLIS, TimeUnit.MILLISECONDS);
+      timer.scheduleWithFixedDelay(
+          created::tick, 0, FallbackTransportRouter.TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
     second
-        .start(Router.withOwn(topics), created.handler(false))
+        .start(FallbackTransportRouter.withOwn(topics), created.handler(false))
         .whenComplete(this::onSecondStarted);
     return first.start(topics, created.handler(true));
   }
@@ -136,14 +138,14 @@ public final class FallbackTransport implements ReportingTransport {
   @Override
   public SendResult send(PeerId to, ByteBuffer frame) {
     OutboundFrameChecks.check(frame, maxFrameLength());
-    Router running = router;
+    FallbackTransportRouter running = router;
     return running == null || isClosed ? SendResult.CLOSED : running.send(to, frame);
   }
 
   @Override
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
     OutboundFrameChecks.check(frame, maxFrameLength());
-    Router running = router;
+    FallbackTransportRouter running = router;
     return running == null || isClosed ? SendResult.CLOSED : running.broadcast(topic, frame);
   }
 
@@ -170,7 +172,7 @@ public final class FallbackTransport implements ReportingTransport {
   @Override
   public void subscribe(Set<Topic> topics) {
     first.subscribe(topics);
-    second.subscribe(Router.withOwn(topics));
+    second.subscribe(FallbackTransportRouter.withOwn(topics));
   }
 
   @Override
@@ -181,7 +183,7 @@ public final class FallbackTransport implements ReportingTransport {
 
   @Override
   public boolean maySubmit(PeerId observer) {
-    Router running = router;
+    FallbackTransportRouter running = router;
     return running != null && running.maySubmit(observer);
   }
 
@@ -222,7 +224,7 @@ public final class FallbackTransport implements ReportingTransport {
     synchronized (this) {
       isClosed = true;
     }
-    Optional.ofNullable(router).ifPresent(Router::close);
+    Optional.ofNullable(router).ifPresent(FallbackTransportRouter::close);
     timer.stop();
     try {
       first.close();

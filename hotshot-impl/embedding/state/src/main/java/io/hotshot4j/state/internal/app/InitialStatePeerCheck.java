@@ -6,7 +6,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.util.Optional;
 
 /** Finds out whether this node's initial state is that of the other members. Any thread. */
@@ -30,7 +30,8 @@ public final class InitialStatePeerCheck {
    */
   public static Optional<String> objectionToFounding(Genesis genesis, int machineVersion) {
     return machineVersion > 1
-            && GenesisStateVersions.of(genesis).machineVersion() == GenesisStateVersions.UNNAMED
+            && GenesisRulesAndMachineVersion.of(genesis).machineVersion()
+                == GenesisRulesAndMachineVersion.UNNAMED
         ? Optional.of(
             ("this node cannot begin a new chain: it has version %d of the machine, but the genesis names"
                     + " none, so the initial state would be migrated from version 1. For a new chain, create"

@@ -9,8 +9,8 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.internal.Recipients;
 import io.hotshot4j.state.internal.exec.ExecutionVersions;
-import io.hotshot4j.state.internal.exec.KeyChangeTracker;
 import io.hotshot4j.state.internal.exec.ReadOnlyStateView;
+import io.hotshot4j.state.internal.exec.StateKeyChangeTracker;
 import io.hotshot4j.state.internal.store.StateVersion;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
@@ -61,7 +61,7 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker {
   private final Function<Transaction, Optional<String>> objections;
   private final Predicate<PublicKey> heavyClients;
   private final boolean isChecking;
-  private final KeyChangeTracker changes = new KeyChangeTracker();
+  private final StateKeyChangeTracker changes = new StateKeyChangeTracker();
 
   /**
    * Blocks count as full (congested) while the applied height is below this value; 0 if the last
@@ -97,8 +97,8 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker {
     private long offeredNanos;
 
     /**
-     * The value of {@code KeyChangeTracker.round()}, a counter of state updates, when the request
-     * was last found to be neither executed nor expired, or 0.
+     * The value of {@code StateKeyChangeTracker.round()}, a counter of state updates, when the
+     * request was last found to be neither executed nor expired, or 0.
      */
     private int pendingRound;
 
@@ -158,7 +158,7 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker {
     recipients = known;
   }
 
-  public KeyChangeTracker changes() {
+  public StateKeyChangeTracker changes() {
     return changes;
   }
 
@@ -211,7 +211,7 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker {
    * read in {@code reads}.
    */
   public List<Admission> check(
-      PublicKey client, List<Transaction> calls, KeyChangeTracker.ReadSet reads) {
+      PublicKey client, List<Transaction> calls, StateKeyChangeTracker.ReadSet reads) {
     if (isChecking) {
       try (VersionedStore.Pin pin = versions.pin()) {
         StateVersion state = pin.version();

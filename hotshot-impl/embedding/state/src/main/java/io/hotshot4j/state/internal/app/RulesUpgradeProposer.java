@@ -4,9 +4,9 @@ import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.l1.internal.EndSigning;
 import io.hotshot4j.state.internal.exec.BlockContext;
+import io.hotshot4j.state.internal.exec.MemberUpgradeOrSkipConsent;
 import io.hotshot4j.state.internal.exec.MigrationFailedException;
 import io.hotshot4j.state.internal.exec.NodeLocalFailure;
-import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
 import io.hotshot4j.state.internal.exec.OperationRefusedByRules3;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
 import io.hotshot4j.state.internal.trie.Trie;
@@ -114,7 +114,7 @@ public final class RulesUpgradeProposer {
     return rules > 0
         && !mustWait()
         && blockContext.height().value() >= nextAttemptHeight
-        && OnChainMemberConsent.allowRules(
+        && MemberUpgradeOrSkipConsent.allowRules(
             rules, state, blockContext.millis(), blockContext.epoch().committee());
   }
 

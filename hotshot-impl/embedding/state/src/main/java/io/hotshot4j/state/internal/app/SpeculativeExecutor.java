@@ -15,8 +15,8 @@ import io.hotshot4j.l1.internal.L1Step;
 import io.hotshot4j.state.internal.exec.BlockContext;
 import io.hotshot4j.state.internal.exec.BlockExecutor;
 import io.hotshot4j.state.internal.exec.ExecutedRequest;
-import io.hotshot4j.state.internal.exec.KeyChangeTracker;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
+import io.hotshot4j.state.internal.exec.StateKeyChangeTracker;
 import io.hotshot4j.state.internal.store.StateVersion;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.internal.trie.Trie;
@@ -56,7 +56,7 @@ final class SpeculativeExecutor<R> {
   private final VersionedStore versions;
   private final RequestSignatureCache signatures;
   private final BlockAssembler<R> assembler;
-  private final KeyChangeTracker changes;
+  private final StateKeyChangeTracker changes;
   private final LongSupplier nanoTime;
   private final Map<Hash, SpeculativeState<R>> byLeaf = new HashMap<>();
 

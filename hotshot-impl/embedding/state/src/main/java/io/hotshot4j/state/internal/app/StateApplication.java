@@ -109,7 +109,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private final ArrayDeque<Runnable> postponed = new ArrayDeque<>();
   private final InitialStatePeerCheck initialStateCheck;
   private final InitialStateBuilder initial;
-  private final ExecutionVersionsTracker regime;
+  private final ActiveExecutionVersions regime;
   private volatile @Nullable EpochHistory epochs;
   private volatile @Nullable Host<R> host;
   private volatile boolean isAhead;
@@ -169,7 +169,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         new InitialStateBuilder(
             machine, verifier, genesis, versions, InitialStateBuilder.PART_BYTES);
     regime =
-        new ExecutionVersionsTracker(
+        new ActiveExecutionVersions(
             versions,
             initial.isMissing()
                 ? ExecutionVersions.of(genesis)

@@ -9,8 +9,8 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.l1.Claim;
 import io.hotshot4j.l1.internal.BridgeAccess;
 import io.hotshot4j.state.internal.exec.BridgeLedger;
-import io.hotshot4j.state.internal.exec.KeyProofs;
 import io.hotshot4j.state.internal.exec.L1ProgressTable;
+import io.hotshot4j.state.internal.exec.StateKeyProofFactory;
 import io.hotshot4j.state.internal.front.ConsistentReads;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
@@ -53,8 +53,8 @@ public record BridgeReads(ConsistentReads.Source node) implements BridgeAccess {
         block,
         L1ProgressTable.position(state),
         BridgeLedger.of(state).count(),
-        KeyProofs.position(state),
-        KeyProofs.account(state));
+        StateKeyProofFactory.position(state),
+        StateKeyProofFactory.account(state));
   }
 
   @Override

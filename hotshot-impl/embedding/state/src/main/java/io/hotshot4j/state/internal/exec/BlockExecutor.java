@@ -172,7 +172,7 @@ public final class BlockExecutor<R> {
 
   /** Switches to other state rules after this block, or returns why it cannot. */
   public Optional<String> switchRules(int rules) {
-    if (!OnChainMemberConsent.allowRules(
+    if (!MemberUpgradeOrSkipConsent.allowRules(
         rules, parent, blockContext.millis(), blockContext.epoch().committee())) {
       return Optional.of(
           "no quorum has approved a switch to state rules %s from %s".formatted(rules, regime));
@@ -297,11 +297,12 @@ public final class BlockExecutor<R> {
     ExecutedRequest<R> done = new ExecutedRequest<>(request.id(), blockContext.height(), results);
     executed.add(done);
     ExecutedRequestTable.add(state, request, done, regime);
-    if (OnChainMemberConsent.completesSwitch(
+    if (MemberUpgradeOrSkipConsent.completesSwitch(
         request, state, regime, blockContext.epoch().committee())) {
       nextRegime = regime.next();
     }
-    OnChainMemberConsent.completedSkip(request, state, regime, blockContext.epoch().committee())
+    MemberUpgradeOrSkipConsent.completedSkip(
+            request, state, regime, blockContext.epoch().committee())
         .ifPresent(index -> L1ProgressTable.addSkip(state, index));
     return Optional.empty();
   }

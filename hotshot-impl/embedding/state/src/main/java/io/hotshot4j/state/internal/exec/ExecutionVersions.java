@@ -10,7 +10,7 @@ import io.hotshot4j.state.internal.trie.TrieNode;
 import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.WorkLimits;
-import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.util.Optional;
 
 /**
@@ -30,7 +30,7 @@ public record ExecutionVersions(int rules, int machineVersion, boolean isMigrati
 
   /** Returns the versions of the rules and the machine for the initial state. */
   public static ExecutionVersions of(Genesis genesis) {
-    GenesisStateVersions named = GenesisStateVersions.of(genesis);
+    GenesisRulesAndMachineVersion named = GenesisRulesAndMachineVersion.of(genesis);
     if (!named.isSupported()) {
       throw new HotShotException(
           "the genesis names state rules %s and machine version %s, which this release cannot run"
@@ -95,11 +95,11 @@ public record ExecutionVersions(int rules, int machineVersion, boolean isMigrati
 
   /** Throws unless this release and a machine can execute the blocks after this height. */
   public void requireImplementedBy(StateMachine<?> machine, BlockHeight height) {
-    if (rules > GenesisStateVersions.LATEST) {
+    if (rules > GenesisRulesAndMachineVersion.LATEST) {
       throw new UnsupportedVersionFailure(
           ("The network runs state rules version %s after height %s, but this release of hotshot4j has"
                   + " only versions 1 to %s. The node's state is intact: start it again with a later release")
-              .formatted(rules, height, GenesisStateVersions.LATEST));
+              .formatted(rules, height, GenesisRulesAndMachineVersion.LATEST));
     }
     if (machineVersion > machine.machineVersion()) {
       throw new UnsupportedVersionFailure(

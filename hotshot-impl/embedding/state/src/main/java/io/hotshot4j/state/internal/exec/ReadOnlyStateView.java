@@ -31,7 +31,7 @@ public class ReadOnlyStateView implements StateView {
   private final BlockHeight height;
 
   /** Collects the keys that an admission check reads; null outside such a check. */
-  private KeyChangeTracker.@Nullable ReadSet reads;
+  private StateKeyChangeTracker.@Nullable ReadSet reads;
 
   private Recipients recipients = Recipients.WITHOUT_L1;
 
@@ -68,7 +68,7 @@ public class ReadOnlyStateView implements StateView {
       BlockHeight height,
       Transaction transaction,
       PublicKey client,
-      KeyChangeTracker.ReadSet reads,
+      StateKeyChangeTracker.ReadSet reads,
       Recipients recipients) {
     return open(
         trie,

@@ -17,7 +17,7 @@ final class AdmittedRequestEvictionQueue<R> {
           Comparator.comparing((PendingRequest<R> pending) -> pending.rank())
               .thenComparingLong(pending -> pending.entry().number));
   private final FrontendContext<R> node;
-  private final CongestedTimeCounter congestion;
+  private final QueueOverloadClock congestion;
 
   // Heavy clients, which have recently slowed down a block, have their own queue. Leaders alternate
   // between them and the others, so each kind has its own delay.
@@ -41,11 +41,11 @@ final class AdmittedRequestEvictionQueue<R> {
     private BlockSpaceWaitQueue.@Nullable Position<R> position;
 
     /**
-     * The reading of {@code CongestedTimeCounter}, which advances only during overload, after which
+     * The reading of {@code QueueOverloadClock}, which advances only during overload, after which
      * the request has waited too long for block space; {@code NEVER} if it waits for something
      * else.
      */
-    private long mark = CongestedTimeCounter.NEVER;
+    private long mark = QueueOverloadClock.NEVER;
 
     EvictionRank rank() {
       return rank;
@@ -74,7 +74,7 @@ final class AdmittedRequestEvictionQueue<R> {
 
   AdmittedRequestEvictionQueue(FrontendContext<R> node) {
     this.node = node;
-    this.congestion = new CongestedTimeCounter(node.scheduler()::nanoTime, node.lifetime());
+    this.congestion = new QueueOverloadClock(node.scheduler()::nanoTime, node.lifetime());
     this.ordinary = new BlockSpaceWaitQueue<>(node.scheduler(), congestion);
     this.heavy = new BlockSpaceWaitQueue<>(node.scheduler(), congestion);
   }
@@ -170,7 +170,7 @@ final class AdmittedRequestEvictionQueue<R> {
     BlockSpaceWaitQueue<R> queue = queueOf(pending);
     boolean leaves = isPostponed || queue.isOvertaken(pending);
     if (leaves) {
-      pending.entry().mark = CongestedTimeCounter.NEVER;
+      pending.entry().mark = QueueOverloadClock.NEVER;
     }
     if (at != null
         && (leaves || at.queue() != queue || at.priority() != pending.rank().priority())

@@ -44,7 +44,7 @@ final class BlockSpaceWaitQueue<R> {
 
   record Position<R>(BlockSpaceWaitQueue<R> queue, long ticket, long priority, long number) {}
 
-  BlockSpaceWaitQueue(FrontendEnvironment scheduler, CongestedTimeCounter congestion) {
+  BlockSpaceWaitQueue(FrontendEnvironment scheduler, QueueOverloadClock congestion) {
     this.scheduler = scheduler;
     this.quickSubmittedNanos = scheduler.nanoTime();
     this.refusals = new TokenBucket(REFUSAL_NANOS, REFUSAL_NANOS, scheduler::nanoTime);

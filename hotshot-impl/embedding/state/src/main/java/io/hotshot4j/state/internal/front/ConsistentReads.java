@@ -31,7 +31,7 @@ public final class ConsistentReads {
   private final FrontendContext<?> node;
   private final PendingCallLimiter limiter = new PendingCallLimiter();
   private final Executor threads;
-  private final CongestedTimeCounter congestion;
+  private final QueueOverloadClock congestion;
   private final QueueDelayEstimator queries;
   private final RequestFrontend<?> frontend;
   private final Set<Read<?>> pending = ConcurrentHashMap.newKeySet();
@@ -58,7 +58,7 @@ public final class ConsistentReads {
   ConsistentReads(FrontendContext<?> node, Executor threads, RequestFrontend<?> frontend) {
     this.node = node;
     this.threads = threads;
-    this.congestion = new CongestedTimeCounter(node.scheduler()::nanoTime, node.lifetime());
+    this.congestion = new QueueOverloadClock(node.scheduler()::nanoTime, node.lifetime());
     this.queries = new QueueDelayEstimator(node.scheduler()::nanoTime, congestion);
     this.frontend = frontend;
     this.waits = new HeightWaits(node);
@@ -247,10 +247,10 @@ public final class ConsistentReads {
     private volatile Phase phase = Phase.WAITING;
 
     /**
-     * The reading of {@code CongestedTimeCounter}, which advances only during overload, after which
+     * The reading of {@code QueueOverloadClock}, which advances only during overload, after which
      * this read fails as busy; {@code NEVER} unless it is queued behind other queries.
      */
-    private volatile long mark = CongestedTimeCounter.NEVER;
+    private volatile long mark = QueueOverloadClock.NEVER;
 
     Read(Supplier<T> work) {
       this.work = work;
@@ -266,7 +266,7 @@ public final class ConsistentReads {
                   Runnable onServed = queries.enter(1);
                   threads.execute(
                       () -> {
-                        mark = CongestedTimeCounter.NEVER;
+                        mark = QueueOverloadClock.NEVER;
                         onServed.run();
                         run();
                       });
@@ -311,7 +311,7 @@ public final class ConsistentReads {
         fail(unavailable("the read has timed out, because the state is being migrated"));
       } else if (congestion.hasPassed(mark)) {
         fail(QueueDelayEstimator.busy(false));
-      } else if (late >= RequestTracker.GRACE_NANOS) {
+      } else if (late >= RequestSubmitter.GRACE_NANOS) {
         fail(
             unavailable(
                 phase == Phase.WAITING

@@ -4,9 +4,9 @@ import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.state.internal.app.StateAdviceNames;
 import io.hotshot4j.state.internal.exec.ExecutionVersions;
-import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
+import io.hotshot4j.state.internal.exec.MemberUpgradeOrSkipConsent;
 import io.hotshot4j.state.internal.wire.SignedRequest;
-import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class MemberDeclarationSubmitter {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(MemberDeclarationSubmitter.class);
 
   private final FrontendContext<?> node;
-  private final RequestTracker<?> tracker;
+  private final RequestSubmitter<?> tracker;
 
   /**
    * The expiry with which each declaration was last submitted, by the request sequence number that
@@ -33,7 +33,7 @@ public final class MemberDeclarationSubmitter {
   /** The version of the machine that the operator has approved, or 0. */
   private volatile int approved;
 
-  MemberDeclarationSubmitter(FrontendContext<?> node, RequestTracker<?> tracker) {
+  MemberDeclarationSubmitter(FrontendContext<?> node, RequestSubmitter<?> tracker) {
     this.node = node;
     this.tracker = tracker;
   }
@@ -66,10 +66,10 @@ public final class MemberDeclarationSubmitter {
 
   /** Approves the switch to a version of the state rules, unless it has been made. Any thread. */
   public void approveRules(int rules) {
-    if (rules < 2 || rules > GenesisStateVersions.LATEST) {
+    if (rules < 2 || rules > GenesisRulesAndMachineVersion.LATEST) {
       throw new IllegalArgumentException(
           "this release can switch to state rules 2 to %s, not %s"
-              .formatted(GenesisStateVersions.LATEST, rules));
+              .formatted(GenesisRulesAndMachineVersion.LATEST, rules));
     }
     if (rules == 2) {
       approve(1);
@@ -137,26 +137,27 @@ public final class MemberDeclarationSubmitter {
     Map<Long, String> all = new LinkedHashMap<>();
     if (current.rules() > 1 && node.application().implementsNext(current)) {
       all.put(
-          OnChainMemberConsent.READY.sequence(current),
+          MemberUpgradeOrSkipConsent.READY.sequence(current),
           "all members to be ready to switch to " + current.next());
     }
     if (current.next().machineVersion() == approved) {
       all.put(
-          OnChainMemberConsent.APPROVED.sequence(current),
+          MemberUpgradeOrSkipConsent.APPROVED.sequence(current),
           "a quorum to approve to switch to " + current.next());
     }
     int rules = node.application().switches().approvedRules();
     if (rules > current.rules()) {
-      all.put(OnChainMemberConsent.ofRules(rules), "a quorum to approve state rules " + rules);
+      all.put(
+          MemberUpgradeOrSkipConsent.ofRules(rules), "a quorum to approve state rules " + rules);
     }
     for (long index : node.application().l1().openConsents()) {
-      all.put(OnChainMemberConsent.ofSkip(index), "a quorum to fail L1 message " + index);
+      all.put(MemberUpgradeOrSkipConsent.ofSkip(index), "a quorum to fail L1 message " + index);
     }
     return all;
   }
 
   private void declare(long sequence, String awaited) {
-    long expiry = OnChainMemberConsent.expiry(node.now());
+    long expiry = MemberUpgradeOrSkipConsent.expiry(node.now());
     Long last = submitted.get(sequence);
     if (last != null && last == expiry || node.application().switches().mustWait() || !isMember()) {
       return;

@@ -2,7 +2,7 @@ package io.hotshot4j.state.internal.front;
 
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.app.DecidedStateReader;
-import io.hotshot4j.state.internal.exec.KeyChangeTracker;
+import io.hotshot4j.state.internal.exec.StateKeyChangeTracker;
 import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +30,12 @@ final class PendingRequest<R> {
   private final AdmittedRequestEvictionQueue.Entry<R> entry;
   private @Nullable SignedRequest request;
   private boolean isUnobserved;
-  private long checkMark = CongestedTimeCounter.NEVER;
+  private long checkMark = QueueOverloadClock.NEVER;
   private long submittedNanos;
   private long submittedHeight;
 
   // The keys that the last check has read, and its time. Set on a checking thread.
-  private volatile KeyChangeTracker.@Nullable ReadSet reads;
+  private volatile StateKeyChangeTracker.@Nullable ReadSet reads;
   private volatile long checkedNanos;
 
   PendingRequest(
@@ -71,22 +71,22 @@ final class PendingRequest<R> {
   }
 
   /**
-   * Returns the reading of {@code CongestedTimeCounter}, which advances only during overload, after
+   * Returns the reading of {@code QueueOverloadClock}, which advances only during overload, after
    * which this request has waited too long for its first admission check, or {@code NEVER} once it
    * is signed or verified.
    */
   long checkMark() {
-    return request == null ? checkMark : CongestedTimeCounter.NEVER;
+    return request == null ? checkMark : QueueOverloadClock.NEVER;
   }
 
-  void onChecked(KeyChangeTracker.@Nullable ReadSet keys, long nowNanos) {
+  void onChecked(StateKeyChangeTracker.@Nullable ReadSet keys, long nowNanos) {
     reads = keys;
     checkedNanos = nowNanos;
   }
 
   /** Returns whether the request has been checked, and the result may be out of date. */
   boolean needsRecheck(long nowNanos) {
-    KeyChangeTracker.ReadSet keys = reads;
+    StateKeyChangeTracker.ReadSet keys = reads;
     return keys != null && (keys.mayHaveChanged() || nowNanos - checkedNanos >= RECHECK_NANOS);
   }
 

@@ -37,7 +37,7 @@ final class QueueDelayEstimator {
   private static final double AVERAGE_NANOS = 10e9;
 
   private final LongSupplier nanoTime;
-  private final CongestedTimeCounter congestion;
+  private final QueueOverloadClock congestion;
 
   /**
    * The number of waiting items by their arrival time, on a clock that leaves out idle time and
@@ -54,7 +54,7 @@ final class QueueDelayEstimator {
   private double recentCount;
   private double recentNanos;
 
-  QueueDelayEstimator(LongSupplier nanoTime, CongestedTimeCounter congestion) {
+  QueueDelayEstimator(LongSupplier nanoTime, QueueOverloadClock congestion) {
     this.nanoTime = nanoTime;
     this.congestion = congestion;
     this.refusingUntilNanos = nanoTime.getAsLong();

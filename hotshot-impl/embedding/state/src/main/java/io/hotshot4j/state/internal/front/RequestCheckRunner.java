@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.state.internal.app.DecidedStateReader;
 import io.hotshot4j.state.internal.app.RequestAdmission;
-import io.hotshot4j.state.internal.exec.KeyChangeTracker;
+import io.hotshot4j.state.internal.exec.StateKeyChangeTracker;
 import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.request.RequestException;
@@ -71,8 +71,8 @@ final class RequestCheckRunner<R> {
   /** Jobs that are passed to the checking threads a few at a time. */
   private final class Backlog {
     private final ArrayDeque<Job> jobs = new ArrayDeque<>();
-    private final CongestedTimeCounter congestion =
-        new CongestedTimeCounter(node.scheduler()::nanoTime, node.lifetime());
+    private final QueueOverloadClock congestion =
+        new QueueOverloadClock(node.scheduler()::nanoTime, node.lifetime());
     private final QueueDelayEstimator delay =
         new QueueDelayEstimator(node.scheduler()::nanoTime, congestion);
     private final int perTask;
@@ -216,7 +216,7 @@ final class RequestCheckRunner<R> {
   }
 
   private List<Admission> check(PendingRequest<R> pending, PublicKey client) {
-    KeyChangeTracker.ReadSet reads = requestAdmission.changes().newReadSet();
+    StateKeyChangeTracker.ReadSet reads = requestAdmission.changes().newReadSet();
     List<Admission> answers = requestAdmission.check(client, pending.transactions(), reads);
     pending.onChecked(reads, node.scheduler().nanoTime());
     return answers;

@@ -54,7 +54,7 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
   private final PendingCallLimiter uncheckedCalls = new PendingCallLimiter();
   private final PendingCallLimiter uncheckedRequests = new PendingCallLimiter();
 
-  private final RequestTracker<R> tracker;
+  private final RequestSubmitter<R> tracker;
   private final ConsistentReads reads;
   private final UntrustedQueryExecutor<R> questions;
   private final MemberDeclarationSubmitter declarations;
@@ -62,7 +62,7 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
   // Guarded by this.
   private final List<PendingCall<R>> calls = new ArrayList<>();
   private final List<PendingCall<R>> barriers = new ArrayList<>();
-  private final List<RequestTracker.Signed<R>> requests = new ArrayList<>();
+  private final List<RequestSubmitter.Signed<R>> requests = new ArrayList<>();
   private boolean isFlushing;
   private @Nullable String stopped;
   private Supplier<Optional<String>> obstacle = Optional::empty;
@@ -70,7 +70,7 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
   private RequestFrontend(FrontendContext<R> node) {
     this.node = node;
     this.scheduler = node.scheduler();
-    this.tracker = new RequestTracker<>(node);
+    this.tracker = new RequestSubmitter<>(node);
     this.declarations = new MemberDeclarationSubmitter(node, tracker);
     this.reads = new ConsistentReads(node, node.scheduler()::query, this);
     this.questions =
@@ -133,7 +133,7 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
     return admit(
         signed.transaction(),
         true,
-        call -> enqueue(requests, new RequestTracker.Signed<>(call, request)));
+        call -> enqueue(requests, new RequestSubmitter.Signed<>(call, request)));
   }
 
   public UntrustedQueryExecutor<R> questions() {
@@ -212,7 +212,7 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
   private void flush() {
     List<PendingCall<R>> writes;
     List<PendingCall<R>> waiting;
-    List<RequestTracker.Signed<R>> signed;
+    List<RequestSubmitter.Signed<R>> signed;
     synchronized (this) {
       writes = drain(calls);
       waiting = drain(barriers);
@@ -273,7 +273,7 @@ public final class RequestFrontend<R> implements StateApplication.Host<R> {
       calls.addAll(drain(barriers));
       List<PendingCall<R>> unsent = drain(calls);
       List<PendingCall<R>> signed =
-          drain(requests).stream().map(RequestTracker.Signed::call).toList();
+          drain(requests).stream().map(RequestSubmitter.Signed::call).toList();
       scheduler.execute(
           () -> {
             tracker.fail(unsent, new RequestException(Reason.UNAVAILABLE, false, why));

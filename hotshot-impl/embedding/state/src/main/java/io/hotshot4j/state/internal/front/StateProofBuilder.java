@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.light.StateProof;
-import io.hotshot4j.state.internal.exec.KeyProofs;
+import io.hotshot4j.state.internal.exec.StateKeyProofFactory;
 import io.hotshot4j.state.internal.store.DecidedHeader;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.internal.trie.Trie;
@@ -55,7 +55,7 @@ record StateProofBuilder(VersionedStore.Pin pin, HotShotNode engine) {
         LongStream.range(height + 1, lastEnd)
             .mapToObj(at -> pin.leaf(at).orElseGet(() -> decision(at).block().leaf()))
             .toList();
-    StateProof state = KeyProofs.of(pin.version().trie(), key);
+    StateProof state = StateKeyProofFactory.of(pin.version().trie(), key);
     return new CertifiedStateProof(ends, decidedHeader.block(), finality, links, state);
   }
 

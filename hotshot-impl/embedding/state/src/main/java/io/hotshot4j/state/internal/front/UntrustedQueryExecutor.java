@@ -51,7 +51,7 @@ public final class UntrustedQueryExecutor<R> {
   public Applied<R> simulate(StateView state, PublicKey client, Transaction call) {
     Admission admission = node.application().admissions().check(client, List.of(call)).get(0);
     if (!admission.isAccepted()) {
-      throw RequestTracker.refusal(admission, false);
+      throw RequestSubmitter.refusal(admission, false);
     }
     BlockHeight height = state.height();
     Membership members = node.engine().epochs().at(height.next());

@@ -8,7 +8,7 @@ import io.hotshot4j.state.internal.backend.NonRetryableException;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
 import io.hotshot4j.state.internal.store.BackendException;
 import io.hotshot4j.state.internal.store.NonStateRecordChanges;
-import io.hotshot4j.state.internal.store.RecordSource;
+import io.hotshot4j.state.internal.store.StateRecordReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ public final class ReceiptLog {
   /** The most ids that a backend reads at once. */
   static final int BATCH = 32;
 
-  final RecordSource backend;
+  final StateRecordReader backend;
 
   /** The oldest entries, read ahead for pruning. */
   private final Map<Long, Optional<ReceiptLogEntry>> ahead = new HashMap<>();
@@ -50,7 +50,7 @@ public final class ReceiptLog {
   private boolean mayHaveLeftovers = true;
 
   /** Returns a log for the state at this height, which keeps nothing until it is opened. */
-  public ReceiptLog(RecordSource backend, BlockHeight height) {
+  public ReceiptLog(StateRecordReader backend, BlockHeight height) {
     this.backend = backend;
     this.latest = ReceiptLogEntry.empty(height.value());
     this.oldest = latest.oldest();

@@ -32,7 +32,7 @@ final class BackendWriter {
   private final Lock writing = new ReentrantLock();
   private volatile @Nullable RuntimeException failure;
   private Optional<Bytes> stored;
-  private volatile HeadRecord head;
+  private volatile BackendHeadRecord head;
   private volatile boolean closed;
   private volatile boolean isRestoring;
 
@@ -53,7 +53,10 @@ final class BackendWriter {
   private boolean mayHaveLeftovers = true;
 
   BackendWriter(
-      StateBackend backend, CachingTrieNodeLoader nodes, Optional<Bytes> stored, HeadRecord head) {
+      StateBackend backend,
+      CachingTrieNodeLoader nodes,
+      Optional<Bytes> stored,
+      BackendHeadRecord head) {
     this.backend = backend;
     this.nodes = nodes;
     this.stored = stored;
@@ -61,7 +64,7 @@ final class BackendWriter {
   }
 
   /** Returns the head record, which identifies the stored version, as last written. Any thread. */
-  HeadRecord head() {
+  BackendHeadRecord head() {
     return head;
   }
 
@@ -143,7 +146,7 @@ final class BackendWriter {
     flush.nodes().forEach(nodes::onSaved);
   }
 
-  void write(HeadRecord next, List<Range> ranges, Map<Long, Bytes> added) {
+  void write(BackendHeadRecord next, List<Range> ranges, Map<Long, Bytes> added) {
     requireUsable();
     List<Range> removed = new ArrayList<>(ranges);
     if (mayHaveLeftovers) {

@@ -27,9 +27,9 @@ final class CachingTrieNodeLoader implements TrieNodeLoader {
 
   private final IntSupplier idsPerRead;
   private final LruCache<Long, TrieNode> cache;
-  private final RecordSource backend;
+  private final StateRecordReader backend;
 
-  CachingTrieNodeLoader(RecordSource backend, long cacheBytes, IntSupplier idsPerRead) {
+  CachingTrieNodeLoader(StateRecordReader backend, long cacheBytes, IntSupplier idsPerRead) {
     this.idsPerRead = idsPerRead;
     this.backend = backend;
     this.cache = new LruCache<>(cacheBytes, TrieNode::weight);

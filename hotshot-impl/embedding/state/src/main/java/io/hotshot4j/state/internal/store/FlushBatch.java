@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * records, and the progress of deleting obsolete records before and after this write.
  */
 record FlushBatch(
-    HeadRecord head,
+    BackendHeadRecord head,
     List<SubtreeRef> nodes,
     UnflushedChanges changes,
     StaleRecordSweepProgress before,

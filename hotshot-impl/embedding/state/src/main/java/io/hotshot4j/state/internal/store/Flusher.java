@@ -41,7 +41,7 @@ public final class Flusher implements AutoCloseable {
    */
   public static Flusher start(
       VersionedStore versions,
-      BatchingSettings batching,
+      BackendBatchSettings batching,
       Scheduler time,
       Consumer<Throwable> onFailure) {
     Flusher flusher = new Flusher(versions, time, onFailure);

@@ -167,7 +167,7 @@ final class VersionHistory {
    * @param replacedBytes the space of the records that the next block replaces
    */
   void supersede(
-      HeadRecord head,
+      BackendHeadRecord head,
       StateVersion old,
       Optional<Bytes> writes,
       long replacedBytes,

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class VersionedStore {
   private final StateBackend backend;
   private final CachingTrieNodeLoader nodes;
-  private final RecordSource records = new BufferedRecords();
+  private final StateRecordReader records = new BufferedRecords();
   private final VersionRebuilder rebuilder;
   private final BackendWriter writer;
 
@@ -60,7 +60,7 @@ public final class VersionedStore {
   private Optional<Bytes> latestWrites = Optional.empty();
 
   /** The backend's root record as of the last queued flush, which may not be written yet. */
-  private HeadRecord head;
+  private BackendHeadRecord head;
 
   private StaleRecordSweepProgress sweep;
 
@@ -72,7 +72,7 @@ public final class VersionedStore {
 
   private volatile StateVersion current;
 
-  private volatile BatchingSettings batching = BatchingSettings.NONE;
+  private volatile BackendBatchSettings batching = BackendBatchSettings.NONE;
   private volatile Runnable onWork = this::writeFlush;
 
   /** Keeps a version, and the records of all later ones, until it is closed. Any thread. */
@@ -136,8 +136,8 @@ public final class VersionedStore {
       stored = backend.head();
       head =
           stored.isPresent()
-              ? HeadRecord.decode(stored.get(), nodes)
-              : new HeadRecord(genesis.hash(), owner, 0, empty, 1, 1, 1);
+              ? BackendHeadRecord.decode(stored.get(), nodes)
+              : new BackendHeadRecord(genesis.hash(), owner, 0, empty, 1, 1, 1);
     } catch (IOException e) {
       throw new BackendException("Cannot open " + backend + ": " + e.getMessage(), e);
     } catch (DecodeException e) {
@@ -162,7 +162,8 @@ public final class VersionedStore {
    */
   public static long revisionOf(Bytes stored) {
     try {
-      return HeadRecord.decode(stored, ref -> Objects.requireNonNull(ref.unsaved())).revision();
+      return BackendHeadRecord.decode(stored, ref -> Objects.requireNonNull(ref.unsaved()))
+          .revision();
     } catch (DecodeException e) {
       return Long.MAX_VALUE;
     }
@@ -206,7 +207,7 @@ public final class VersionedStore {
   }
 
   /** Returns the records, including those that a commit has added since the last flush. */
-  public RecordSource records() {
+  public StateRecordReader records() {
     return records;
   }
 
@@ -216,7 +217,7 @@ public final class VersionedStore {
    *
    * @param listener called when a flush has begun, and for the first block after it
    */
-  public void writeBehind(BatchingSettings limits, Runnable listener) {
+  public void writeBehind(BackendBatchSettings limits, Runnable listener) {
     batching = limits;
     onWork = listener;
   }
@@ -434,8 +435,8 @@ public final class VersionedStore {
     writer.beginRestore();
     try {
       flush(); // No other thread has anything to write after this.
-      SnapshotStaging staging =
-          new SnapshotStaging(at.header().stateCommitment(), head.nextId(), verified);
+      SnapshotImportBatcher staging =
+          new SnapshotImportBatcher(at.header().stateCommitment(), head.nextId(), verified);
       while (!staging.fill(chunks)) {
         writer.write(
             head.next(current, head.nextId(), head.firstStale(), head.nextStale()),
@@ -499,7 +500,7 @@ public final class VersionedStore {
     return first;
   }
 
-  private final class BufferedRecords implements RecordSource {
+  private final class BufferedRecords implements StateRecordReader {
     @Override
     public Map<Long, Bytes> read(List<Long> ids) throws IOException {
       Map<Long, Bytes> found = new HashMap<>();

@@ -32,7 +32,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.state.internal.exec.CallResult;
-import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
+import io.hotshot4j.state.internal.exec.MemberUpgradeOrSkipConsent;
 import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.StateMachine;
 import java.time.Duration;
@@ -149,11 +149,12 @@ public final class Driver {
 
   /** Returns a quorum's approvals of the next switch. */
   public Transaction[] approvals() {
-    return declarations(OnChainMemberConsent.APPROVED.sequence(application.regime()), 0, 1, 2);
+    return declarations(
+        MemberUpgradeOrSkipConsent.APPROVED.sequence(application.regime()), 0, 1, 2);
   }
 
   Transaction[] declarations(long approved, int... members) {
-    long expiry = OnChainMemberConsent.expiry(millis);
+    long expiry = MemberUpgradeOrSkipConsent.expiry(millis);
     return IntStream.of(members)
         .mapToObj(
             i -> join(SignedRequest.sign(genesis.domain(), signer(i), approved, expiry, List.of())))

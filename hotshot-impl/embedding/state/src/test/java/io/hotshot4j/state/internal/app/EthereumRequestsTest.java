@@ -18,7 +18,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.ethereum.internal.types.EthereumKey;
 import io.hotshot4j.ethereum.internal.types.EthereumSignature;
 import io.hotshot4j.state.StateRules;
-import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
+import io.hotshot4j.state.internal.exec.MemberUpgradeOrSkipConsent;
 import io.hotshot4j.state.internal.wire.Eip712RequestCodec;
 import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.math.BigInteger;
@@ -155,7 +155,7 @@ class EthereumRequestsTest {
       Transaction request = sign(genesis, 0, "add a 1").encoded();
       assertEquals(List.of(), old.next(request).transactions());
       old.application.switches().approve(3);
-      old.next(old.declarations(OnChainMemberConsent.ofRules(3), 0, 1, 2));
+      old.next(old.declarations(MemberUpgradeOrSkipConsent.ofRules(3), 0, 1, 2));
       mentions(forced(old, request), "needs state rules version 3");
       assertEquals(List.of(), old.application.admissions().admitted(List.of(request)));
       old.next();

@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.l1.L1Message;
 import io.hotshot4j.l1.Withdrawal;
 import io.hotshot4j.state.internal.exec.L1ProgressTable;
-import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
+import io.hotshot4j.state.internal.exec.MemberUpgradeOrSkipConsent;
 import io.hotshot4j.state.machine.StateView;
 import java.util.List;
 import java.util.Optional;
@@ -29,13 +29,13 @@ class FailedMessagesTest {
   }
 
   private void consent(long index, int... members) {
-    node.next(node.declarations(OnChainMemberConsent.ofSkip(index), members));
+    node.next(node.declarations(MemberUpgradeOrSkipConsent.ofSkip(index), members));
     node.next();
   }
 
   private void switchRules() {
     node.application.switches().approve(3);
-    node.next(node.declarations(OnChainMemberConsent.ofRules(3), 0, 1, 2));
+    node.next(node.declarations(MemberUpgradeOrSkipConsent.ofRules(3), 0, 1, 2));
     node.next();
     node.millis += 30_000;
   }

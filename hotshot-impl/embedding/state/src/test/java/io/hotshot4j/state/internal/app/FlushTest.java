@@ -12,8 +12,8 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.state.internal.store.BackendBatchSettings;
 import io.hotshot4j.state.internal.store.BackendException;
-import io.hotshot4j.state.internal.store.BatchingSettings;
 import io.hotshot4j.state.internal.store.VersionRetention;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.request.RequestException;
@@ -40,7 +40,7 @@ class FlushTest {
   }
 
   /** Starts after a crash, and replays the blocks that the node has asked the log to keep. */
-  private void restart(BatchingSettings batching, long heights) {
+  private void restart(BackendBatchSettings batching, long heights) {
     BlockHeight needed = node.application.oldestNeededBlock().orElseThrow();
     node = new Driver(0, node.backend, GENESIS);
     versions().retain(new VersionRetention(heights, AMPLE));
@@ -97,7 +97,7 @@ class FlushTest {
   @ValueSource(ints = {1, 2, 3})
   void everyRetainedVersionSurvivesFlushesCrashesAndRestores(int seed) throws Exception {
     Random random = new Random(seed);
-    BatchingSettings batching = new BatchingSettings(8_000L * seed, seed, 32);
+    BackendBatchSettings batching = new BackendBatchSettings(8_000L * seed, seed, 32);
     int heights = 4 * seed;
     restart(batching, heights);
     List<VersionedStore.Pin> pins = new ArrayList<>();
@@ -132,7 +132,7 @@ class FlushTest {
 
   @Test
   void aCrashWithinASweepLeavesNeitherIncompleteVersionsNorGarbage() throws Exception {
-    BatchingSettings batching = new BatchingSettings(AMPLE, 8, 32);
+    BackendBatchSettings batching = new BackendBatchSettings(AMPLE, 8, 32);
     restart(batching, 1);
     List<Integer> records = new ArrayList<>();
     for (int block = 1; block <= 21; block++) {
@@ -155,7 +155,7 @@ class FlushTest {
   @Test
   void runsThatAreShorterThanASweepLeaveLittleGarbage() {
     for (int run = 0; run < 60; run++) {
-      restart(new BatchingSettings(AMPLE, 32, 32), 0);
+      restart(new BackendBatchSettings(AMPLE, 32, 32), 0);
       extend("add a 1");
       versions().flush();
     }
@@ -165,7 +165,7 @@ class FlushTest {
 
   @Test
   void nodesThatAreReplacedBeforeAFlushAreNeverWritten() {
-    restart(BatchingSettings.of(AMPLE), 0);
+    restart(BackendBatchSettings.of(AMPLE), 0);
     node.backend.writesLeft = 1;
     IntStream.range(0, 20).forEach(i -> extend("fill big 10000"));
     assertEquals(20, node.get("n"));
@@ -176,7 +176,7 @@ class FlushTest {
 
   @Test
   void aStalledWriterLeavesAtMostTwoFlushesOnTheHeap() {
-    restart(BatchingSettings.of(30_000), 0);
+    restart(BackendBatchSettings.of(30_000), 0);
     for (int i = 0; i < 20; i++) {
       extend("fill big" + i + " 10000");
       assertTrue(chain.size() - versions().storedHeight().value() < 6);
@@ -185,7 +185,7 @@ class FlushTest {
 
   @Test
   void aBlockWhoseWritesFitNoRecordIsAFlush() {
-    restart(BatchingSettings.of(AMPLE), 10);
+    restart(BackendBatchSettings.of(AMPLE), 10);
     extend("fill a 1048576; fill b 1048576");
     extend("clear a");
     versions().writeFlush();
@@ -195,7 +195,7 @@ class FlushTest {
   @Test
   void writesThatChangeNothingCountInTheHistory() {
     versions().retain(new VersionRetention(1_000, 100_000));
-    versions().writeBehind(BatchingSettings.of(100_000), versions()::writeFlush);
+    versions().writeBehind(BackendBatchSettings.of(100_000), versions()::writeFlush);
     String call =
         IntStream.range(0, 100)
             .mapToObj(i -> "fill " + "k".repeat(200) + i + " 0; ")
@@ -207,22 +207,22 @@ class FlushTest {
 
   @Test
   void aFailedFlushFailsTheNextBlockAndLosesNothing() {
-    restart(BatchingSettings.of(AMPLE), 10);
+    restart(BackendBatchSettings.of(AMPLE), 10);
     extend("add a 1");
     node.backend.writesLeft = 0;
     assertThrows(BackendException.class, versions()::flush);
     chain.add(leader.next());
     failure(node.application.onDecide(chain.get(1)), "disk full");
-    restart(BatchingSettings.of(AMPLE), 10);
+    restart(BackendBatchSettings.of(AMPLE), 10);
     assertEquals(1, node.get("a"));
   }
 
   @Test
   void wrongWritesFailOnlyTheReadsThatNeedThem() {
-    restart(BatchingSettings.of(AMPLE), 10);
+    restart(BackendBatchSettings.of(AMPLE), 10);
     IntStream.range(0, 4).forEach(i -> extend("add a 1"));
     versions().flush();
-    restart(BatchingSettings.of(AMPLE), 10);
+    restart(BackendBatchSettings.of(AMPLE), 10);
     long first = -(3L << 59) - 1;
     node.backend.records.put(first - 1, node.backend.records.getOrDefault(first, Bytes.EMPTY));
     node.backend.records.remove(first - 2);

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotshot4j.state.internal.store.BatchingSettings;
+import io.hotshot4j.state.internal.store.BackendBatchSettings;
 import io.hotshot4j.state.internal.store.Flusher;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -36,7 +36,7 @@ class FlusherTest implements Scheduler {
 
   private Runnable thread = () -> {};
   private IntConsumer onTick = any -> {};
-  private BatchingSettings batching = BatchingSettings.of(50_000);
+  private BackendBatchSettings batching = BackendBatchSettings.of(50_000);
   private int tick;
   private boolean isInterrupted;
 
@@ -63,7 +63,7 @@ class FlusherTest implements Scheduler {
   @ParameterizedTest
   @CsvSource({"32,51", "64,101", "96,151", "1024,151"})
   void largerFlushesAreRarer(long mebibytes, long firstHeight) {
-    batching = BatchingSettings.of(mebibytes << 20);
+    batching = BackendBatchSettings.of(mebibytes << 20);
     run(160, now -> node.next());
     assertEquals(firstHeight, List.copyOf(stored.keySet()).get(1));
   }
@@ -94,7 +94,7 @@ class FlusherTest implements Scheduler {
 
   @Test
   void aThreadThatOutlastsTheCloseIsInterruptedByAnother() {
-    Flusher.start(versions, BatchingSettings.SMALL, this, failures::add).close();
+    Flusher.start(versions, BackendBatchSettings.SMALL, this, failures::add).close();
     assertFalse(isInterrupted);
     thread.run();
     assertTrue(isInterrupted);
@@ -109,7 +109,7 @@ class FlusherTest implements Scheduler {
 
   @Test
   void aRestoreIsRepeatedAfterTheFlushBeforeItHasFailed() {
-    versions.writeBehind(BatchingSettings.SMALL, () -> {});
+    versions.writeBehind(BackendBatchSettings.SMALL, () -> {});
     Driver source = new Driver(1);
     node.decide(source.next(source.request("add a 1")));
     source.next(source.request("add a 1"));

@@ -14,10 +14,10 @@ import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.state.internal.exec.ExecutionVersions;
-import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
+import io.hotshot4j.state.internal.exec.MemberUpgradeOrSkipConsent;
 import io.hotshot4j.state.internal.wire.RulesUpgradeCodec;
 import io.hotshot4j.storage.GenesisFile;
-import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** The switch to state rules version 3, and the start of a chain under them. */
 class RulesSwitchTest {
-  private static final long THIRD = OnChainMemberConsent.ofRules(3);
+  private static final long THIRD = MemberUpgradeOrSkipConsent.ofRules(3);
   private final L1Chain chain = new L1Chain(L1Chain.GENESIS);
   private final Driver node = chain.validator(0);
 
@@ -61,11 +61,11 @@ class RulesSwitchTest {
   @Test
   void aSwitchNeedsTheCurrentConsentOfAQuorumToThatVersion() {
     node.next(node.declarations(THIRD, 0, 1, 9));
-    node.next(node.declarations(OnChainMemberConsent.ofRules(4), 2));
-    node.next(node.declarations(OnChainMemberConsent.ofRules(2), 0, 1, 2));
+    node.next(node.declarations(MemberUpgradeOrSkipConsent.ofRules(4), 2));
+    node.next(node.declarations(MemberUpgradeOrSkipConsent.ofRules(2), 0, 1, 2));
     List.of(2, 3, 4, -1).forEach(rules -> mentions(forced(rules), "no quorum"));
     node.next(node.declarations(THIRD, 2));
-    node.millis = OnChainMemberConsent.expiry(node.millis) - 1;
+    node.millis = MemberUpgradeOrSkipConsent.expiry(node.millis) - 1;
     assertInstanceOf(Verdict.Accepted.class, forced(3));
     node.millis++;
     mentions(forced(3), "no quorum");
@@ -99,7 +99,7 @@ class RulesSwitchTest {
   @Test
   void unknownRulesAreNamedAfterASwitchAndInASnapshot() {
     node.application.switches().approve(4);
-    node.next(node.declarations(OnChainMemberConsent.ofRules(4), 0, 1, 2));
+    node.next(node.declarations(MemberUpgradeOrSkipConsent.ofRules(4), 0, 1, 2));
     DecidedBlock last = node.accept(node.build(node.tip));
     Driver.failure(node.application.onDecide(last), "state rules version 4", "later release");
     node.tip = last.block();
@@ -144,7 +144,8 @@ class RulesSwitchTest {
   @Test
   void aLaterMachineJoinsAChainWithoutANamedVersionButDoesNotBeginIt() {
     Genesis genesis =
-        new GenesisStateVersions(3, GenesisStateVersions.UNNAMED).applyTo(Driver.GENESIS);
+        new GenesisRulesAndMachineVersion(3, GenesisRulesAndMachineVersion.UNNAMED)
+            .applyTo(Driver.GENESIS);
     assertEquals(genesis, GenesisFile.parse(GenesisFile.format(genesis)));
     Driver later =
         new Driver(

@@ -125,7 +125,7 @@ class BridgeLedgerTest {
     machine.version = 2;
     chain.block(
         IntStream.range(0, 3)
-            .mapToObj(member -> chain.declaration(member, OnChainMemberConsent.APPROVED))
+            .mapToObj(member -> chain.declaration(member, MemberUpgradeOrSkipConsent.APPROVED))
             .toArray(SignedRequest[]::new));
     chain.block();
     assertAccount(4, 4);

@@ -38,7 +38,7 @@ final class Chain {
               IntStream.range(0, 4).mapToObj(i -> Driver.signer(i).publicKey()).toList()));
   static final Genesis SECOND = StateRules.second(FIRST);
   static final Genesis THIRD = StateRules.third(FIRST, 1);
-  static final long EXPIRY = OnChainMemberConsent.expiry(0);
+  static final long EXPIRY = MemberUpgradeOrSkipConsent.expiry(0);
   static final int WALLET = 9;
   private static final Verifier KEYS = Ed25519.suite(Ed25519.insecureKeyPair(0)).verifier();
 
@@ -79,7 +79,7 @@ final class Chain {
     return signed(WALLET, height.value(), EXPIRY, calls);
   }
 
-  SignedRequest declaration(int member, OnChainMemberConsent what) {
+  SignedRequest declaration(int member, MemberUpgradeOrSkipConsent what) {
     return signed(member, what.sequence(ExecutionVersions.of(state)), EXPIRY);
   }
 

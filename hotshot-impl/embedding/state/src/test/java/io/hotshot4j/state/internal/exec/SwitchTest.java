@@ -51,7 +51,8 @@ class SwitchTest {
     }
   }
 
-  private static ExecutionVersions declare(Chain chain, OnChainMemberConsent what, int... members) {
+  private static ExecutionVersions declare(
+      Chain chain, MemberUpgradeOrSkipConsent what, int... members) {
     return chain
         .block(
             IntStream.of(members)
@@ -63,32 +64,36 @@ class SwitchTest {
   @Test
   void rulesSwitchOnlyWhenAQuorumApproves() {
     Chain chain = new Chain(Chain.FIRST, new Versioned(2));
-    assertEquals(ExecutionVersions.FIRST, declare(chain, OnChainMemberConsent.READY, 0, 1, 2, 3));
     assertEquals(
-        ExecutionVersions.FIRST, declare(chain, OnChainMemberConsent.APPROVED, 0, 1, Chain.WALLET));
+        ExecutionVersions.FIRST, declare(chain, MemberUpgradeOrSkipConsent.READY, 0, 1, 2, 3));
     assertEquals(
-        new ExecutionVersions(2, 1, false), declare(chain, OnChainMemberConsent.APPROVED, 3));
+        ExecutionVersions.FIRST,
+        declare(chain, MemberUpgradeOrSkipConsent.APPROVED, 0, 1, Chain.WALLET));
+    assertEquals(
+        new ExecutionVersions(2, 1, false), declare(chain, MemberUpgradeOrSkipConsent.APPROVED, 3));
     assertEquals(1, chain.run("x").get(0).result());
   }
 
   @Test
   void onlyEqualDeclarationsWithoutCallsCountTogether() {
     Chain chain = new Chain(Chain.SECOND, new Versioned(2));
-    ExecutionVersions before = declare(chain, OnChainMemberConsent.APPROVED, 0, 1);
-    long sequence = OnChainMemberConsent.APPROVED.sequence(before);
+    ExecutionVersions before = declare(chain, MemberUpgradeOrSkipConsent.APPROVED, 0, 1);
+    long sequence = MemberUpgradeOrSkipConsent.APPROVED.sequence(before);
     SpeculativeState<Object> layer =
         chain.block(
-            chain.signed(2, sequence, OnChainMemberConsent.expiry(Chain.EXPIRY)),
+            chain.signed(2, sequence, MemberUpgradeOrSkipConsent.expiry(Chain.EXPIRY)),
             chain.signed(2, sequence, Chain.EXPIRY, "a call that an outsider has chosen"),
             chain.signed(
-                2, OnChainMemberConsent.APPROVED.sequence(ExecutionVersions.FIRST), Chain.EXPIRY),
-            chain.declaration(2, OnChainMemberConsent.READY),
+                2,
+                MemberUpgradeOrSkipConsent.APPROVED.sequence(ExecutionVersions.FIRST),
+                Chain.EXPIRY),
+            chain.declaration(2, MemberUpgradeOrSkipConsent.READY),
             chain.signed(0, sequence, Chain.EXPIRY + 1),
             chain.signed(1, sequence, Chain.EXPIRY + 1),
             chain.signed(2, sequence, Chain.EXPIRY + 1));
     assertEquals(new ExecutionVersions(2, 1, false), layer.regime());
     assertEquals(
-        new ExecutionVersions(2, 2, true), declare(chain, OnChainMemberConsent.APPROVED, 2));
+        new ExecutionVersions(2, 2, true), declare(chain, MemberUpgradeOrSkipConsent.APPROVED, 2));
   }
 
   @Test
@@ -97,9 +102,9 @@ class SwitchTest {
     for (int version = 2; version <= 3; version++) {
       assertEquals(
           new ExecutionVersions(2, version - 1, false),
-          declare(chain, OnChainMemberConsent.READY, 0, 1, 2));
+          declare(chain, MemberUpgradeOrSkipConsent.READY, 0, 1, 2));
       SpeculativeState<Object> last =
-          chain.block(chain.declaration(3, OnChainMemberConsent.READY), chain.request("x"));
+          chain.block(chain.declaration(3, MemberUpgradeOrSkipConsent.READY), chain.request("x"));
       assertEquals(version - 1, last.executed().get(1).results().get(0).result());
       long hooks = chain.get("hooks");
       for (int step = 0; step < 3; step++) {
@@ -115,15 +120,16 @@ class SwitchTest {
   @Test
   void nothingSwitchesDuringAMigration() {
     Chain chain = new Chain(Chain.SECOND, new Versioned(3));
-    declare(chain, OnChainMemberConsent.APPROVED, 0, 1, 2);
+    declare(chain, MemberUpgradeOrSkipConsent.APPROVED, 0, 1, 2);
     assertEquals(
-        new ExecutionVersions(2, 2, true), declare(chain, OnChainMemberConsent.APPROVED, 0, 1, 2));
+        new ExecutionVersions(2, 2, true),
+        declare(chain, MemberUpgradeOrSkipConsent.APPROVED, 0, 1, 2));
   }
 
   @Test
   void oldVersionExecutesTheSwitchAndThenNamesWhatItNeeds() {
     Chain chain = new Chain(Chain.SECOND, new Versioned(1));
-    declare(chain, OnChainMemberConsent.APPROVED, 0, 1, 2);
+    declare(chain, MemberUpgradeOrSkipConsent.APPROVED, 0, 1, 2);
     Driver.mentions(
         assertThrows(UnsupportedVersionFailure.class, chain::block),
         "after height 1",
@@ -134,7 +140,7 @@ class SwitchTest {
   void failedMigrationYieldsNoBlock() {
     Chain chain = new Chain(Chain.SECOND, new Versioned(2));
     chain.run("poison");
-    declare(chain, OnChainMemberConsent.APPROVED, 0, 1, 2);
+    declare(chain, MemberUpgradeOrSkipConsent.APPROVED, 0, 1, 2);
     Driver.mentions(
         assertThrows(HotShotException.class, chain::block), "migration to version 2", "a fault");
   }

@@ -101,7 +101,7 @@ class TypedMachineTest {
   void addedCallsRunAfterTheSwitch() {
     Chain chain = new Chain(Chain.THIRD, new Machine<>(New.class, 2));
     for (int member = 0; member < 4; member++) {
-      chain.block(chain.declaration(member, OnChainMemberConsent.READY));
+      chain.block(chain.declaration(member, MemberUpgradeOrSkipConsent.READY));
     }
     chain.block();
     for (String call : ADDED) {

@@ -159,7 +159,7 @@ class WorkTest {
             BlockHeight.GENESIS,
             Transaction.ofUtf8(""),
             Driver.signer(0).publicKey(),
-            new KeyChangeTracker().newReadSet(),
+            new StateKeyChangeTracker().newReadSet(),
             Recipients.WITHOUT_L1);
     assertEquals("the limit of 10000 units of work is exceeded", answer.reason());
   }

@@ -14,7 +14,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.light.StateProof;
 import io.hotshot4j.state.internal.app.Driver;
-import io.hotshot4j.state.internal.exec.OnChainMemberConsent;
+import io.hotshot4j.state.internal.exec.MemberUpgradeOrSkipConsent;
 import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +39,7 @@ class MigrationReadsTest {
           .reads();
 
   private static Transaction[] approvals(Driver of) {
-    long sequence = OnChainMemberConsent.APPROVED.sequence(of.application.regime());
+    long sequence = MemberUpgradeOrSkipConsent.APPROVED.sequence(of.application.regime());
     return IntStream.range(0, 3).mapToObj(i -> barrier(i, sequence)).toArray(Transaction[]::new);
   }
 
@@ -48,7 +48,7 @@ class MigrationReadsTest {
             GENESIS.domain(),
             Driver.signer(member),
             sequence,
-            OnChainMemberConsent.expiry(0),
+            MemberUpgradeOrSkipConsent.expiry(0),
             List.of())
         .toCompletableFuture()
         .join()

@@ -14,8 +14,7 @@ class QueueDelayEstimatorTest {
 
   private long now = -5 * SECOND;
   private final QueueDelayEstimator delay =
-      new QueueDelayEstimator(
-          () -> now, new CongestedTimeCounter(() -> now, Duration.ofSeconds(30)));
+      new QueueDelayEstimator(() -> now, new QueueOverloadClock(() -> now, Duration.ofSeconds(30)));
   private final ArrayDeque<Runnable> queue = new ArrayDeque<>();
   private long lifetime = 30 * SECOND;
   private int refused;

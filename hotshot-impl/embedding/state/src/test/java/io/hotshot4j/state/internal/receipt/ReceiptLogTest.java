@@ -11,7 +11,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.state.internal.app.Driver;
 import io.hotshot4j.state.internal.app.TestBackend;
-import io.hotshot4j.state.internal.store.BatchingSettings;
+import io.hotshot4j.state.internal.store.BackendBatchSettings;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.receipt.BlockReceipt;
 import io.hotshot4j.state.receipt.CallReceipt;
@@ -90,7 +90,7 @@ class ReceiptLogTest {
   void receiptsAreReadAndPrunedBeforeTheyReachTheBackend() throws IOException {
     start(20_000);
     VersionedStore versions = node.application.decided().versions();
-    versions.writeBehind(BatchingSettings.of(60_000), () -> {});
+    versions.writeBehind(BackendBatchSettings.of(60_000), () -> {});
     for (int i = 0; i < 30; i++) {
       grow(6_000);
       requireRest(from(log().oldest()));

@@ -10,7 +10,7 @@ import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.light.StateProof;
-import io.hotshot4j.state.internal.exec.KeyProofs;
+import io.hotshot4j.state.internal.exec.StateKeyProofFactory;
 import io.hotshot4j.state.machine.Store;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,7 @@ class ProofProperties {
     }
 
     StateProof prove(Bytes key) {
-      return KeyProofs.of(trie, key);
+      return StateKeyProofFactory.of(trie, key);
     }
 
     Optional<Bytes> verify(Bytes encoded, Bytes key) throws DecodeException {

@@ -29,7 +29,7 @@ public record FullReplicationBlockExecution(
     SnapshotManager snapshots,
     ApplicationStatesByBlock states,
     Lane lane,
-    Optional<TransactionPreparer> preparations)
+    Optional<PreValidationTaskRunner> preparations)
     implements BlockExecutionStrategy {
   @Override
   public CompletionStage<Verdict> validate(Block block, Payload payload, StateRef parentState) {

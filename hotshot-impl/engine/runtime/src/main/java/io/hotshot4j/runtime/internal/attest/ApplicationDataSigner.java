@@ -70,7 +70,7 @@ public final class ApplicationDataSigner {
 
   private void callSigner(Lane on, Request request) {
     Signer signer = node.components().crypto().signer();
-    AttestLane.await(
+    PersistThenSignQueue.await(
         () -> signer.sign(request.statement()),
         on::execute,
         signature -> {

@@ -29,10 +29,10 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Owns the {@link AttestLane} of the replica's epoch, and sends what it signs. On the replica
- * thread.
+ * Owns the {@link PersistThenSignQueue} of the replica's epoch, and sends what it signs. On the
+ * replica thread.
  */
-public final class AttestationSender implements AttestLane.Outcome {
+public final class AttestationSender implements PersistThenSignQueue.Outcome {
   private static final long SIGN_AGAIN_NANOS = 1_000_000_000L;
   private static final long STUCK_NANOS = 1_000_000_000L;
   private static final long IDLE_POLL_NANOS = 2_000_000L;
@@ -40,7 +40,7 @@ public final class AttestationSender implements AttestLane.Outcome {
   private final NodeContext node;
   private final ReplicaLoop loop;
   private final SafetyGuard guard;
-  private AttestLane lane;
+  private PersistThenSignQueue lane;
   private boolean hasSigned;
 
   /**
@@ -56,7 +56,7 @@ public final class AttestationSender implements AttestLane.Outcome {
     this.lane = newLane(node.epochs().current().membership());
   }
 
-  private AttestLane newLane(Membership epoch) {
+  private PersistThenSignQueue newLane(Membership epoch) {
     NodeComponents own = node.components();
     ConsensusStorage storage =
         new ForwardingStorage(own.storage()) {
@@ -65,7 +65,7 @@ public final class AttestationSender implements AttestLane.Outcome {
             return node.steps().beginDelay(Step.SYNC, false).until(super.append(batch, durability));
           }
         };
-    return new AttestLane(
+    return new PersistThenSignQueue(
         epoch, guard, storage, new TimedSigner(own.crypto().signer(), node.steps()), loop, this);
   }
 
@@ -112,7 +112,7 @@ public final class AttestationSender implements AttestLane.Outcome {
     return lane.size() > 0 && now - since > STUCK_NANOS;
   }
 
-  public AttestLane lane() {
+  public PersistThenSignQueue lane() {
     return lane;
   }
 
@@ -152,7 +152,7 @@ public final class AttestationSender implements AttestLane.Outcome {
     }
     // Retry the same statement later. Nothing else may be signed in its place, and without it
     // the other members may wait forever.
-    AttestLane failed = lane;
+    PersistThenSignQueue failed = lane;
     loop.after(
         SIGN_AGAIN_NANOS,
         () -> {

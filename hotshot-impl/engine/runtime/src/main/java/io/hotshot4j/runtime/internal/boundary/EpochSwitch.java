@@ -62,7 +62,7 @@ public final class EpochSwitch implements EpochChangeMessageSink {
   private final PendingEpochChangeTracker change;
   private final SecondBootstrapDetector bootstrapDetector;
   private final NonMemberFreshnessCheck freshness;
-  private final HandoverReceiptCollector handover;
+  private final DataHandoverAckCollector handover;
   private final PastPayloadTakeover takeover;
 
   /**
@@ -86,7 +86,7 @@ public final class EpochSwitch implements EpochChangeMessageSink {
       ReplicaLoop loop,
       SafetyGuard guard,
       PendingEpochChangeTracker change,
-      HandoverReceiptCollector handover,
+      DataHandoverAckCollector handover,
       PastPayloadTakeover takeover) {
     this.node = node;
     this.epochs = node.epochs();

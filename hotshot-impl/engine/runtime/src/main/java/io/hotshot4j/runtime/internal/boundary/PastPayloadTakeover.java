@@ -27,7 +27,7 @@ import java.util.Optional;
 /**
  * Takes over the retained blocks and payloads of past epochs for former members that want to leave,
  * and gives them signed receipts for what this node stores. This is the counterpart of {@link
- * HandoverReceiptCollector}. On the replica thread.
+ * DataHandoverAckCollector}. On the replica thread.
  */
 public final class PastPayloadTakeover {
   /**
@@ -40,7 +40,7 @@ public final class PastPayloadTakeover {
 
   /**
    * The backoff for repeated requests that make no progress. It is half the backoff that {@link
-   * HandoverReceiptCollector} uses between such requests.
+   * DataHandoverAckCollector} uses between such requests.
    */
   private static final long FIRST_REPEAT_NANOS = 50_000_000L;
 

@@ -148,7 +148,7 @@ final class BackfillRangePipeline {
   }
 
   /** Removes and returns a received range that has the parent of the lowest block. */
-  Optional<RangeResponse> next(LogStart start) {
+  Optional<RangeResponse> next(LogBackfillBatchBuilder start) {
     for (Answer answer : List.copyOf(received.headMap(start.height()).values())) {
       if (above(answer) >= start.height()) {
         received.remove(BlockProofDeriver.first(answer.range()));

@@ -120,7 +120,7 @@ public final class HistoryBackfill implements StoredDataCompleteness {
   /** The absent members that may have the blocks that were given up. */
   private volatile List<PeerId> unasked = List.of();
 
-  private @Nullable LogStart start;
+  private @Nullable LogBackfillBatchBuilder start;
 
   /** The height and time from which the backfill's speed is measured, to estimate the time left. */
   private @Nullable Progress measured;
@@ -365,7 +365,8 @@ public final class HistoryBackfill implements StoredDataCompleteness {
 
   private void step() {
     retryForNewcomer();
-    LogStart first = start != null ? start : new LogStart(node.components(), log, snapshots);
+    LogBackfillBatchBuilder first =
+        start != null ? start : new LogBackfillBatchBuilder(node.components(), log, snapshots);
     start = first;
     lowest = first.height();
     if (!first.needsParent()) {
@@ -391,7 +392,7 @@ public final class HistoryBackfill implements StoredDataCompleteness {
     }
   }
 
-  private void fetch(LogStart first) {
+  private void fetch(LogBackfillBatchBuilder first) {
     ranges.receive();
     while (first.hasRoom()) {
       Optional<RangeResponse> range = ranges.next(first);
@@ -412,7 +413,7 @@ public final class HistoryBackfill implements StoredDataCompleteness {
     }
   }
 
-  private void estimate(LogStart first) {
+  private void estimate(LogBackfillBatchBuilder first) {
     Progress since = measured != null ? measured : new Progress(first.height(), node.nanoTime());
     measured = since;
     Duration time = Duration.ofNanos(node.nanoTime() - since.nanos());
@@ -437,7 +438,7 @@ public final class HistoryBackfill implements StoredDataCompleteness {
     timeLeft = "";
   }
 
-  private void onExhausted(LogStart first) {
+  private void onExhausted(LogBackfillBatchBuilder first) {
     List<PeerId> holders =
         suppliers().stream().filter(it -> search.mayHave(it, lowest - 1)).toList();
     long networkHeight = node.sources().honestHeight(search::decidedBy);
@@ -477,7 +478,7 @@ public final class HistoryBackfill implements StoredDataCompleteness {
             .toList();
   }
 
-  private void write(LogStart first, WriteBatch batch) {
+  private void write(LogBackfillBatchBuilder first, WriteBatch batch) {
     failures = 0;
     markNewBlocks();
     Runnable then =
@@ -514,7 +515,7 @@ public final class HistoryBackfill implements StoredDataCompleteness {
    */
   private Runnable afterWaiting(Runnable task) {
     isWaiting = true;
-    LogStart before = start;
+    LogBackfillBatchBuilder before = start;
     return () ->
         execute(
             () -> {

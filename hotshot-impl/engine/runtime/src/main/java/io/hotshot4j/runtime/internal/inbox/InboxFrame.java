@@ -12,7 +12,7 @@ import io.hotshot4j.transport.PeerId;
  * @param bytes the frame
  * @param queue the queue that it counts against
  */
-public record InboxFrame(PeerId from, Bytes bytes, PeerQueue queue) {
+public record InboxFrame(PeerId from, Bytes bytes, InboundPeerFrameQueue queue) {
   /** Returns whether the frame claims to hold a range of decided blocks. */
   public boolean isRange() {
     return WireCodec.isRangeResponse(bytes);

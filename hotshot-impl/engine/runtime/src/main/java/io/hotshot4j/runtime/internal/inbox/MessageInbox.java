@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessageInbox {
   // All guarded by this.
-  private final Map<PeerId, PeerQueue> members = new HashMap<>();
-  private final ArrayDeque<PeerQueue> ring = new ArrayDeque<>();
-  private final PeerQueue nonMembers;
+  private final Map<PeerId, InboundPeerFrameQueue> members = new HashMap<>();
+  private final ArrayDeque<InboundPeerFrameQueue> ring = new ArrayDeque<>();
+  private final InboundPeerFrameQueue nonMembers;
   private final UnaryOperator<PeerId> accounts;
 
   /** Creates a queue for each of these members, and one that all other peers share fairly. */
@@ -35,15 +35,16 @@ public final class MessageInbox {
    */
   public MessageInbox(
       Collection<PeerId> memberPeers, InboxLimits limits, UnaryOperator<PeerId> accounts) {
-    memberPeers.forEach(peer -> members.put(peer, new PeerQueue(limits, peer)));
-    this.nonMembers = new PeerQueue(limits, null);
+    memberPeers.forEach(peer -> members.put(peer, new InboundPeerFrameQueue(limits, peer)));
+    this.nonMembers = new InboundPeerFrameQueue(limits, null);
     this.accounts = accounts;
   }
 
   /** Replaces the peers that have a queue of their own. Frames that wait are still delivered. */
   public synchronized void setMembers(Collection<PeerId> memberPeers, InboxLimits limits) {
     members.keySet().retainAll(Set.copyOf(memberPeers));
-    memberPeers.forEach(peer -> members.computeIfAbsent(peer, key -> new PeerQueue(limits, key)));
+    memberPeers.forEach(
+        peer -> members.computeIfAbsent(peer, key -> new InboundPeerFrameQueue(limits, key)));
     members.values().forEach(queue -> queue.setLimits(limits));
     nonMembers.setLimits(limits);
   }
@@ -53,7 +54,7 @@ public final class MessageInbox {
    * peer, or a group of non-members) that holds more than the sender's, if there is one.
    */
   public synchronized boolean offer(PeerId from, Bytes frame) {
-    PeerQueue queue = members.getOrDefault(from, nonMembers);
+    InboundPeerFrameQueue queue = members.getOrDefault(from, nonMembers);
     PeerId account = members.containsKey(from) ? from : accounts.apply(from);
     boolean added = queue.add(account, new InboxFrame(from, frame, queue));
     // Check the queue even if the frame was refused: the attempt may have evicted all waiting
@@ -71,7 +72,7 @@ public final class MessageInbox {
 
   /** Removes the next frame, which counts against its queue until it is released. */
   public synchronized @Nullable InboxFrame poll() {
-    PeerQueue queue = ring.poll();
+    InboundPeerFrameQueue queue = ring.poll();
     if (queue == null) {
       return null;
     }
@@ -88,7 +89,7 @@ public final class MessageInbox {
   public synchronized List<Bytes> peek(int max) {
     return max <= 0 || ring.isEmpty()
         ? List.of()
-        : ring.stream().limit(max).map(PeerQueue::first).toList();
+        : ring.stream().limit(max).map(InboundPeerFrameQueue::first).toList();
   }
 
   /** Frees the capacity that a processed frame has used. */

@@ -14,7 +14,7 @@ import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.lane.Turn;
-import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
+import io.hotshot4j.runtime.internal.verify.ReplicaConsensusPosition;
 import io.hotshot4j.runtime.internal.verify.ReplicaWorkItem;
 import io.hotshot4j.runtime.internal.verify.VerifyingInbox;
 import java.util.ArrayDeque;
@@ -75,7 +75,7 @@ public final class ReplicaLoop implements Executor {
   private boolean stepping;
   private volatile boolean halted;
   private volatile ReplicaStatus status;
-  private volatile ReplicaProgress progress = ReplicaProgress.START;
+  private volatile ReplicaConsensusPosition progress = ReplicaConsensusPosition.START;
   private boolean isHeld;
 
   public ReplicaLoop(NodeContext node, Replica replica) {
@@ -241,7 +241,7 @@ public final class ReplicaLoop implements Executor {
     replica.setOwnDelay(delayNanos, canBuild, needsTurn);
   }
 
-  public ReplicaProgress progress() {
+  public ReplicaConsensusPosition progress() {
     return progress;
   }
 
@@ -356,7 +356,7 @@ public final class ReplicaLoop implements Executor {
     ReplicaStatus now = replica.status();
     status = now;
     progress =
-        new ReplicaProgress(
+        new ReplicaConsensusPosition(
             View.max(now.view(), now.decided().view()),
             now.record().highQc().view(),
             now.decided().view(),

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Selects the transactions of this node's clients that are forwarded to the next proposer. {@link
  * #isDue} is the rule for sending one again; besides, all are sent again each second that a view
  * lasts. Neither happens to a transaction that {@linkplain #isInTransit may be in transit}. A
- * {@linkplain LaggingLeaderThrottle lagging} proposer gets only a few.
+ * {@linkplain LaggingLeaderForwardLimiter lagging} proposer gets only a few.
  *
  * <p>A view has a budget of bytes. A forwarded transaction moves to the end of the queue, so one
  * that no leader takes does not block the others. The first one of a view is sent whatever its
@@ -62,7 +62,7 @@ final class ForwardQueue {
   private final PoolLimits limits;
   private final LongSupplier nanoTime;
   private Membership membership;
-  private LaggingLeaderThrottle lagging;
+  private LaggingLeaderForwardLimiter lagging;
 
   /** Whether this node gets payloads with their blocks, as the DA committee does. */
   private boolean seesPayloads;
@@ -174,7 +174,7 @@ final class ForwardQueue {
   void onEpoch(Membership next, boolean seesPayloads) {
     long root = next.root().view().value();
     membership = next;
-    lagging = new LaggingLeaderThrottle(next);
+    lagging = new LaggingLeaderForwardLimiter(next);
     leader = 0;
     this.seesPayloads = seesPayloads;
     view = View.GENESIS;

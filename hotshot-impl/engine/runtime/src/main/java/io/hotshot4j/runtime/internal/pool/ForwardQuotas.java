@@ -18,8 +18,8 @@ final class ForwardQuotas {
   private static final int MIN_COUNT = 64;
 
   private final PoolLimits limits;
-  private final Map<PeerId, Quota> members = new HashMap<>();
-  private final Quota nonMembers;
+  private final Map<PeerId, TransactionPoolPartition> members = new HashMap<>();
+  private final TransactionPoolPartition nonMembers;
 
   ForwardQuotas(PoolLimits limits, Collection<PeerId> memberPeers) {
     this.limits = limits;
@@ -32,9 +32,9 @@ final class ForwardQuotas {
     peers.forEach(peer -> members.computeIfAbsent(peer, key -> part(peers.size())));
   }
 
-  private Quota part(int memberCount) {
+  private TransactionPoolPartition part(int memberCount) {
     long bytes = Math.max(MIN_BYTES, limits.bytes() / 4 / (memberCount + 1));
-    return new Quota(count(limits, memberCount), bytes, true);
+    return new TransactionPoolPartition(count(limits, memberCount), bytes, true);
   }
 
   /** Returns how many forwarded transactions one member's quota can hold. */
@@ -42,7 +42,7 @@ final class ForwardQuotas {
     return Math.max(MIN_COUNT, limits.transactions() / 4 / (memberCount + 1));
   }
 
-  Quota of(PeerId peer) {
+  TransactionPoolPartition of(PeerId peer) {
     return members.getOrDefault(peer, nonMembers);
   }
 

@@ -27,7 +27,7 @@ public final class ForwardScreeningQueue {
   private static final long OVERHEAD = 256;
 
   private final Executor lane;
-  private final Function<PeerId, Quota> quotas;
+  private final Function<PeerId, TransactionPoolPartition> quotas;
   private final BiConsumer<PeerId, Payload> screen;
 
   /** The queued bytes of each peer and each quota. Guarded by this. */
@@ -36,14 +36,16 @@ public final class ForwardScreeningQueue {
   /** Guarded by this. */
   private final Map<PeerId, ArrayDeque<Forward>> waiting = new HashMap<>();
 
-  private record Forward(Payload payload, Quota quota, long bytes) {}
+  private record Forward(Payload payload, TransactionPoolPartition quota, long bytes) {}
 
   /**
    * Creates a queue that runs {@code screen}, the admission check of forwarded transactions, on the
    * executor {@code lane}. Neither function is called under this queue's lock.
    */
   ForwardScreeningQueue(
-      Executor lane, Function<PeerId, Quota> quotas, BiConsumer<PeerId, Payload> screen) {
+      Executor lane,
+      Function<PeerId, TransactionPoolPartition> quotas,
+      BiConsumer<PeerId, Payload> screen) {
     this.lane = lane;
     this.quotas = quotas;
     this.screen = screen;
@@ -54,7 +56,7 @@ public final class ForwardScreeningQueue {
    * exceed the byte limit that it shares with other peers.
    */
   public void add(PeerId from, Payload forward) {
-    Quota quota = quotas.apply(from);
+    TransactionPoolPartition quota = quotas.apply(from);
     long bytes = OVERHEAD + forward.encoded().length();
     synchronized (this) {
       long own = queued.getOrDefault(from, 0L);
@@ -92,7 +94,7 @@ public final class ForwardScreeningQueue {
     lane.execute(() -> screenNext(from));
   }
 
-  private synchronized void count(PeerId from, Quota quota, long bytes) {
+  private synchronized void count(PeerId from, TransactionPoolPartition quota, long bytes) {
     for (Object key : List.of(from, quota)) {
       queued.merge(key, bytes, (old, more) -> old + more == 0 ? null : old + more);
     }

@@ -29,7 +29,7 @@ final class PendingTransaction {
   final Transaction transaction;
 
   /** The quota that it is charged to. */
-  Quota quota;
+  TransactionPoolPartition quota;
 
   /** The client or non-member that submitted it; 0 for none in particular. */
   long sender;
@@ -106,7 +106,7 @@ final class PendingTransaction {
    */
   private int restingTurns;
 
-  PendingTransaction(Transaction transaction, Quota quota) {
+  PendingTransaction(Transaction transaction, TransactionPoolPartition quota) {
     this.transaction = transaction;
     this.quota = quota;
   }

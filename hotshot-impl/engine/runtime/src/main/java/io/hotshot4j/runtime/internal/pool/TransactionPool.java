@@ -72,7 +72,7 @@ public final class TransactionPool {
 
   private final UndecidedBlockTransactions undecided = new UndecidedBlockTransactions();
   private final RecentlyDecidedHashes recent;
-  private final Quota own;
+  private final TransactionPoolPartition own;
   private final ForwardQuotas forwarding;
   private final ForwardQueue forwards;
   private Supplier<StepTimer.Span> spans = () -> StepTimer.Span.NONE;
@@ -110,7 +110,7 @@ public final class TransactionPool {
     unseen = new UnretrievedPayloads(learnsPayloads, recent.capacity());
     window = new AdaptivePayloadLimit(genesis.maxBlockBytes());
     skipped = new FailingTransactions(nanoTime);
-    own = new Quota(limits.transactions(), limits.bytes(), false);
+    own = new TransactionPoolPartition(limits.transactions(), limits.bytes(), false);
     forwards = new ForwardQueue(limits, Membership.of(genesis), seesPayloads, nanoTime);
     this.seesPayloads = seesPayloads;
     forwarding = new ForwardQuotas(limits, memberPeers);
@@ -310,7 +310,7 @@ public final class TransactionPool {
     return unknown;
   }
 
-  private synchronized Quota quotaOf(PeerId peer) {
+  private synchronized TransactionPoolPartition quotaOf(PeerId peer) {
     return forwarding.of(peer);
   }
 
@@ -321,7 +321,7 @@ public final class TransactionPool {
   }
 
   private synchronized void addWanted(PeerId from, List<Transaction> transactions) {
-    Quota quota = forwarding.of(from);
+    TransactionPoolPartition quota = forwarding.of(from);
     long sender = forwarding.sender(from);
     for (Transaction transaction : transactions) {
       int length = transaction.bytes().length();
@@ -339,7 +339,8 @@ public final class TransactionPool {
     }
   }
 
-  private PendingTransaction add(Transaction transaction, Quota quota, long sender) {
+  private PendingTransaction add(
+      Transaction transaction, TransactionPoolPartition quota, long sender) {
     PendingTransaction added = new PendingTransaction(transaction, quota);
     added.sender = sender;
     pending.put(transaction.hash(), added);
@@ -378,7 +379,7 @@ public final class TransactionPool {
     synchronized (this) {
       all = List.copyOf(pending.values());
     }
-    List<PendingTransaction> sorted = Priorities.sorted(all, screening);
+    List<PendingTransaction> sorted = TransactionPrioritySorter.sorted(all, screening);
     if (!sorted.equals(all)) {
       moveToEnd(sorted);
     }

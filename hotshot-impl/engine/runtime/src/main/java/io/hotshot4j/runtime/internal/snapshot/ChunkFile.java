@@ -87,7 +87,7 @@ final class ChunkFile {
   void append(Bytes chunk) throws IOException, DecodeException {
     long at = position;
     int length = PREFIX_BYTES + checked(chunk.length());
-    DiskReserve.require(store, at + length, length);
+    SnapshotDiskSpaceCheck.require(store, at + length, length);
     verify(chunk);
     store.write(name.toString(), at, new CanonicalWriter(length).bytes(chunk).toBytes());
     if (position - synced >= SYNC_BYTES) {

@@ -74,8 +74,8 @@ final class DownloadSourceSelector {
    */
   private static final long STALL_NANOS = 2_000_000_000L;
 
-  private static final Comparator<CandidatePeer> HIGHEST_FIRST =
-      Comparator.comparing(CandidatePeer::height).reversed();
+  private static final Comparator<SnapshotOfferingPeer> HIGHEST_FIRST =
+      Comparator.comparing(SnapshotOfferingPeer::height).reversed();
 
   private final SourcePeers sources;
   private final int chunkBytes;
@@ -84,16 +84,16 @@ final class DownloadSourceSelector {
   private final Consumer<String> info;
 
   /** The members that have not failed, including those being downloaded from. */
-  private final List<CandidatePeer> candidates = new ArrayList<>();
+  private final List<SnapshotOfferingPeer> candidates = new ArrayList<>();
 
   /** How many speed comparisons each candidate has lost against the current main download. */
-  private final Map<CandidatePeer, Integer> lostTrials = new HashMap<>();
+  private final Map<SnapshotOfferingPeer, Integer> lostTrials = new HashMap<>();
 
   /**
    * The candidates that have won a speed comparison and so discarded another member's download.
    * Each may do that only once.
    */
-  private final Set<CandidatePeer> displacers = new HashSet<>();
+  private final Set<SnapshotOfferingPeer> displacers = new HashSet<>();
 
   private final Set<PeerId> removed = new HashSet<>();
   private @Nullable SnapshotDownload main;
@@ -129,11 +129,11 @@ final class DownloadSourceSelector {
    * Adds a candidate at a random position, so that among offers of the same height replying first
    * is no advantage.
    */
-  void add(CandidatePeer candidate) {
+  void add(SnapshotOfferingPeer candidate) {
     candidates.add(random.nextInt(candidates.size() + 1), candidate);
   }
 
-  Optional<CandidatePeer> candidate(PeerId peer) {
+  Optional<SnapshotOfferingPeer> candidate(PeerId peer) {
     return candidates.stream().filter(each -> each.peer().equals(peer)).findFirst();
   }
 
@@ -152,7 +152,7 @@ final class DownloadSourceSelector {
 
   /** The members that have not failed. */
   List<PeerId> members() {
-    return candidates.stream().map(CandidatePeer::peer).toList();
+    return candidates.stream().map(SnapshotOfferingPeer::peer).toList();
   }
 
   List<SnapshotDownload> downloads() {
@@ -223,7 +223,7 @@ final class DownloadSourceSelector {
     return download.ageNanos(now) / (1 + download.delivered() / chunkBytes) * TRIAL_CHUNKS;
   }
 
-  private SnapshotDownload begin(CandidatePeer candidate, long now) {
+  private SnapshotDownload begin(SnapshotOfferingPeer candidate, long now) {
     // Allows for the main download's queueing delay in the new download's timeout: if this node's
     // own link is the bottleneck, it delays both equally.
     SnapshotDownload first = main;
@@ -246,7 +246,7 @@ final class DownloadSourceSelector {
     lostTrials.clear();
   }
 
-  private int trialsLostBy(CandidatePeer candidate) {
+  private int trialsLostBy(SnapshotOfferingPeer candidate) {
     return lostTrials.getOrDefault(candidate, 0);
   }
 
@@ -258,10 +258,10 @@ final class DownloadSourceSelector {
    * the highest. Members that can continue a stored download also qualify, and come before the
    * others.
    */
-  private Optional<CandidatePeer> challenger(CandidatePeer leader) {
-    List<CandidatePeer> contenders = new ArrayList<>();
+  private Optional<SnapshotOfferingPeer> challenger(SnapshotOfferingPeer leader) {
+    List<SnapshotOfferingPeer> contenders = new ArrayList<>();
     long stake = 0;
-    for (CandidatePeer next : candidates) {
+    for (SnapshotOfferingPeer next : candidates) {
       if (stake >= sources.oneHonest()
           && contenders.get(contenders.size() - 1).height().isAfter(next.height())) {
         break;
@@ -282,7 +282,7 @@ final class DownloadSourceSelector {
             Comparator.comparingInt(this::trialsLostBy)
                 .thenComparingLong(each -> -kind.stored(each))
                 .thenComparing(displacers::contains)
-                .thenComparing(CandidatePeer::height));
+                .thenComparing(SnapshotOfferingPeer::height));
   }
 
   private void beginTrial(SnapshotDownload first, SnapshotDownload second, long now) {

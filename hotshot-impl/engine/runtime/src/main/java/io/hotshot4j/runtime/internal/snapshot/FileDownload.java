@@ -37,7 +37,7 @@ final class FileDownload extends SnapshotDownload {
   }
 
   FileDownload(
-      CandidatePeer candidate,
+      SnapshotOfferingPeer candidate,
       ChunkFile file,
       SpaceReclaimer spaceReclaimer,
       PayloadCheck payloads,

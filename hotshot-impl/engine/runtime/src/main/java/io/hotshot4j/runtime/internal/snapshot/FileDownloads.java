@@ -159,13 +159,13 @@ final class FileDownloads extends SnapshotDownloads {
   }
 
   @Override
-  SnapshotDownload begin(CandidatePeer candidate, long queueNanos, long now) {
+  SnapshotDownload begin(SnapshotOfferingPeer candidate, long queueNanos, long now) {
     ChunkFile file = file(SnapshotFileName.of(true, candidate.offer().block()));
     return new FileDownload(candidate, file, this::makeRoom, payloads, pieceBytes, queueNanos, now);
   }
 
   @Override
-  long stored(CandidatePeer candidate) {
+  long stored(SnapshotOfferingPeer candidate) {
     ChunkFile file = byId.get(candidate.offer().hash());
     return file == null ? 0 : file.position();
   }

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class InMemoryDownload extends SnapshotDownload {
   private int received;
 
-  InMemoryDownload(CandidatePeer candidate, int pieceBytes, long queueNanos, long now) {
+  InMemoryDownload(SnapshotOfferingPeer candidate, int pieceBytes, long queueNanos, long now) {
     super(candidate, candidate.offer().length(), pieceBytes, queueNanos, now);
   }
 

@@ -43,7 +43,7 @@ final class ReceivedSnapshotReplies {
       return false;
     }
     List<Bytes> queue = frames.computeIfAbsent(from, first -> new ArrayList<>());
-    return queue.size() < (sending.contains(from) ? RequestWindow.MAX_REQUESTS : 1)
+    return queue.size() < (sending.contains(from) ? ChunkRequestWindow.MAX_REQUESTS : 1)
         && queue.add(frame);
   }
 

@@ -39,9 +39,12 @@ final class SnapshotChunkFileStore {
     return SnapshotFileName.list(store);
   }
 
-  /** Returns why the rest of a snapshot does not fit, as {@link DiskReserve#shortage} does. */
+  /**
+   * Returns why the rest of a snapshot does not fit, as {@link SnapshotDiskSpaceCheck#shortage}
+   * does.
+   */
   Optional<String> shortage(long length, long missing) throws IOException {
-    return DiskReserve.shortage(store.freeBytes(), length, missing);
+    return SnapshotDiskSpaceCheck.shortage(store.freeBytes(), length, missing);
   }
 
   ChunkFile open(SnapshotFileName name) {

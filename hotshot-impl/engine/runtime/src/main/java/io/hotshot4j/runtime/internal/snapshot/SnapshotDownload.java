@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * The transfer of one snapshot from one member. On the loop of {@link SnapshotDownloadCoordinator}.
  */
 abstract class SnapshotDownload {
-  private final CandidatePeer candidate;
+  private final SnapshotOfferingPeer candidate;
   private final long begunNanos;
 
   /** The bytes of content in each reply but the last. */
@@ -23,7 +23,7 @@ abstract class SnapshotDownload {
   /** The replies that are in memory, by index. */
   protected final TreeMap<Integer, Bytes> pieces = new TreeMap<>();
 
-  private RequestWindow window;
+  private ChunkRequestWindow window;
 
   /** When the download began or last received a piece. */
   private long progressNanos;
@@ -32,7 +32,7 @@ abstract class SnapshotDownload {
   private long transferred;
 
   SnapshotDownload(
-      CandidatePeer candidate, long length, int pieceBytes, long queueNanos, long now) {
+      SnapshotOfferingPeer candidate, long length, int pieceBytes, long queueNanos, long now) {
     this.expectedNanos = candidate.roundTripNanos() + queueNanos;
     this.candidate = candidate;
     this.pieceBytes = pieceBytes;
@@ -41,11 +41,12 @@ abstract class SnapshotDownload {
     this.window = newWindow(length, now);
   }
 
-  private RequestWindow newWindow(long length, long now) {
-    return new RequestWindow((int) ((length - 1) / pieceBytes + 1), pieceBytes, expectedNanos, now);
+  private ChunkRequestWindow newWindow(long length, long now) {
+    return new ChunkRequestWindow(
+        (int) ((length - 1) / pieceBytes + 1), pieceBytes, expectedNanos, now);
   }
 
-  final CandidatePeer candidate() {
+  final SnapshotOfferingPeer candidate() {
     return candidate;
   }
 

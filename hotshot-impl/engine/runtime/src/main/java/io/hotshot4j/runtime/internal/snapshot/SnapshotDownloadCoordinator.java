@@ -251,7 +251,7 @@ public final class SnapshotDownloadCoordinator {
    * being downloaded. The request also makes them keep that snapshot.
    */
   private void poll() {
-    Optional<CandidatePeer> leader =
+    Optional<SnapshotOfferingPeer> leader =
         selector.downloads().stream().map(SnapshotDownload::candidate).findFirst();
     for (PeerId member : sources.members()) {
       // Readmits failed members after a while. Otherwise a slow faulty member could outlast honest
@@ -339,7 +339,7 @@ public final class SnapshotDownloadCoordinator {
   }
 
   private void leave(SnapshotDownload download, String why) {
-    CandidatePeer from = download.candidate();
+    SnapshotOfferingPeer from = download.candidate();
     info.accept(
         "%s %s after %d of %d bytes of its snapshot"
             .formatted(from.peer(), why, download.received(), download.length()));
@@ -376,7 +376,7 @@ public final class SnapshotDownloadCoordinator {
           .candidate(peer)
           .ifPresentOrElse(
               known -> known.replaceOffer(offer, 0),
-              () -> selector.add(new CandidatePeer(peer, offer, roundTrip)));
+              () -> selector.add(new SnapshotOfferingPeer(peer, offer, roundTrip)));
     }
   }
 
@@ -389,7 +389,7 @@ public final class SnapshotDownloadCoordinator {
       return;
     }
     SnapshotResponse.Offer offer = response.offer().get();
-    CandidatePeer from = download.candidate();
+    SnapshotOfferingPeer from = download.candidate();
     boolean sameContent = from.hasContentOf(offer);
     if (offer.block().height().isAfter(from.height())) {
       if (!from.mayChangeOffer() || !isGood(from.peer(), offer)) {

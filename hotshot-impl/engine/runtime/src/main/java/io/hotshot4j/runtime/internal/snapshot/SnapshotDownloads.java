@@ -44,7 +44,7 @@ public abstract class SnapshotDownloads {
       }
 
       @Override
-      SnapshotDownload begin(CandidatePeer candidate, long queueNanos, long now) {
+      SnapshotDownload begin(SnapshotOfferingPeer candidate, long queueNanos, long now) {
         return new InMemoryDownload(candidate, chunkBytes, queueNanos, now);
       }
     };
@@ -56,7 +56,7 @@ public abstract class SnapshotDownloads {
    * Starts a download from a candidate. {@code queueNanos} is how long replies are expected to
    * queue on the link.
    */
-  abstract SnapshotDownload begin(CandidatePeer candidate, long queueNanos, long now);
+  abstract SnapshotDownload begin(SnapshotOfferingPeer candidate, long queueNanos, long now);
 
   /** Whether a complete download may be stored. The result never fails. */
   CompletableFuture<Boolean> accepts(SnapshotWithBlockRecord record) {
@@ -85,7 +85,7 @@ public abstract class SnapshotDownloads {
   }
 
   /** The number of bytes that a download from this candidate would start with. */
-  long stored(CandidatePeer candidate) {
+  long stored(SnapshotOfferingPeer candidate) {
     return 0;
   }
 

@@ -273,7 +273,7 @@ public abstract sealed class SnapshotManager
     Bytes encoded = record.encoded();
     Optional<SnapshotStore> disk = storage.snapshotStore();
     if (disk.isPresent() && record.chunks().isEmpty()) {
-      DiskReserve.require(disk.get(), encoded.length(), encoded.length());
+      SnapshotDiskSpaceCheck.require(disk.get(), encoded.length(), encoded.length());
     }
     keep(record, encoded);
     if (disk.isEmpty() && !isStorageChecked.getAndSet(true)) {

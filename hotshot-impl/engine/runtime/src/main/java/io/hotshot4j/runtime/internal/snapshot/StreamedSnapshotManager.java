@@ -217,7 +217,7 @@ public final class StreamedSnapshotManager extends SnapshotManager {
     }
     try {
       if (++attempts % ATTEMPTS_PER_TRIAL != 0) {
-        DiskReserve.require(store, lastBytes, lastBytes);
+        SnapshotDiskSpaceCheck.require(store, lastBytes, lastBytes);
       }
       ChunkFile file = files.open(SnapshotFileName.of(false, at.block()));
       open(at)

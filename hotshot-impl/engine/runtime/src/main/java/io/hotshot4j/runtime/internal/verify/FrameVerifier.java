@@ -91,7 +91,7 @@ public final class FrameVerifier {
       RetrievalSink retrieval,
       PendingRequests pendingRequests,
       RejectedFrameCounter rejections,
-      Supplier<ReplicaProgress> progress,
+      Supplier<ReplicaConsensusPosition> progress,
       PeerRequestSink requests,
       EpochChangeMessageSink boundary) {}
 
@@ -220,7 +220,7 @@ public final class FrameVerifier {
     if (!epoch.equals(parts.epoch()) || !parts.isSupported()) {
       return Optional.empty();
     }
-    ReplicaProgress progress = shared.progress().get();
+    ReplicaConsensusPosition progress = shared.progress().get();
     return switch (MessageTriage.of(message, progress, parts.membership().committee())) {
       case STALE -> Optional.of(stale(from, (ViewMessage) message));
       case TOO_FAR, SURPLUS -> Optional.empty();

@@ -27,7 +27,7 @@ enum MessageTriage {
    */
   SURPLUS;
 
-  static MessageTriage of(Message message, ReplicaProgress progress, Committee committee) {
+  static MessageTriage of(Message message, ReplicaConsensusPosition progress, Committee committee) {
     if (message instanceof Vote vote) {
       return of(vote.view(), vote.view().isAfter(progress.highQc()), false, progress);
     }
@@ -62,7 +62,7 @@ enum MessageTriage {
   }
 
   private static MessageTriage of(
-      View view, boolean current, boolean news, ReplicaProgress progress) {
+      View view, boolean current, boolean news, ReplicaConsensusPosition progress) {
     if (news) {
       return VERIFY;
     }
@@ -79,7 +79,7 @@ enum MessageTriage {
    * could make this node verify it repeatedly.
    */
   private static boolean isForCollector(
-      Timeout timeout, ReplicaProgress progress, Committee committee) {
+      Timeout timeout, ReplicaConsensusPosition progress, Committee committee) {
     return committee.size() > Limits.VOTE_TO_EVERYONE_MEMBERS
         && progress.view().isAfter(timeout.view())
         && progress.highQc().value() - timeout.highQc().view().value() < Limits.VIEW_MEMORY;
@@ -94,7 +94,8 @@ enum MessageTriage {
     return signer >= 0 && signer < committee.size() && committee.isInEveryQuorum(signer);
   }
 
-  private static boolean bringsNews(Optional<TimeoutCertificate> tc, ReplicaProgress progress) {
+  private static boolean bringsNews(
+      Optional<TimeoutCertificate> tc, ReplicaConsensusPosition progress) {
     return tc.isPresent() && !progress.view().isAfter(tc.get().view());
   }
 }

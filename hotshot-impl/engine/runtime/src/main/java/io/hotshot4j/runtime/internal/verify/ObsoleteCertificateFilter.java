@@ -48,7 +48,7 @@ final class ObsoleteCertificateFilter {
   private final TreeMap<View, TimedOutView> timedOut = new TreeMap<>();
 
   /** Returns the message without its obsolete certificates, or empty if nothing useful remains. */
-  Optional<Message> leaveOut(Message message, ReplicaProgress progress) {
+  Optional<Message> leaveOut(Message message, ReplicaConsensusPosition progress) {
     if (message instanceof Certificates pair) {
       Optional<TimeoutCertificate> tc = notOld(pair.highTc(), pair.highQc(), progress);
       return tc.isEmpty() && isOld(pair.highQc(), progress)
@@ -75,7 +75,7 @@ final class ObsoleteCertificateFilter {
    * Returns a proposal without its obsolete certificates, or empty if nothing useful remains. The
    * certificates that justify it, of its parent and of the previous view, are always kept.
    */
-  private Optional<Message> leaveOut(Proposal proposal, ReplicaProgress progress) {
+  private Optional<Message> leaveOut(Proposal proposal, ReplicaConsensusPosition progress) {
     QuorumCertificate justify = proposal.justify();
     Optional<TimeoutCertificate> tc = proposal.timeoutCertificate();
     if (tc.isPresent() && !proposal.view().follows(tc.get().view())) {
@@ -119,7 +119,7 @@ final class ObsoleteCertificateFilter {
     }
   }
 
-  private boolean isOld(QuorumCertificate qc, ReplicaProgress progress) {
+  private boolean isOld(QuorumCertificate qc, ReplicaConsensusPosition progress) {
     Hash known = certified.get(qc.view());
     return !qc.view().isAfter(progress.decided())
         && !qc.view().isAfter(progress.highQc())
@@ -134,7 +134,9 @@ final class ObsoleteCertificateFilter {
    * new.
    */
   private Optional<TimeoutCertificate> notOld(
-      Optional<TimeoutCertificate> tc, QuorumCertificate beside, ReplicaProgress progress) {
+      Optional<TimeoutCertificate> tc,
+      QuorumCertificate beside,
+      ReplicaConsensusPosition progress) {
     return tc.filter(
         some ->
             !progress.view().isAfter(some.view())
@@ -142,7 +144,7 @@ final class ObsoleteCertificateFilter {
                 || !some.highQc().certifiesSameAs(beside) && !isOld(some.highQc(), progress));
   }
 
-  private boolean isTold(TimeoutCertificate tc, ReplicaProgress progress) {
+  private boolean isTold(TimeoutCertificate tc, ReplicaConsensusPosition progress) {
     TimedOutView known = timedOut.get(tc.view());
     return known == null
         ? isForgotten(timedOut, tc.view(), progress.decided())

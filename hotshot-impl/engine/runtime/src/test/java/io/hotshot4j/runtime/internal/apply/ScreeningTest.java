@@ -218,8 +218,8 @@ class ScreeningTest {
 
   @Test
   void validationsFollowTheirPreparationsInOrder() {
-    TransactionPreparer preparationRunner =
-        new TransactionPreparer(application, lane, List.of(worker));
+    PreValidationTaskRunner preparationRunner =
+        new PreValidationTaskRunner(application, lane, List.of(worker));
     preparationRunner.prepare(payload("fail", "a"), () -> false).thenRun(() -> done.add("first"));
     preparationRunner.prepare(payload("over"), () -> true).thenRun(() -> done.add("second"));
     preparationRunner.prepare(payload(), () -> false).thenRun(() -> done.add("at once"));

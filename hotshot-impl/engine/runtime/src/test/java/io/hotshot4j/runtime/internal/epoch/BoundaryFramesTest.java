@@ -34,7 +34,7 @@ import io.hotshot4j.runtime.internal.verify.FrameVerifier;
 import io.hotshot4j.runtime.internal.verify.PeerRequestSink;
 import io.hotshot4j.runtime.internal.verify.PendingRequests;
 import io.hotshot4j.runtime.internal.verify.RejectedFrameCounter;
-import io.hotshot4j.runtime.internal.verify.ReplicaProgress;
+import io.hotshot4j.runtime.internal.verify.ReplicaConsensusPosition;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ends;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Piece;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
@@ -78,7 +78,7 @@ class BoundaryFramesTest {
                 RetrievalSink.NOTHING,
                 requests,
                 new RejectedFrameCounter(() -> 0),
-                () -> ReplicaProgress.START,
+                () -> ReplicaConsensusPosition.START,
                 new PeerRequestSink() {
                   @Override
                   public void onRequest(PeerId from, Message request) {}

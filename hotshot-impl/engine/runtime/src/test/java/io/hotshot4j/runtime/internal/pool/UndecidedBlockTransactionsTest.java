@@ -43,7 +43,8 @@ class UndecidedBlockTransactionsTest {
     UndecidedBlockTransactions chain = new UndecidedBlockTransactions();
     UndecidedBlockTransactions.Node node = Objects.requireNonNull(chain.add(block, all));
     for (int i = 0; i < 50; i++) {
-      PendingTransaction copy = new PendingTransaction(large, new Quota(1, 1 << 20, true));
+      PendingTransaction copy =
+          new PendingTransaction(large, new TransactionPoolPartition(1, 1 << 20, true));
       assertEquals(1, chain.link(copy));
       copy.removed = true;
       int copies = node.link(Map.of()).size();

@@ -86,7 +86,9 @@ class FrameVerifierTest {
               RetrievalSink.NOTHING,
               new PendingRequests(),
               new RejectedFrameCounter(() -> 0),
-              () -> new ReplicaProgress(FIRST, View.GENESIS, View.GENESIS, BlockHeight.GENESIS),
+              () ->
+                  new ReplicaConsensusPosition(
+                      FIRST, View.GENESIS, View.GENESIS, BlockHeight.GENESIS),
               NOBODY,
               new EpochChangeMessageSink() {}),
           max -> List.of());

@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MessageTriageTest {
-  private static final ReplicaProgress HORIZON =
-      new ReplicaProgress(new View(100), new View(98), new View(97), new BlockHeight(50));
+  private static final ReplicaConsensusPosition HORIZON =
+      new ReplicaConsensusPosition(new View(100), new View(98), new View(97), new BlockHeight(50));
 
   private static MessageTriage vote(long view) {
     return MessageTriage.of(
@@ -71,7 +71,9 @@ class MessageTriageTest {
   void aLargeCommitteeVerifiesOldTimeoutsUnlessTheirCertificateIsFarOlder() {
     assertEquals(MessageTriage.STALE, timeout(99, 98, Optional.empty(), 2, 16));
     assertEquals(MessageTriage.VERIFY, timeout(99, 98, Optional.empty(), 2, 17));
-    var far = new ReplicaProgress(new View(900), new View(898), new View(897), new BlockHeight(50));
+    var far =
+        new ReplicaConsensusPosition(
+            new View(900), new View(898), new View(897), new BlockHeight(50));
     var old =
         new Timeout(
             new View(99),
@@ -101,8 +103,8 @@ class MessageTriageTest {
     assertTrue(HORIZON.wantsPayloadOf(new View(98)), "certified, but the votes overtook it");
     assertTrue(HORIZON.wantsPayloadOf(new View(100 + Limits.PAYLOAD_WINDOW)));
     assertFalse(HORIZON.wantsPayloadOf(new View(101 + Limits.PAYLOAD_WINDOW)));
-    ReplicaProgress stuck =
-        new ReplicaProgress(new View(100), new View(98), new View(1), new BlockHeight(1));
+    ReplicaConsensusPosition stuck =
+        new ReplicaConsensusPosition(new View(100), new View(98), new View(1), new BlockHeight(1));
     assertFalse(stuck.wantsPayloadOf(new View(99 - Limits.PAYLOAD_MEMORY)), "long passed");
   }
 
@@ -128,12 +130,13 @@ class MessageTriageTest {
     assertEquals(MessageTriage.VERIFY, commitVote(98, HORIZON));
     assertEquals(MessageTriage.VERIFY, commitVote(100 + Limits.VIEW_WINDOW, HORIZON));
     assertEquals(MessageTriage.TOO_FAR, commitVote(101 + Limits.VIEW_WINDOW, HORIZON));
-    var stuck = new ReplicaProgress(new View(100), new View(98), new View(1), new BlockHeight(1));
+    var stuck =
+        new ReplicaConsensusPosition(new View(100), new View(98), new View(1), new BlockHeight(1));
     assertEquals(MessageTriage.SURPLUS, commitVote(100 - Limits.VIEW_MEMORY, stuck));
     assertEquals(MessageTriage.VERIFY, commitVote(101 - Limits.VIEW_MEMORY, stuck));
   }
 
-  private static MessageTriage commitVote(long view, ReplicaProgress progress) {
+  private static MessageTriage commitVote(long view, ReplicaConsensusPosition progress) {
     var vote = new CommitVote(new View(view), Epoch.FIRST, Samples.hash(1), 0, Samples.SIGNATURE);
     return MessageTriage.of(vote, progress, committee(4));
   }

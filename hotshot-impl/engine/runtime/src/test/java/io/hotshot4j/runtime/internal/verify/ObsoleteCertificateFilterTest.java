@@ -53,7 +53,8 @@ class ObsoleteCertificateFilterTest {
   private Optional<Message> left(Message message, int view, int decided) {
     View last = new View(decided);
     return old.leaveOut(
-        message, new ReplicaProgress(new View(view), last, last, new BlockHeight(decided)));
+        message,
+        new ReplicaConsensusPosition(new View(view), last, last, new BlockHeight(decided)));
   }
 
   private void assertStays(Message message, int view, int decided, String why) {

@@ -100,9 +100,9 @@ class SparedReplicaTest {
           PEER, message instanceof Certificates ? View.GENESIS : new View(View.MAX_VALUE));
     }
 
-    private ReplicaProgress progress() {
+    private ReplicaConsensusPosition progress() {
       ReplicaStatus now = replica.status();
-      return new ReplicaProgress(
+      return new ReplicaConsensusPosition(
           now.view(), now.record().highQc().view(), now.decided().view(), now.decided().height());
     }
   }

@@ -32,8 +32,8 @@ public final class ConnectionWatchdog {
   private static final int MAX_OPENING = 64;
 
   /**
-   * The timer for all timeouts. It is static because the driver creates {@link TimedSockets} by
-   * name. Its thread ends when idle.
+   * The timer for all timeouts. It is static because the driver creates {@link
+   * WriteTimeoutSocketFactory} by name. Its thread ends when idle.
    */
   private static final ScheduledThreadPoolExecutor TIMER =
       new ScheduledThreadPoolExecutor(1, DaemonThreads.named("hotshot-database-timeouts"));

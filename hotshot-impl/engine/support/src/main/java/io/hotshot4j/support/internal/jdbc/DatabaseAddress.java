@@ -58,8 +58,8 @@ public final class DatabaseAddress {
   public Connection connect() throws SQLException {
     Properties all = new Properties();
     all.putAll(properties);
-    if (TimedSockets.areVisibleTo(DriverManager.getDriver(place()))) {
-      all.setProperty("socketFactory", TimedSockets.class.getName());
+    if (WriteTimeoutSocketFactory.areVisibleTo(DriverManager.getDriver(place()))) {
+      all.setProperty("socketFactory", WriteTimeoutSocketFactory.class.getName());
     }
     return DriverManager.getConnection(url, all);
   }

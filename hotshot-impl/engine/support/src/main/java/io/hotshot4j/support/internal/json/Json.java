@@ -95,8 +95,8 @@ public final class Json {
 
   /**
    * Parses a text that people edit into maps, lists and scalars, to be read with {@link
-   * JsonObject}. Unlike {@link #parse}, it rejects duplicate fields and quotes the text in its
-   * errors.
+   * JsonFileFieldReader}. Unlike {@link #parse}, it rejects duplicate fields and quotes the text in
+   * its errors.
    *
    * <p>The caller limits the length of the text.
    *
@@ -136,7 +136,7 @@ public final class Json {
       String cause =
           e.getOriginalMessage()
               .split(": enable | [(](start marker|for [A-Za-z]+ starting|not recognized)", 2)[0];
-      throw notJson(e.getLocation(), JsonObject.shorten(cause));
+      throw notJson(e.getLocation(), JsonFileFieldReader.shorten(cause));
     } catch (IOException e) {
       // The first bytes look like UTF-16 or UTF-32, but the others do not.
       throw new IllegalArgumentException("it is not valid text: " + e.getMessage(), e);

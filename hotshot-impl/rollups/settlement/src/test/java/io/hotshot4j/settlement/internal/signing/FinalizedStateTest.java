@@ -19,7 +19,7 @@ import io.hotshot4j.ethereum.internal.types.EthereumSignature;
 import io.hotshot4j.ethereum.internal.types.Keccak;
 import io.hotshot4j.ethereum.internal.types.MemberAddress;
 import io.hotshot4j.settlement.types.FinalizedState;
-import io.hotshot4j.support.internal.genesis.GenesisStateVersions;
+import io.hotshot4j.support.internal.genesis.GenesisRulesAndMachineVersion;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -96,7 +96,7 @@ class FinalizedStateTest {
     assertEquals(
         Optional.of(committee()),
         EthereumCommittee.of(
-            new GenesisStateVersions(2, 1).applyTo(genesis.withApplication(application))));
+            new GenesisRulesAndMachineVersion(2, 1).applyTo(genesis.withApplication(application))));
     DecodeException cut =
         assertThrows(
             DecodeException.class,

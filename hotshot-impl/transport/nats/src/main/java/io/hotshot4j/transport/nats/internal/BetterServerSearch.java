@@ -61,14 +61,14 @@ final class BetterServerSearch {
       survey = null;
       // Read which members were heard on the other servers before those heard on this node's
       // server, so that a member that has just started does not seem reachable only elsewhere.
-      Map<ServerInstance, Set<PeerId>> elsewhere = running.elsewhere();
+      Map<ReachedNatsServer, Set<PeerId>> elsewhere = running.elsewhere();
       selection
           .choose(peers.committee(), running.here(), elsewhere)
           .ifPresent(better -> move(running.home, better));
     }
   }
 
-  private void move(ServerInstance from, ServerInstance to) {
+  private void move(ReachedNatsServer from, ReachedNatsServer to) {
     LOG.warn(
         "The NATS server {} does not reach the members that {} reaches; moving. The NATS"
             + " cluster is split, so repair its routes",

@@ -14,7 +14,7 @@ final class NatsDialer {
   /** The servers that are known. */
   final ClusterServerList cluster;
 
-  final Threads threads;
+  final NatsThreadPools threads;
 
   private final PeerId self;
   private final ClusterAccessSettings access;
@@ -24,7 +24,7 @@ final class NatsDialer {
   private final Set<Thread> tasks = new HashSet<>();
   private boolean stopped;
 
-  NatsDialer(PeerId self, ClusterAccessSettings access, Threads threads) {
+  NatsDialer(PeerId self, ClusterAccessSettings access, NatsThreadPools threads) {
     this.self = self;
     this.access = access;
     this.threads = threads;

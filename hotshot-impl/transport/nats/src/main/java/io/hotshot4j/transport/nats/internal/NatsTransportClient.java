@@ -48,7 +48,7 @@ public final class NatsTransportClient implements ReportingTransport {
   private final int maxFrame;
   private final Subjects subjects;
   private final PeerSessionTable peers;
-  private final Threads threads = new Threads();
+  private final NatsThreadPools threads = new NatsThreadPools();
   private final CallbackGate gate = new CallbackGate();
   private final Wiring wiring = new Wiring();
   private final NatsDialer dialer;
@@ -58,7 +58,7 @@ public final class NatsTransportClient implements ReportingTransport {
   private final PermissionProbe permissionProbe;
   private final Thread thread;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
-  private volatile @Nullable ProtocolStateMachine protocol;
+  private volatile @Nullable NatsSessionProtocol protocol;
   private volatile @Nullable InboundHandler handler;
   private volatile Map<String, Subjects.Route> routes = Map.of();
   private volatile Set<Topic> topics = Set.of();
@@ -188,7 +188,7 @@ public final class NatsTransportClient implements ReportingTransport {
   @Override
   public SendResult send(PeerId to, ByteBuffer frame) {
     Bytes bytes = checked(frame);
-    ProtocolStateMachine current = protocol;
+    NatsSessionProtocol current = protocol;
     if (gate.isClosed() || handler == null) {
       return SendResult.CLOSED;
     }
@@ -198,7 +198,7 @@ public final class NatsTransportClient implements ReportingTransport {
   @Override
   public SendResult broadcast(Topic topic, ByteBuffer frame) {
     Bytes bytes = checked(frame);
-    ProtocolStateMachine current = protocol;
+    NatsSessionProtocol current = protocol;
     if (gate.isClosed() || handler == null) {
       return SendResult.CLOSED;
     }
@@ -269,7 +269,7 @@ public final class NatsTransportClient implements ReportingTransport {
       PublishingChannel.State refused = first.isRefused() ? first : second;
       ready.completeExceptionally(new TransportException(refused.problem().orElseThrow()));
     }
-    ProtocolStateMachine current = protocol;
+    NatsSessionProtocol current = protocol;
     InboundHandler inbound = handler;
     if (current == null
         || inbound == null
@@ -313,7 +313,7 @@ public final class NatsTransportClient implements ReportingTransport {
       try {
         LocalSessionKeys localSessionKeys = pending.join();
         protocol =
-            new ProtocolStateMachine(
+            new NatsSessionProtocol(
                 localSessionKeys, this::isGenuine, subjects, peers, maxFrame, wiring);
         signerProblem = Optional.empty();
         route();
@@ -375,7 +375,7 @@ public final class NatsTransportClient implements ReportingTransport {
   private void stop() {
     gate.close();
     ready.completeExceptionally(new TransportException("the transport is closed"));
-    ProtocolStateMachine current = protocol;
+    NatsSessionProtocol current = protocol;
     if (current != null && handler != null) {
       current.goodbye();
     }
@@ -390,7 +390,7 @@ public final class NatsTransportClient implements ReportingTransport {
   }
 
   /** Connects the protocol, the channels and the handler. */
-  private final class Wiring implements ProtocolStateMachine.Host, PublishingChannel.Owner {
+  private final class Wiring implements NatsSessionProtocol.Host, PublishingChannel.Owner {
     @Override
     public SendResult queue(OutgoingItem item) {
       return (item.lane() == NatsTrafficLane.CONTROL ? control : bulk).queue(item);
@@ -426,7 +426,7 @@ public final class NatsTransportClient implements ReportingTransport {
     @Override
     public void receive(String subject, byte[] message) {
       Subjects.Route route = routes.get(subject);
-      ProtocolStateMachine current = protocol;
+      NatsSessionProtocol current = protocol;
       if (route != null && current != null && !gate.isClosed()) {
         search.receive(subject, message);
         current.receive(subject, route, message);
@@ -440,7 +440,7 @@ public final class NatsTransportClient implements ReportingTransport {
 
     @Override
     public boolean isKnown(byte[] heartbeat) {
-      ProtocolStateMachine current = protocol;
+      NatsSessionProtocol current = protocol;
       return current != null && current.isFromKnownProcess(heartbeat);
     }
   }

@@ -29,8 +29,8 @@ final class PermissionProbe {
   private final NatsDialer dialer;
 
   // Guarded by this.
-  private @Nullable ServerInstance triedAt;
-  private @Nullable ServerInstance checkedAt;
+  private @Nullable ReachedNatsServer triedAt;
+  private @Nullable ReachedNatsServer checkedAt;
   private Optional<String> denial = Optional.empty();
   private String unknown = PENDING;
   private boolean isRunning;
@@ -45,7 +45,7 @@ final class PermissionProbe {
    * empty if the check passed. With a null server (no connection), only a denial is returned: the
    * node may have another transport, and must not be kept from becoming a member.
    */
-  synchronized Optional<String> problem(@Nullable ServerInstance server) {
+  synchronized Optional<String> problem(@Nullable ReachedNatsServer server) {
     return denial.or(
         () -> server == null || server.equals(checkedAt) ? Optional.empty() : Optional.of(unknown));
   }
@@ -62,7 +62,7 @@ final class PermissionProbe {
   }
 
   /** Starts a check if one is due. Permissions and credentials files can change at any time. */
-  synchronized void check(ServerInstance server, Set<String> subscribed, Set<String> published) {
+  synchronized void check(ReachedNatsServer server, Set<String> subscribed, Set<String> published) {
     if (!isRunning && (!server.equals(triedAt) || System.nanoTime() - nextCheck >= 0)) {
       triedAt = server;
       isRunning = true;
@@ -70,7 +70,7 @@ final class PermissionProbe {
     }
   }
 
-  private void run(ServerInstance server, Set<String> subscribed, Set<String> published) {
+  private void run(ReachedNatsServer server, Set<String> subscribed, Set<String> published) {
     ServerLink link = new ServerLink(server.target(), server.address(), () -> {});
     try {
       dialer.dial(link, "permissions", NatsTrafficLane.CONTROL, (subject, message) -> {});
@@ -92,7 +92,7 @@ final class PermissionProbe {
     }
   }
 
-  private synchronized void onAnswer(ServerInstance server, Optional<String> complaint) {
+  private synchronized void onAnswer(ReachedNatsServer server, Optional<String> complaint) {
     checkedAt = server;
     unknown = PENDING;
     boolean wasDenied = denial.isPresent();
@@ -106,7 +106,7 @@ final class PermissionProbe {
     }
   }
 
-  private synchronized void onFailure(ServerInstance server, ServerLink.Failure failure) {
+  private synchronized void onFailure(ReachedNatsServer server, ServerLink.Failure failure) {
     unknown = "its NATS permissions cannot be checked at " + server + ": " + failure.getMessage();
     if (failure.isRefusal) {
       checkedAt = null;

@@ -106,7 +106,7 @@ final class PublishingChannel {
   private volatile long heardAt;
 
   /** The server to move to. The bulk lane keeps retrying it; the control lane tries it once. */
-  private final AtomicReference<@Nullable ServerInstance> wanted = new AtomicReference<>();
+  private final AtomicReference<@Nullable ReachedNatsServer> wanted = new AtomicReference<>();
 
   // The rest belongs to the channel's thread.
   private final List<ServerLink> retiring = new ArrayList<>();
@@ -117,7 +117,7 @@ final class PublishingChannel {
   private long connectedAt;
   private long nextAttempt = System.nanoTime();
   private List<String> announced = List.of();
-  private @Nullable ServerInstance followed;
+  private @Nullable ReachedNatsServer followed;
   private final Backoff followBackoff = new Backoff(MIN_BACKOFF, MAX_FOLLOW_BACKOFF);
   private long nextFollow;
 
@@ -166,7 +166,7 @@ final class PublishingChannel {
    * Asks the channel to reconnect to this NATS server; null cancels the request. The old connection
    * is used until the new one is open.
    */
-  void moveTo(@Nullable ServerInstance serverInstance) {
+  void moveTo(@Nullable ReachedNatsServer serverInstance) {
     wanted.set(serverInstance);
     wake();
   }
@@ -251,7 +251,7 @@ final class PublishingChannel {
   }
 
   private void maintain(ServerLink current) {
-    ServerInstance serverInstance = current.place();
+    ReachedNatsServer serverInstance = current.place();
     ServerUrl server = serverInstance.target().server();
     if (!announced.equals(current.announcedServers())) {
       announced = current.announcedServers();
@@ -307,7 +307,7 @@ final class PublishingChannel {
    * after a failure. Returns whether the connection was replaced.
    */
   private boolean follow(ServerLink current) {
-    ServerInstance serverInstance =
+    ReachedNatsServer serverInstance =
         lane == NatsTrafficLane.BULK ? wanted.get() : wanted.getAndSet(null);
     if (serverInstance == null || serverInstance.isSameServer(current.place())) {
       setApart(current, false);
@@ -339,7 +339,7 @@ final class PublishingChannel {
   }
 
   /** Returns a connection to exactly this server, or null. */
-  private @Nullable ServerLink reach(ServerInstance serverInstance) {
+  private @Nullable ServerLink reach(ReachedNatsServer serverInstance) {
     try {
       for (int i = 0; i < DIALS_FOR_ONE_SERVER; i++) {
         ServerLink next = open(serverInstance.target(), serverInstance.address(), serverInstance);
@@ -355,7 +355,7 @@ final class PublishingChannel {
 
   /** Tries each server once. An old connection is used until there is a new one. */
   private void connect(@Nullable ServerLink old) {
-    ServerInstance leader = lane == NatsTrafficLane.BULK && old == null ? wanted.get() : null;
+    ReachedNatsServer leader = lane == NatsTrafficLane.BULK && old == null ? wanted.get() : null;
     ServerLink beside = leader == null ? null : reach(leader);
     if (beside != null) {
       use(beside, null);
@@ -400,7 +400,7 @@ final class PublishingChannel {
     wake();
   }
 
-  private void lead(@Nullable ServerInstance serverInstance) {
+  private void lead(@Nullable ReachedNatsServer serverInstance) {
     if (follower != null) {
       wanted.set(null);
       follower.moveTo(serverInstance);
@@ -425,7 +425,7 @@ final class PublishingChannel {
 
   /** Returns a connection with its subscriptions, or null if it is not to the expected server. */
   private @Nullable ServerLink open(
-      ClusterServerList.Target target, InetAddress address, @Nullable ServerInstance expected)
+      ClusterServerList.Target target, InetAddress address, @Nullable ReachedNatsServer expected)
       throws ServerLink.Failure {
     ServerLink next = new ServerLink(target, address, this::wake);
     try {

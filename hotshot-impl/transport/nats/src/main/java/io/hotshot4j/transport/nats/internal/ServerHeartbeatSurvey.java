@@ -36,7 +36,7 @@ final class ServerHeartbeatSurvey {
   private static final int DIALS_OF_ONE_ADDRESS = 4;
 
   /** The server that the node was on when the survey began. */
-  final ServerInstance home;
+  final ReachedNatsServer home;
 
   private final NatsDialer dialer;
   private final String subject;
@@ -44,10 +44,10 @@ final class ServerHeartbeatSurvey {
   private final long deadline = System.nanoTime() + LIMIT_NANOS;
   private final AtomicInteger running = new AtomicInteger();
   private final Set<PeerId> here = ConcurrentHashMap.newKeySet();
-  private final Map<ServerInstance, Set<PeerId>> elsewhere = new ConcurrentHashMap<>();
+  private final Map<ReachedNatsServer, Set<PeerId>> elsewhere = new ConcurrentHashMap<>();
 
   ServerHeartbeatSurvey(
-      NatsDialer dialer, ServerInstance home, String subject, Predicate<PeerId> isMember) {
+      NatsDialer dialer, ReachedNatsServer home, String subject, Predicate<PeerId> isMember) {
     this.dialer = dialer;
     this.home = home;
     this.subject = subject;
@@ -130,8 +130,8 @@ final class ServerHeartbeatSurvey {
   }
 
   /** Returns whose heartbeats each other server has delivered. */
-  Map<ServerInstance, Set<PeerId>> elsewhere() {
-    Map<ServerInstance, Set<PeerId>> copy = new ConcurrentHashMap<>();
+  Map<ReachedNatsServer, Set<PeerId>> elsewhere() {
+    Map<ReachedNatsServer, Set<PeerId>> copy = new ConcurrentHashMap<>();
     elsewhere.forEach((place, heard) -> copy.put(place, Set.copyOf(heard)));
     return copy;
   }

@@ -79,7 +79,7 @@ final class ServerLink {
       ClusterAccessSettings access,
       String name,
       NatsTrafficLane lane,
-      Threads threads,
+      NatsThreadPools threads,
       BiConsumer<String, byte[]> receiver)
       throws Failure {
     Listener listener = new Listener(receiver);
@@ -165,8 +165,8 @@ final class ServerLink {
   }
 
   /** Returns the server at the other end of a link that has connected. */
-  ServerInstance place() {
-    return new ServerInstance(target, address, connection().getServerInfo().getServerId());
+  ReachedNatsServer place() {
+    return new ReachedNatsServer(target, address, connection().getServerInfo().getServerId());
   }
 
   boolean isClustered() {

@@ -35,11 +35,11 @@ final class Broker {
   record Delivery(PeerId from, Bytes frame) {}
 
   /** One process of a node. */
-  final class Process implements ProtocolStateMachine.Host {
+  final class Process implements NatsSessionProtocol.Host {
     final PeerId id;
     final LocalSessionKeys identity;
     final PeerSessionTable peers = new PeerSessionTable(MAX_FRAME, maxObservers, () -> {});
-    final ProtocolStateMachine protocol;
+    final NatsSessionProtocol protocol;
     final List<Delivery> delivered = new ArrayList<>();
     Admission answer = Admission.ACCEPTED;
     int maxPayload = NatsEnvelope.MIN_MAX_PAYLOAD;
@@ -62,7 +62,7 @@ final class Broker {
                     certificate.statement(genesis.domain()),
                     certificate.signature());
           };
-      protocol = new ProtocolStateMachine(identity, isGenuine, subjects, peers, MAX_FRAME, this);
+      protocol = new NatsSessionProtocol(identity, isGenuine, subjects, peers, MAX_FRAME, this);
     }
 
     @Override

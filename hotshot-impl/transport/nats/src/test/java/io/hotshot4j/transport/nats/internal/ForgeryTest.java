@@ -215,7 +215,7 @@ class ForgeryTest {
   void anObserversSignedBroadcastsAreRationedAndMembersAreNot() {
     Broker.Process observer = broker.start(7);
     String subject = broker.subjects.name(false, NatsTrafficLane.CONTROL, Subjects.of(Nodes.TOPIC));
-    for (int i = 0; i < InboundReceiver.SIGNATURES_PER_TICK + 5; i++) {
+    for (int i = 0; i < AuthenticatingReceiver.SIGNATURES_PER_TICK + 5; i++) {
       NatsEnvelope signed =
           NatsEnvelope.of(
               new NatsEnvelope.Header(
@@ -231,7 +231,7 @@ class ForgeryTest {
       observer.identity.sign(signed, signed.digest(subject));
       b.receive(new Message(subject, signed.message()));
     }
-    assertEquals(InboundReceiver.SIGNATURES_PER_TICK, b.take().size());
+    assertEquals(AuthenticatingReceiver.SIGNATURES_PER_TICK, b.take().size());
     talk(a, b);
   }
 

@@ -129,7 +129,7 @@ class PresenceTest {
     }
     broker.settle();
     assertEquals(List.of(b.id, b.id, observer.id), a.take().stream().map(Delivery::from).toList());
-    broker.nanos += InboundReceiver.PAUSE_NANOS;
+    broker.nanos += AuthenticatingReceiver.PAUSE_NANOS;
     a.answer = Admission.BANNED;
     observer.protocol.send(a.id, FRAME);
     observer.protocol.send(a.id, FRAME);

@@ -35,7 +35,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   private static final long WAIT_MILLIS = 10;
 
   private final LongSupplier nanoClock;
-  private volatile InboundFrameResources nextRoom;
+  private volatile InboundFrameAllocatorAndLimits nextRoom;
   private IntSupplier limit;
   private boolean discarding;
   private @Nullable ChannelHandlerContext context;
@@ -44,7 +44,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   private int headerBytes;
   private int length;
   private final List<ByteBuf> parts = new ArrayList<>();
-  private InboundFrameResources room;
+  private InboundFrameAllocatorAndLimits room;
   private int held;
   private int missing;
   private long begun;
@@ -56,7 +56,8 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   private final Deque<ByteBuf> waiting = new ArrayDeque<>();
 
   /** Accepts length fields of up to {@code untrustedLimit} until {@link #trust} is called. */
-  public FrameDecoder(InboundFrameResources room, int untrustedLimit, LongSupplier nanoClock) {
+  public FrameDecoder(
+      InboundFrameAllocatorAndLimits room, int untrustedLimit, LongSupplier nanoClock) {
     this.limit = () -> untrustedLimit;
     this.nextRoom = room;
     this.room = room;
@@ -69,7 +70,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter
   }
 
   /** Switches the memory source for frames that begin from now on. Thread-safe. */
-  public void moveTo(InboundFrameResources other) {
+  public void moveTo(InboundFrameAllocatorAndLimits other) {
     nextRoom = other;
   }
 

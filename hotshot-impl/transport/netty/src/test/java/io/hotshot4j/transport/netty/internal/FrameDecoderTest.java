@@ -23,13 +23,13 @@ class FrameDecoderTest {
   private final PartialFrameLimiter unfinished = new PartialFrameLimiter(1 << 20, 0);
   private boolean hasRoom = true;
   private boolean isWaitedFor;
-  private final EventLoopTimeLimiter time = new EventLoopTimeLimiter(0.5, 0);
+  private final ConnectionGroupCpuLimiter time = new ConnectionGroupCpuLimiter(0.5, 0);
   private final FrameDecoder decoder = decoder();
   private final EmbeddedChannel channel = new EmbeddedChannel(decoder);
 
   private FrameDecoder decoder() {
     return new FrameDecoder(
-        new InboundFrameResources(
+        new InboundFrameAllocatorAndLimits(
             bytes -> hasRoom ? allocator.buffer(bytes, bytes) : null,
             PART,
             unfinished,
@@ -187,7 +187,7 @@ class FrameDecoderTest {
   /** Frames that cost more than their share of the time stay where they are until there is some. */
   @Test
   void aFrameWaitsForItsTurn() {
-    time.take(EventLoopTimeLimiter.SAVED_NANOS + 1_000_000);
+    time.take(ConnectionGroupCpuLimiter.SAVED_NANOS + 1_000_000);
     receive((byte) 0, (byte) 0, (byte) 0, (byte) 1, (byte) 7);
     channel.runPendingTasks();
     assertNull(channel.readInbound());

@@ -21,12 +21,12 @@ import io.hotshot4j.transport.cdn.internal.protocol.CdnMessagesFuzz;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.ConnectionRefusal;
 import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
-import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
 import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
-import io.hotshot4j.transport.netty.internal.InboundFrameResources;
+import io.hotshot4j.transport.netty.internal.InboundFrameAllocatorAndLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -90,7 +90,7 @@ public final class CdnClientFuzz {
     }
 
     @Override
-    public void onClosed(ClientLink link, Refusal reason) {
+    public void onClosed(ClientLink link, ConnectionRefusal reason) {
       closed++;
     }
   }
@@ -102,7 +102,9 @@ public final class CdnClientFuzz {
     DuplexEmbeddedChannel channel = new DuplexEmbeddedChannel();
     FrameDecoder decoder =
         new FrameDecoder(
-            InboundFrameResources.of(HEAP, Integer.MAX_VALUE), CdnWireFormat.LIMIT_BEFORE, () -> 0);
+            InboundFrameAllocatorAndLimits.of(HEAP, Integer.MAX_VALUE),
+            CdnWireFormat.LIMIT_BEFORE,
+            () -> 0);
     ClientLink link = new ClientLink(owner, SETTINGS, CdnTrafficLane.CONTROL, 0, channel, decoder);
     channel.pipeline().addLast(decoder, link);
     channel.pipeline().fireChannelActive();

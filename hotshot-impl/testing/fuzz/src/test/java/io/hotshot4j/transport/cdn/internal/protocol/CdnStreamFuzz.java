@@ -9,7 +9,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.fuzz.Laws;
 import io.hotshot4j.transport.netty.internal.CloseConnectionException;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
-import io.hotshot4j.transport.netty.internal.InboundFrameResources;
+import io.hotshot4j.transport.netty.internal.InboundFrameAllocatorAndLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -91,7 +91,9 @@ public final class CdnStreamFuzz {
   private static Outcome decode(Bytes stream, Bytes pieces, boolean trusted) {
     FrameDecoder decoder =
         new FrameDecoder(
-            InboundFrameResources.of(HEAP, FIRST_ALLOCATION), CdnWireFormat.LIMIT_BEFORE, () -> 0);
+            InboundFrameAllocatorAndLimits.of(HEAP, FIRST_ALLOCATION),
+            CdnWireFormat.LIMIT_BEFORE,
+            () -> 0);
     if (trusted) {
       decoder.trust(() -> CdnWireFormat.LIMIT_AFTER);
     }

@@ -31,7 +31,7 @@ import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
-import io.hotshot4j.transport.netty.internal.InboundFrameResources;
+import io.hotshot4j.transport.netty.internal.InboundFrameAllocatorAndLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -79,7 +79,7 @@ public final class CdnServerFuzz {
                     .withMaxTransactions(100)
                     .withQueues(new CdnQueues(1 << 20, 8 << 20))
                     .withConnections(new CdnConnectionLimits(64, 64, 32))),
-            ClientVerificationConfig.of(CREDULOUS),
+            HandshakeAndEpochVerifiers.of(CREDULOUS),
             MEMORY,
             Runnable::run);
     final List<DuplexEmbeddedChannel> channels = new ArrayList<>();
@@ -91,8 +91,10 @@ public final class CdnServerFuzz {
         DuplexEmbeddedChannel channel = new DuplexEmbeddedChannel();
         FrameDecoder decoder =
             new FrameDecoder(
-                InboundFrameResources.of(HEAP, 64 * 1024), CdnWireFormat.LIMIT_BEFORE, () -> 0);
-        ServerConnection connection = new ServerConnection(hub, decoder, channel);
+                InboundFrameAllocatorAndLimits.of(HEAP, 64 * 1024),
+                CdnWireFormat.LIMIT_BEFORE,
+                () -> 0);
+        AcceptedClientConnection connection = new AcceptedClientConnection(hub, decoder, channel);
         channel.pipeline().addLast(decoder, connection);
         channel.pipeline().fireChannelActive();
         channels.add(channel);

@@ -74,7 +74,7 @@ public final class TcpMessagesFuzz {
               64,
               input -> BroadcastManifest.decode(input, LONGEST_FRAME),
               BroadcastManifest::encoded);
-      case PIECE -> canonical(body, 64, Piece::decode, TcpMessagesFuzz::body);
+      case PIECE -> canonical(body, 64, ErasureCodedPiece::decode, TcpMessagesFuzz::body);
       case ADDRESSED -> canonical(body, 64, RelayFrameBody::decode, TcpMessagesFuzz::body);
       case ENVELOPE -> canonical(body, 64, RelayEnvelope::decode, TcpMessagesFuzz::body);
       case REPORT -> stable(body, 256, RelayPathAck::decode, TcpMessagesFuzz::sorted);
@@ -106,7 +106,7 @@ public final class TcpMessagesFuzz {
     return new CanonicalWriter(64).raw(envelope.header()).raw(envelope.payload()).toBytes();
   }
 
-  private static Bytes body(Piece piece) {
+  private static Bytes body(ErasureCodedPiece piece) {
     OutgoingFrame frame = piece.outgoing();
     ByteBuffer body = ByteBuffer.allocate(frame.prefix().length() + frame.payload().remaining());
     return Bytes.wrap(body.put(frame.prefix().asReadOnlyBuffer()).put(frame.payload()).array());
@@ -158,7 +158,7 @@ public final class TcpMessagesFuzz {
     BroadcastManifest manifest =
         new BroadcastManifest(
             -3, 1 << 20, List.of(a, b), List.of(Samples.hash(2), Samples.hash(3)));
-    Piece piece = new Piece(a, -3, Bytes.ofHex("010203"));
+    ErasureCodedPiece piece = new ErasureCodedPiece(a, -3, Bytes.ofHex("010203"));
     DiffieHellmanCertificate certificate =
         new DiffieHellmanCertificate(Samples.hash(4), Bytes.ofHex("3059"), signature);
     RelayEnvelope greeting = new RelayEnvelope.Greeting(true, Samples.hash(5), certificate);

@@ -7,9 +7,9 @@ import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.ConnectionRefusal;
 import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
-import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
 import io.hotshot4j.transport.netty.internal.CloseConnectionException;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
 import io.hotshot4j.transport.netty.internal.SendQueue;
@@ -44,7 +44,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     void onFrame(ClientLink link, int type, ByteBuf frame) throws DecodeException;
 
     /** Called when the connection has closed. It is the last event of this link. */
-    void onClosed(ClientLink link, Refusal reason);
+    void onClosed(ClientLink link, ConnectionRefusal reason);
   }
 
   private final Owner owner;
@@ -58,7 +58,8 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   private @Nullable ChannelFuture lastAnswer;
   private boolean challenged;
   private boolean accepted;
-  private Refusal lastWord = new Refusal(CloseReason.SHUTDOWN, "the connection was lost");
+  private ConnectionRefusal lastWord =
+      new ConnectionRefusal(CloseReason.SHUTDOWN, "the connection was lost");
 
   ClientLink(
       Owner owner,
@@ -117,7 +118,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   private void endHandshake() {
     if (!accepted) {
 
-      close(Refusal.handshakeTimeout(options.link()));
+      close(ConnectionRefusal.handshakeTimeout(options.link()));
     }
   }
 
@@ -127,7 +128,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     try {
       receive(CdnWireFormat.type(frame), frame);
     } catch (DecodeException e) {
-      close(Refusal.protocol("the server sent a bad frame: " + e.getMessage()));
+      close(ConnectionRefusal.protocol("the server sent a bad frame: " + e.getMessage()));
     } finally {
       frame.release();
     }
@@ -139,7 +140,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     }
     if (type == CdnWireFormat.CLOSE) {
       ControlMessages.Close close = ControlMessages.Close.decode(CdnWireFormat.body(frame));
-      close(new Refusal(close.reason(), close.text()));
+      close(new ConnectionRefusal(close.reason(), close.text()));
     } else if (accepted) {
       owner.onFrame(this, type, frame);
     } else if (!challenged && type == CdnWireFormat.CHALLENGE) {
@@ -159,7 +160,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
     if (challenge.version() < CdnWireFormat.MIN_VERSION) {
       String text = "the server uses protocol version %s, but this node uses %s";
       close(
-          new Refusal(
+          new ConnectionRefusal(
               CloseReason.VERSION, text.formatted(challenge.version(), CdnWireFormat.VERSION)));
       return;
     }
@@ -171,7 +172,9 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
                 send(CdnWireFormat.HELLO, hello.encoded());
               } else {
                 String why = "the signer failed: " + failure.getMessage();
-                channel.eventLoop().execute(() -> close(new Refusal(CloseReason.SHUTDOWN, why)));
+                channel
+                    .eventLoop()
+                    .execute(() -> close(new ConnectionRefusal(CloseReason.SHUTDOWN, why)));
               }
             });
   }
@@ -211,7 +214,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
         .schedule(() -> channel.config().setAutoRead(true), millis, TimeUnit.MILLISECONDS);
   }
 
-  void close(Refusal reason) {
+  void close(ConnectionRefusal reason) {
     if (channel.isOpen()) {
       lastWord = reason;
       decoder.discard();
@@ -227,9 +230,11 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof CloseConnectionException refused) {
-      close(Refusal.of(refused));
+      close(ConnectionRefusal.of(refused));
     } else if (cause instanceof IOException) {
-      close(new Refusal(CloseReason.SHUTDOWN, "the connection was lost: " + cause.getMessage()));
+      close(
+          new ConnectionRefusal(
+              CloseReason.SHUTDOWN, "the connection was lost: " + cause.getMessage()));
     } else {
       // This is a bug here or in the engine's handler. Close only this connection; the client
       // reconnects.
@@ -239,7 +244,7 @@ final class ClientLink extends ChannelInboundHandlerAdapter {
                   + " Please report this bug with the stack trace",
               lane,
               cause);
-      close(Refusal.protocol("unexpected failure: " + FailureText.describe(cause)));
+      close(ConnectionRefusal.protocol("unexpected failure: " + FailureText.describe(cause)));
     }
   }
 }

@@ -14,15 +14,15 @@ import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnTrafficLane;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.ConnectionRefusal;
 import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.Nonces;
-import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
 import io.hotshot4j.transport.cdn.internal.protocol.RelayHeader;
 import io.hotshot4j.transport.netty.internal.Dialer;
 import io.hotshot4j.transport.netty.internal.EventLoops;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
-import io.hotshot4j.transport.netty.internal.InboundFrameResources;
+import io.hotshot4j.transport.netty.internal.InboundFrameAllocatorAndLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -195,7 +195,7 @@ public final class RelayClient implements AutoCloseable {
       // Reconnect to change the topics: a server of protocol version 1 accepts only the first
       // subscription of a connection.
       link.close(
-          new Refusal(
+          new ConnectionRefusal(
               CloseReason.SHUTDOWN, "reconnecting to change topics, because the server is older"));
     }
   }
@@ -233,7 +233,8 @@ public final class RelayClient implements AutoCloseable {
   }
 
   private List<ChannelHandler> handlers(Channel channel, CdnTrafficLane lane, long forSession) {
-    InboundFrameResources room = InboundFrameResources.of(HEAP, Integer.MAX_VALUE);
+    InboundFrameAllocatorAndLimits room =
+        InboundFrameAllocatorAndLimits.of(HEAP, Integer.MAX_VALUE);
     FrameDecoder decoder = new FrameDecoder(room, CdnWireFormat.LIMIT_BEFORE, System::nanoTime);
     return List.of(
         options.link().newHeartbeat(),
@@ -299,7 +300,7 @@ public final class RelayClient implements AutoCloseable {
     }
 
     @Override
-    public void onClosed(ClientLink link, Refusal reason) {
+    public void onClosed(ClientLink link, ConnectionRefusal reason) {
       if (closed) {
         return;
       }
@@ -392,11 +393,12 @@ public final class RelayClient implements AutoCloseable {
   private void onStart(ClientLink link, ControlMessages.Start start) {
     Genesis offered = start.genesis();
     if (offered.chainId() != options.chainId()) {
-      link.close(Refusal.chainId(options.chainId(), offered.chainId()));
+      link.close(ConnectionRefusal.chainId(options.chainId(), offered.chainId()));
     } else if (genesis.isPresent() && !genesis.get().hash().equals(offered.hash())) {
       String text = "this node belongs to the network %s, but the CDN server serves %s";
       link.close(
-          new Refusal(CloseReason.GENESIS, text.formatted(genesis.get().hash(), offered.hash())));
+          new ConnectionRefusal(
+              CloseReason.GENESIS, text.formatted(genesis.get().hash(), offered.hash())));
     } else if (!started) {
       started = true;
       genesis = Optional.of(offered);
@@ -417,7 +419,7 @@ public final class RelayClient implements AutoCloseable {
     }
   }
 
-  private void controlLost(Refusal reason) {
+  private void controlLost(ConnectionRefusal reason) {
     boolean wasRegistered = registered;
     control = null;
     registered = false;

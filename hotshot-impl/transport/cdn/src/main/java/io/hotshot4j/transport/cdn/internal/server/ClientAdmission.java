@@ -4,7 +4,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
-import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
+import io.hotshot4j.transport.cdn.internal.protocol.ConnectionRefusal;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
@@ -49,7 +49,7 @@ final class ClientAdmission {
     return MEMBER_BYTES * committee.size();
   }
 
-  Optional<Refusal> objection(ClientSession session) {
+  Optional<ConnectionRefusal> objection(ClientSession session) {
     ClientJoinRequest registrant = session.registrant();
     if (bootstrap.isMember(registrant.key()) || bootstrap.wouldAdopt(registrant)) {
       return Optional.empty();
@@ -60,8 +60,9 @@ final class ClientAdmission {
     return objectionToWeight(registrant);
   }
 
-  Refusal full() {
-    return new Refusal(CloseReason.BUSY, "observer limit of " + maxObservers() + " reached");
+  ConnectionRefusal full() {
+    return new ConnectionRefusal(
+        CloseReason.BUSY, "observer limit of " + maxObservers() + " reached");
   }
 
   private int maxObservers() {
@@ -108,7 +109,7 @@ final class ClientAdmission {
    * Returns a refusal if this client's genesis would exceed the memory limit for all geneses that
    * clients have presented. The server keeps those until it has chosen the network's.
    */
-  private Optional<Refusal> objectionToWeight(ClientJoinRequest registrant) {
+  private Optional<ConnectionRefusal> objectionToWeight(ClientJoinRequest registrant) {
     if (bootstrap.genesis().isPresent() || registrant.presented().isEmpty()) {
       return Optional.empty();
     }
@@ -120,6 +121,7 @@ final class ClientAdmission {
     return kept + weight(registrant.presented().get()) <= MAX_PRESENTED_BYTES
         ? Optional.empty()
         : Optional.of(
-            new Refusal(CloseReason.BUSY, "too much genesis data from non-members; retry later"));
+            new ConnectionRefusal(
+                CloseReason.BUSY, "too much genesis data from non-members; retry later"));
   }
 }

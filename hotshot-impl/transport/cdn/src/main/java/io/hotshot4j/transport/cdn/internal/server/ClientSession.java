@@ -22,15 +22,15 @@ final class ClientSession {
   private final ClientJoinRequest registrant;
   private final PeerId peer;
   private final byte[] key;
-  private final ServerConnection control;
+  private final AcceptedClientConnection control;
   private final ControlLaneDataBudget fromMembers = new ControlLaneDataBudget(System::nanoTime);
   private final ControlLaneDataBudget fromObservers = new ControlLaneDataBudget(System::nanoTime);
-  private volatile @Nullable ServerConnection bulk;
+  private volatile @Nullable AcceptedClientConnection bulk;
   private volatile @Nullable List<Topic> topics;
   private volatile KeyRole keyRole = KeyRole.UNKNOWN;
   private boolean contested;
 
-  ClientSession(long id, ClientJoinRequest registrant, ServerConnection control) {
+  ClientSession(long id, ClientJoinRequest registrant, AcceptedClientConnection control) {
     this.id = id;
     this.registrant = registrant;
     this.peer = registrant.key().toPeerId();
@@ -70,15 +70,15 @@ final class ClientSession {
     return key;
   }
 
-  ServerConnection control() {
+  AcceptedClientConnection control() {
     return control;
   }
 
-  @Nullable ServerConnection bulk() {
+  @Nullable AcceptedClientConnection bulk() {
     return bulk;
   }
 
-  void bulk(@Nullable ServerConnection connection) {
+  void bulk(@Nullable AcceptedClientConnection connection) {
     bulk = connection;
     if (connection != null) {
       connection.serve(isMember());
@@ -96,13 +96,13 @@ final class ClientSession {
 
   /** Returns the bytes that are queued for the client on both connections. */
   long queuedBytes() {
-    ServerConnection second = bulk;
+    AcceptedClientConnection second = bulk;
     return control.outlet().queuedBytes() + (second == null ? 0 : second.outlet().queuedBytes());
   }
 
   /** Returns the number of frames queued for the client on both connections. */
   long queuedFrames() {
-    ServerConnection second = bulk;
+    AcceptedClientConnection second = bulk;
     return (long) control.outlet().queuedFrames()
         + (second == null ? 0 : second.outlet().queuedFrames());
   }
@@ -129,9 +129,9 @@ final class ClientSession {
    * Chooses the control or the bulk connection for a frame to this client, regardless of the lane
    * that the sender used.
    */
-  @Nullable ServerConnection connectionFor(
+  @Nullable AcceptedClientConnection connectionFor(
       ByteBuf frame, RelayHeader header, ClientSession sender) {
-    ServerConnection second = bulk;
+    AcceptedClientConnection second = bulk;
     int length = header.payloadLength();
     if (CdnTrafficLane.of(length) == CdnTrafficLane.BULK) {
       return second;

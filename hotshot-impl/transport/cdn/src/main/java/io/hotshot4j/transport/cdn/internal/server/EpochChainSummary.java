@@ -62,7 +62,7 @@ final class EpochChainSummary {
   }
 
   /** Returns the chain of a network in its first epoch. */
-  static EpochChainSummary of(Genesis genesis, ClientVerificationConfig verifiers) {
+  static EpochChainSummary of(Genesis genesis, HandshakeAndEpochVerifiers verifiers) {
     Epochs verifier = new Epochs(genesis, verifiers.quorums());
     return new EpochChainSummary(verifier, verifier.latest(), null, verifiers.checkpoint());
   }

@@ -32,7 +32,7 @@ final class EpochEndsDownload implements PartialFrameLimiter.Holder {
 
   private final SharedServerState hub;
   private final ClientJoinRequest client;
-  private final ServerConnection connection;
+  private final AcceptedClientConnection connection;
 
   private EpochMessages.@Nullable Latest claimed;
 
@@ -54,7 +54,8 @@ final class EpochEndsDownload implements PartialFrameLimiter.Holder {
   private final List<Bytes> pieces = new ArrayList<>();
   private int held;
 
-  EpochEndsDownload(SharedServerState hub, ClientJoinRequest client, ServerConnection connection) {
+  EpochEndsDownload(
+      SharedServerState hub, ClientJoinRequest client, AcceptedClientConnection connection) {
     this.hub = hub;
     this.client = client;
     this.connection = connection;

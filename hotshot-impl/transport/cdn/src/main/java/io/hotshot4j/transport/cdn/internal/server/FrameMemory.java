@@ -2,8 +2,8 @@ package io.hotshot4j.transport.cdn.internal.server;
 
 import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.netty.internal.BoundedBufferPool;
-import io.hotshot4j.transport.netty.internal.EventLoopTimeLimiter;
-import io.hotshot4j.transport.netty.internal.InboundFrameResources;
+import io.hotshot4j.transport.netty.internal.ConnectionGroupCpuLimiter;
+import io.hotshot4j.transport.netty.internal.InboundFrameAllocatorAndLimits;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.Comparator;
 import java.util.List;
@@ -38,8 +38,9 @@ public final class FrameMemory {
    * other traffic cannot use up the memory for a member's handshake. These frames are short, and
    * their number is limited.
    */
-  static final InboundFrameResources HANDSHAKES =
-      InboundFrameResources.of(new UnpooledByteBufAllocator(false), CdnWireFormat.LIMIT_BEFORE);
+  static final InboundFrameAllocatorAndLimits HANDSHAKES =
+      InboundFrameAllocatorAndLimits.of(
+          new UnpooledByteBufAllocator(false), CdnWireFormat.LIMIT_BEFORE);
 
   /** The share of the threads' time that non-members may use. */
   private static final double OTHERS_TIME = 0.25;
@@ -49,8 +50,8 @@ public final class FrameMemory {
 
   private final BoundedBufferPool memberPool;
   private final BoundedBufferPool otherPool;
-  private final InboundFrameResources memberRoom;
-  private final InboundFrameResources otherRoom;
+  private final InboundFrameAllocatorAndLimits memberRoom;
+  private final InboundFrameAllocatorAndLimits otherRoom;
   private final long maxQueued;
   private final long firstMemberBytes;
   private final long maxMemberBytes;
@@ -63,11 +64,11 @@ public final class FrameMemory {
     this.memberPool = new BoundedBufferPool(memberBytes, threads);
     this.otherPool = new BoundedBufferPool(otherBytes, threads);
     this.memberRoom =
-        InboundFrameResources.of(
-            memberPool, LARGEST_PART, GRACE_NANOS, EventLoopTimeLimiter.unlimited());
-    EventLoopTimeLimiter othersTime =
-        new EventLoopTimeLimiter(OTHERS_TIME * threads, System.nanoTime());
-    this.otherRoom = InboundFrameResources.of(otherPool, LARGEST_PART, 0, othersTime);
+        InboundFrameAllocatorAndLimits.of(
+            memberPool, LARGEST_PART, GRACE_NANOS, ConnectionGroupCpuLimiter.unlimited());
+    ConnectionGroupCpuLimiter othersTime =
+        new ConnectionGroupCpuLimiter(OTHERS_TIME * threads, System.nanoTime());
+    this.otherRoom = InboundFrameAllocatorAndLimits.of(otherPool, LARGEST_PART, 0, othersTime);
     this.maxQueued = maxQueued;
   }
 
@@ -112,7 +113,7 @@ public final class FrameMemory {
   }
 
   /** Returns the memory for the incoming frames of members, or that for non-members. */
-  InboundFrameResources room(boolean member) {
+  InboundFrameAllocatorAndLimits room(boolean member) {
     return member ? memberRoom : otherRoom;
   }
 

@@ -54,7 +54,7 @@ final class FrameRelay {
 
   private void pass(
       ByteBuf frame, RelayHeader header, ClientSession sender, ClientSession receiver) {
-    @Nullable ServerConnection connection = receiver.connectionFor(frame, header, sender);
+    @Nullable AcceptedClientConnection connection = receiver.connectionFor(frame, header, sender);
     if (connection == null
         || header.payloadLength() > connection.maxPayload()
         || sender.isObserver() && !connection.outlet().hasRoomForObservers()) {

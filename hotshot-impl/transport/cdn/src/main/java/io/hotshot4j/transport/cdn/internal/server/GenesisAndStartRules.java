@@ -8,7 +8,7 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
-import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
+import io.hotshot4j.transport.cdn.internal.protocol.ConnectionRefusal;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,11 +31,11 @@ final class GenesisAndStartRules {
   private final int nodes;
   private final Map<PublicKey, ClientJoinRequest> present = new LinkedHashMap<>();
   private final Map<PublicKey, Hash> founders = new HashMap<>();
-  private final ClientVerificationConfig verifiers;
+  private final HandshakeAndEpochVerifiers verifiers;
   private @Nullable EpochChainSummary chain;
   private boolean started;
 
-  GenesisAndStartRules(ServerSettings options, ClientVerificationConfig verifiers) {
+  GenesisAndStartRules(ServerSettings options, HandshakeAndEpochVerifiers verifiers) {
     this.options = options;
     this.nodes = options.nodes();
     this.verifiers = verifiers;
@@ -101,8 +101,8 @@ final class GenesisAndStartRules {
    * Returns the reason to reject a client whose genesis, committee size or chain id conflicts with
    * the network's, if any.
    */
-  Optional<Refusal> objection(ClientJoinRequest registrant) {
-    Optional<Refusal> own = objectionToGenesis(registrant);
+  Optional<ConnectionRefusal> objection(ClientJoinRequest registrant) {
+    Optional<ConnectionRefusal> own = objectionToGenesis(registrant);
     if (own.isPresent() || chain != null) {
       return own;
     }
@@ -116,7 +116,7 @@ final class GenesisAndStartRules {
     return first.flatMap(other -> chainObjection(registrant, other.chainId()));
   }
 
-  private Optional<Refusal> objectionToGenesis(ClientJoinRequest registrant) {
+  private Optional<ConnectionRefusal> objectionToGenesis(ClientJoinRequest registrant) {
     if (chain == null) {
       return objectionToSize(registrant);
     }
@@ -138,7 +138,7 @@ final class GenesisAndStartRules {
    * catch operator mistakes. After a change of members, an operator may well configure their new
    * number.
    */
-  private Optional<Refusal> objectionToSize(ClientJoinRequest registrant) {
+  private Optional<ConnectionRefusal> objectionToSize(ClientJoinRequest registrant) {
     int members = registrant.presented().map(one -> one.committee().size()).orElse(nodes);
     if (members == nodes || registrant.latestMembers() == nodes) {
       return Optional.empty();
@@ -149,7 +149,8 @@ final class GenesisAndStartRules {
         members, nodes, members);
   }
 
-  private static Optional<Refusal> objectionTo(ClientJoinRequest registrant, Genesis known) {
+  private static Optional<ConnectionRefusal> objectionTo(
+      ClientJoinRequest registrant, Genesis known) {
     Optional<Genesis> brought = registrant.presented();
     if (brought.isPresent() && !brought.get().hash().equals(known.hash())) {
       return wrongGenesis(
@@ -162,21 +163,22 @@ final class GenesisAndStartRules {
     return chainObjection(registrant, known.chainId());
   }
 
-  private static Optional<Refusal> chainObjection(ClientJoinRequest registrant, long chainId) {
+  private static Optional<ConnectionRefusal> chainObjection(
+      ClientJoinRequest registrant, long chainId) {
     return registrant.chainId() == chainId
         ? Optional.empty()
-        : Optional.of(Refusal.chainId(registrant.chainId(), chainId));
+        : Optional.of(ConnectionRefusal.chainId(registrant.chainId(), chainId));
   }
 
-  private static Optional<Refusal> wrongGenesis(String format, Object... arguments) {
-    return Optional.of(new Refusal(CloseReason.GENESIS, format.formatted(arguments)));
+  private static Optional<ConnectionRefusal> wrongGenesis(String format, Object... arguments) {
+    return Optional.of(new ConnectionRefusal(CloseReason.GENESIS, format.formatted(arguments)));
   }
 
   /**
    * Adds a client that has passed the checks. If its genesis is adopted, returns the clients that
    * conflict with it and must be evicted.
    */
-  Map<PublicKey, Refusal> join(ClientJoinRequest registrant) {
+  Map<PublicKey, ConnectionRefusal> join(ClientJoinRequest registrant) {
     present.remove(registrant.key());
     present.put(registrant.key(), registrant);
     return wouldAdopt(registrant)
@@ -188,14 +190,14 @@ final class GenesisAndStartRules {
    * Makes this chain of epochs the server's. If that first determines the genesis, returns the
    * clients of other networks, which the caller must disconnect.
    */
-  Map<PublicKey, Refusal> follow(EpochChainSummary followed) {
+  Map<PublicKey, ConnectionRefusal> follow(EpochChainSummary followed) {
     boolean knew = chain != null;
     chain = followed;
     if (knew) {
       return Map.of();
     }
     Genesis adopted = followed.genesis();
-    Map<PublicKey, Refusal> evicted = new LinkedHashMap<>();
+    Map<PublicKey, ConnectionRefusal> evicted = new LinkedHashMap<>();
     for (ClientJoinRequest other : present.values()) {
       objectionTo(other, adopted).ifPresent(refusal -> evicted.put(other.key(), refusal));
     }

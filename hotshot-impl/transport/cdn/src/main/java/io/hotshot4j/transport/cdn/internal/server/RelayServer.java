@@ -53,7 +53,7 @@ public final class RelayServer implements AutoCloseable {
    * @throws IOException if the port cannot be bound, with a message for the operator
    */
   public static RelayServer start(
-      ServerSettings options, ClientVerificationConfig verifiers, long frameBytes)
+      ServerSettings options, HandshakeAndEpochVerifiers verifiers, long frameBytes)
       throws IOException {
     EventLoops loops = new EventLoops(options.threads(), "hotshot-cdn-server");
     FrameMemory memory =
@@ -104,7 +104,7 @@ public final class RelayServer implements AutoCloseable {
             .addLast(
                 hub.options().link().newHeartbeat(),
                 decoder,
-                new ServerConnection(hub, decoder, channel));
+                new AcceptedClientConnection(hub, decoder, channel));
         connections.add(channel);
       }
     };
@@ -150,7 +150,7 @@ public final class RelayServer implements AutoCloseable {
   public void close() {
     listener.close().awaitUninterruptibly();
     for (Channel channel : connections) {
-      ServerConnection connection = channel.pipeline().get(ServerConnection.class);
+      AcceptedClientConnection connection = channel.pipeline().get(AcceptedClientConnection.class);
       if (connection != null) {
         connection.sayGoodbye();
       }

@@ -8,9 +8,9 @@ import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.cdn.internal.protocol.CdnWireFormat;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.ConnectionRefusal;
 import io.hotshot4j.transport.cdn.internal.protocol.ControlMessages;
 import io.hotshot4j.transport.cdn.internal.protocol.EpochMessages;
-import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
 import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
 import io.hotshot4j.transport.netty.internal.LogBudget;
 import io.hotshot4j.transport.netty.internal.PartialFrameLimiter;
@@ -52,7 +52,7 @@ final class SharedServerState {
   private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(2);
 
   private final ServerSettings options;
-  private final ClientVerificationConfig verifiers;
+  private final HandshakeAndEpochVerifiers verifiers;
   private final Executor executor;
   private final ServerCounters counters = new ServerCounters();
   private final ConnectionLimiter connectionLimiter;
@@ -84,7 +84,7 @@ final class SharedServerState {
    */
   SharedServerState(
       ServerSettings options,
-      ClientVerificationConfig verifiers,
+      HandshakeAndEpochVerifiers verifiers,
       FrameMemory memory,
       Executor executor) {
     this.options = options;
@@ -195,7 +195,7 @@ final class SharedServerState {
   private void followChange() {
     Optional<EpochChainSummary> next = chainSelector.change();
     if (next.isPresent()) {
-      Map<PublicKey, Refusal> evicted = bootstrap.follow(next.get());
+      Map<PublicKey, ConnectionRefusal> evicted = bootstrap.follow(next.get());
       evicted.forEach(this::evict);
       assignRoles();
       chainSelector.log(next.get());
@@ -211,7 +211,7 @@ final class SharedServerState {
    */
   synchronized boolean register(ClientSession session, boolean mayWait) {
     ClientJoinRequest registrant = session.registrant();
-    Optional<Refusal> objection =
+    Optional<ConnectionRefusal> objection =
         bootstrap
             .objection(registrant)
             .or(
@@ -245,7 +245,7 @@ final class SharedServerState {
     }
     sessions.put(registrant.key(), session);
     boolean knew = bootstrap.genesis().isPresent();
-    Map<PublicKey, Refusal> evicted = bootstrap.join(registrant);
+    Map<PublicKey, ConnectionRefusal> evicted = bootstrap.join(registrant);
     if (!knew && bootstrap.genesis().isPresent()) {
       noteAdoption(registrant.key(), bootstrap.genesis().get());
       assignRoles();
@@ -291,7 +291,7 @@ final class SharedServerState {
     }
     running.control().question(SIGN_OF_LIFE);
     String text = "this key is in use by another process, at " + running.control().address();
-    session.control().refuse(new Refusal(CloseReason.BUSY, text));
+    session.control().refuse(new ConnectionRefusal(CloseReason.BUSY, text));
   }
 
   private void noteAdoption(PublicKey member, Genesis genesis) {
@@ -313,7 +313,7 @@ final class SharedServerState {
     }
   }
 
-  private void evict(PublicKey key, Refusal refusal) {
+  private void evict(PublicKey key, ConnectionRefusal refusal) {
     ClientSession session = sessions.get(key);
     if (session != null) {
       remove(session);
@@ -448,7 +448,7 @@ final class SharedServerState {
   private void remove(ClientSession session) {
     sessions.remove(session.registrant().key());
     bootstrap.leave(session.registrant().key());
-    ServerConnection bulk = session.bulk();
+    AcceptedClientConnection bulk = session.bulk();
     if (bulk != null) {
       bulk.close();
     }
@@ -459,12 +459,13 @@ final class SharedServerState {
   }
 
   /** Ties a bulk connection to its session; null if there is no such session of that key. */
-  synchronized @Nullable ClientSession attach(PublicKey key, long id, ServerConnection bulk) {
+  synchronized @Nullable ClientSession attach(
+      PublicKey key, long id, AcceptedClientConnection bulk) {
     ClientSession session = sessions.get(key);
     if (session == null || session.id() != id) {
       return null;
     }
-    ServerConnection older = session.bulk();
+    AcceptedClientConnection older = session.bulk();
     session.bulk(bulk);
     if (older != null) {
       older.close();
@@ -472,7 +473,7 @@ final class SharedServerState {
     return session;
   }
 
-  synchronized void detach(ClientSession session, ServerConnection bulk) {
+  synchronized void detach(ClientSession session, AcceptedClientConnection bulk) {
     if (session.bulk() == bulk) {
       session.bulk(null);
     }

@@ -32,7 +32,8 @@ class ClientSendQueueTest {
     ByteBuf frame = Unpooled.wrappedBuffer(new byte[LIMIT / 10]);
     try (RelayServer server = TestServer.start(1, Optional.empty(), TestServer.ROOMY)) {
       FrameDecoder decoder = new FrameDecoder(FrameMemory.HANDSHAKES, 1, () -> 0);
-      ServerConnection connection = new ServerConnection(server.hub(), decoder, channel);
+      AcceptedClientConnection connection =
+          new AcceptedClientConnection(server.hub(), decoder, channel);
       PublicKey key = Ed25519.insecureKeyPair(0).publicKey();
       var claim = new ClientJoinRequest(key, 0, Hash.ZERO, false, Optional.empty(), Bytes.EMPTY, 0);
       ClientSession sender = new ClientSession(1, claim, connection);

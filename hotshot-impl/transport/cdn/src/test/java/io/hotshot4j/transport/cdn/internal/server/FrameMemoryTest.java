@@ -37,7 +37,7 @@ class FrameMemoryTest {
   private final SharedServerState hub =
       new SharedServerState(
           TestServer.settings(),
-          ClientVerificationConfig.of(Ed25519.verifier()),
+          HandshakeAndEpochVerifiers.of(Ed25519.verifier()),
           memory,
           Runnable::run);
   private final List<ByteBuf> frames = new ArrayList<>();
@@ -52,7 +52,7 @@ class FrameMemoryTest {
     }
   }
 
-  private ServerConnection connection() {
+  private AcceptedClientConnection connection() {
     EmbeddedChannel channel =
         new EmbeddedChannel(new ClosedQuietly()) {
           @Override
@@ -64,7 +64,7 @@ class FrameMemoryTest {
     channels.add(channel);
     FrameDecoder decoder =
         new FrameDecoder(memory.room(false), CdnWireFormat.LIMIT_BEFORE, () -> 0);
-    return new ServerConnection(hub, decoder, channel);
+    return new AcceptedClientConnection(hub, decoder, channel);
   }
 
   /** With frames that wait on its bulk connection. */
@@ -80,7 +80,7 @@ class FrameMemoryTest {
             Bytes.EMPTY,
             0);
     ClientSession session = new ClientSession(id, registrant, connection());
-    ServerConnection bulk = connection();
+    AcceptedClientConnection bulk = connection();
     session.bulk(bulk);
     session.keyRole(keyRole);
     for (ByteBuf frame : waiting) {

@@ -16,8 +16,8 @@ import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.transport.cdn.ApplicationGenesis;
 import io.hotshot4j.transport.cdn.internal.protocol.CloseReason;
+import io.hotshot4j.transport.cdn.internal.protocol.ConnectionRefusal;
 import io.hotshot4j.transport.cdn.internal.protocol.LinkSettings;
-import io.hotshot4j.transport.cdn.internal.protocol.Refusal;
 import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 /** The cases P-11 (a) to (e) and what follows from them. */
 class GenesisAndStartRulesTest {
   private static final long CHAIN = 7;
-  private static final ClientVerificationConfig TRUST =
-      ClientVerificationConfig.of(Ed25519.verifier());
+  private static final HandshakeAndEpochVerifiers TRUST =
+      HandshakeAndEpochVerifiers.of(Ed25519.verifier());
 
   private final GenesisAndStartRules bootstrap =
       founding(3, Availability.ALL, Optional.empty(), ApplicationGenesis.NONE);
@@ -117,7 +117,7 @@ class GenesisAndStartRulesTest {
   }
 
   private String objection(ClientJoinRequest one) {
-    return bootstrap.objection(one).map(Refusal::text).orElse("none");
+    return bootstrap.objection(one).map(ConnectionRefusal::text).orElse("none");
   }
 
   @Test
@@ -266,7 +266,7 @@ class GenesisAndStartRulesTest {
     join(strangerToTheChain);
     ClientJoinRequest member = restarted(1, genesisOf(1, 2, 3));
     assertEquals("none", objection(member), "a proven genesis outweighs who came first");
-    Map<PublicKey, Refusal> evicted = bootstrap.join(member);
+    Map<PublicKey, ConnectionRefusal> evicted = bootstrap.join(member);
     assertEquals(Set.of(key(8)), evicted.keySet());
     evicted.values().forEach(refusal -> assertEquals(CloseReason.CHAIN_ID, refusal.reason()));
   }

@@ -28,7 +28,7 @@ final class AddressExchange {
   private static final long STORE_NANOS = 500_000_000L;
 
   private final MeshTransportSettings settings;
-  private final KeyAndAddressAuthenticator meshAuthenticator;
+  private final KeyAndAddressSignerVerifier meshAuthenticator;
   private final SocketListener listener;
   private final Executor loop;
   private final Executor disk;
@@ -47,7 +47,7 @@ final class AddressExchange {
 
   AddressExchange(
       MeshTransportSettings settings,
-      KeyAndAddressAuthenticator meshAuthenticator,
+      KeyAndAddressSignerVerifier meshAuthenticator,
       SocketListener listener,
       List<AddressRecord> remembered,
       Executor loop,

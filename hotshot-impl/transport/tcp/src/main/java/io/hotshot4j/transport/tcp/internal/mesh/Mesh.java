@@ -18,7 +18,7 @@ import io.hotshot4j.transport.tcp.internal.address.AddressFile;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
 import io.hotshot4j.transport.tcp.internal.pieces.AsyncErasureCoder;
-import io.hotshot4j.transport.tcp.internal.pieces.BroadcastSplitter;
+import io.hotshot4j.transport.tcp.internal.pieces.ErasureCodedBroadcastSender;
 import io.hotshot4j.transport.tcp.internal.pieces.PieceExchangeMeshAccess;
 import io.hotshot4j.transport.tcp.internal.relay.DiffieHellmanKey;
 import io.hotshot4j.transport.tcp.internal.tls.CipherWarmUp;
@@ -59,7 +59,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
   /** The components that the event loop uses. */
   record Components(
       MeshTransportSettings settings,
-      KeyAndAddressAuthenticator identity,
+      KeyAndAddressSignerVerifier identity,
       EventLoop loop,
       Executor onLoop,
       Executor handshakes,
@@ -71,7 +71,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
       EpochSyncConnections epochSyncs,
       PieceExchangeMeshAccess members,
       AsyncErasureCoder coder,
-      BroadcastSplitter splitter,
+      ErasureCodedBroadcastSender splitter,
       Counters counters,
       DisconnectReasonHolder problem,
       int longestFrame,
@@ -84,7 +84,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
   private final EventLoop loop = io.next();
   private final CompletableFuture<Void> started = new CompletableFuture<>();
   private final AtomicBoolean isStarting = new AtomicBoolean();
-  private final CompletableFuture<KeyAndAddressAuthenticator.Keys> keys;
+  private final CompletableFuture<KeyAndAddressSignerVerifier.Keys> keys;
   private final Components components;
   private volatile boolean isClosed;
   private volatile Predicate<PeerId> hasFallback = any -> false;
@@ -114,9 +114,9 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
     CipherWarmUp.start(handshakes);
   }
 
-  private static KeyAndAddressAuthenticator.Keys generateKeys() {
+  private static KeyAndAddressSignerVerifier.Keys generateKeys() {
     try {
-      return new KeyAndAddressAuthenticator.Keys(
+      return new KeyAndAddressSignerVerifier.Keys(
           TlsContext.generate(), DiffieHellmanKey.generate());
     } catch (GeneralSecurityException e) {
       throw new TransportException("this JVM cannot create a TLS 1.3 key on the curve P-256", e);
@@ -124,8 +124,8 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
   }
 
   private Components createParts(MeshTransportSettings settings) {
-    KeyAndAddressAuthenticator identity =
-        new KeyAndAddressAuthenticator(settings.genesis(), settings.crypto());
+    KeyAndAddressSignerVerifier identity =
+        new KeyAndAddressSignerVerifier(settings.genesis(), settings.crypto());
     Optional<AddressFile.Content> before = settings.addressFile().flatMap(AddressFile::read);
     TlsSocketFactory sockets = new TlsSocketFactory();
     SocketListener listener =
@@ -150,7 +150,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
         new EpochSyncConnections(),
         members,
         coder,
-        new BroadcastSplitter(identity.self, members, coder, settings.piecesFrom()),
+        new ErasureCodedBroadcastSender(identity.self, members, coder, settings.piecesFrom()),
         counters,
         new DisconnectReasonHolder(),
         MeshWireFormat.maxPayload(settings.genesis()),
@@ -211,7 +211,7 @@ public final class Mesh implements ReportingTransport, PeerDiscovery {
     return started.minimalCompletionStage();
   }
 
-  private void begin(KeyAndAddressAuthenticator.Credentials credentials, InboundHandler handler) {
+  private void begin(KeyAndAddressSignerVerifier.Credentials credentials, InboundHandler handler) {
     PeerLinkManager created =
         new PeerLinkManager(components, credentials, meshMembers, topics, handler);
     configured.forEach(created::dial);

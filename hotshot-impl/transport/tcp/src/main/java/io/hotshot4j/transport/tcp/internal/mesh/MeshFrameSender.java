@@ -7,7 +7,7 @@ import io.hotshot4j.support.internal.transport.ControlLaneDataBudget;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.SendResult;
 import io.hotshot4j.transport.Topic;
-import io.hotshot4j.transport.tcp.internal.pieces.BroadcastSplitter;
+import io.hotshot4j.transport.tcp.internal.pieces.ErasureCodedBroadcastSender;
 import io.hotshot4j.transport.tcp.internal.relay.RelayedPeerSession;
 import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
 import io.hotshot4j.transport.tcp.internal.wire.MeshWireFormat;
@@ -132,7 +132,7 @@ final class MeshFrameSender {
     return isQueued;
   }
 
-  SendResult broadcast(Topic topic, ByteBuffer frame, BroadcastSplitter splitter) {
+  SendResult broadcast(Topic topic, ByteBuffer frame, ErasureCodedBroadcastSender splitter) {
     Recipients all = recipients;
     List<Peer> direct = all.members();
     if (splitter.pays(frame.remaining(), direct.size())) {

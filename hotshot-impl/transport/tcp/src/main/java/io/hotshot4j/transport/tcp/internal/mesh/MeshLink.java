@@ -10,7 +10,7 @@ import io.hotshot4j.transport.netty.internal.ConnectionLimiter;
 import io.hotshot4j.transport.netty.internal.FairReadLimiter;
 import io.hotshot4j.transport.netty.internal.FrameDecoder;
 import io.hotshot4j.transport.netty.internal.Heartbeat;
-import io.hotshot4j.transport.netty.internal.InboundFrameResources;
+import io.hotshot4j.transport.netty.internal.InboundFrameAllocatorAndLimits;
 import io.hotshot4j.transport.netty.internal.SendQueue;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
 import io.hotshot4j.transport.tcp.internal.tls.TlsReader;
@@ -64,8 +64,8 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
 
   /** The resources that all links of a node share. */
   record Shared(
-      KeyAndAddressAuthenticator identity,
-      KeyAndAddressAuthenticator.Credentials credentials,
+      KeyAndAddressSignerVerifier identity,
+      KeyAndAddressSignerVerifier.Credentials credentials,
       TlsSocketFactory sockets,
       Executor handshakes,
       int longestFrame,
@@ -140,7 +140,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
     this.purpose = purpose;
     this.decoder =
         new FrameDecoder(
-            InboundFrameResources.of(HEAP, Integer.MAX_VALUE),
+            InboundFrameAllocatorAndLimits.of(HEAP, Integer.MAX_VALUE),
             MeshWireFormat.HELLO_BYTES,
             System::nanoTime);
     this.tls =
@@ -307,7 +307,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
   }
 
   private Optional<String> mismatch(Hello hello) {
-    KeyAndAddressAuthenticator identity = shared.identity();
+    KeyAndAddressSignerVerifier identity = shared.identity();
     // Check first that the intended node was reached; if not, other mismatches are irrelevant.
     if (hello.expected().filter(key -> !key.equals(identity.self)).isPresent()
         || purpose.flatMap(Purpose::expected).filter(key -> !key.equals(hello.key())).isPresent()) {
@@ -349,7 +349,7 @@ final class MeshLink extends ChannelInboundHandlerAdapter implements ConnectionL
     socket.pipeline().addFirst(heartbeat, pingDetector);
   }
 
-  void readInto(InboundFrameResources room) {
+  void readInto(InboundFrameAllocatorAndLimits room) {
     decoder.moveTo(room);
   }
 

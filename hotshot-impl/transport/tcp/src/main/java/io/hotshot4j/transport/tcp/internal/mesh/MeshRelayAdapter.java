@@ -6,9 +6,9 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import io.hotshot4j.transport.tcp.internal.relay.DiffieHellmanCertificate;
-import io.hotshot4j.transport.tcp.internal.relay.MeshForRelayEndpoints;
 import io.hotshot4j.transport.tcp.internal.relay.RelayFrameBody;
 import io.hotshot4j.transport.tcp.internal.relay.RelayPathManager;
+import io.hotshot4j.transport.tcp.internal.relay.RelayPathMeshAccess;
 import io.hotshot4j.transport.tcp.internal.relay.RelayQueues;
 import io.hotshot4j.transport.tcp.internal.relay.RelayedPeerSession;
 import io.hotshot4j.transport.tcp.internal.wire.MeshTrafficLane;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Connects the relay logic to the mesh: decides which peers take part in relaying, and writes to
  * their links. Event loop only.
  */
-final class MeshRelayAdapter implements MeshForRelayEndpoints, RelayQueues.Links {
+final class MeshRelayAdapter implements RelayPathMeshAccess, RelayQueues.Links {
   interface Owner {
     MeshMembership roster();
 
@@ -45,7 +45,7 @@ final class MeshRelayAdapter implements MeshForRelayEndpoints, RelayQueues.Links
   private final RelayPathManager relayPaths;
 
   MeshRelayAdapter(
-      Mesh.Components parts, KeyAndAddressAuthenticator.Credentials credentials, Owner owner) {
+      Mesh.Components parts, KeyAndAddressSignerVerifier.Credentials credentials, Owner owner) {
     this.parts = parts;
     this.self = parts.identity().self;
     this.owner = owner;

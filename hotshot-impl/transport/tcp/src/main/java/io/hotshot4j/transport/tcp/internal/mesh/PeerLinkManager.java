@@ -7,8 +7,8 @@ import io.hotshot4j.transport.Admission;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
-import io.hotshot4j.transport.netty.internal.EventLoopTimeLimiter;
-import io.hotshot4j.transport.netty.internal.InboundFrameResources;
+import io.hotshot4j.transport.netty.internal.ConnectionGroupCpuLimiter;
+import io.hotshot4j.transport.netty.internal.InboundFrameAllocatorAndLimits;
 import io.hotshot4j.transport.netty.internal.LogBudget;
 import io.hotshot4j.transport.tcp.internal.address.AddressRecord;
 import io.hotshot4j.transport.tcp.internal.address.Endpoint;
@@ -56,9 +56,9 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
   private final PeerDialer peerDialer;
   private final BroadcastAssembler assembler;
   private final MeshRelayAdapter relayAdapter;
-  private final InboundFrameResources memberRoom =
-      InboundFrameResources.of(MeshLink.HEAP, Integer.MAX_VALUE);
-  private final InboundFrameResources observerRoom;
+  private final InboundFrameAllocatorAndLimits memberRoom =
+      InboundFrameAllocatorAndLimits.of(MeshLink.HEAP, Integer.MAX_VALUE);
+  private final InboundFrameAllocatorAndLimits observerRoom;
   private final long observersBytes;
   private final LogBudget logBudget = new LogBudget(System::nanoTime);
   private final Map<PeerId, Long> bannedUntil = new LinkedHashMap<>();
@@ -89,7 +89,7 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
 
   PeerLinkManager(
       Mesh.Components parts,
-      KeyAndAddressAuthenticator.Credentials credentials,
+      KeyAndAddressSignerVerifier.Credentials credentials,
       MeshMembership meshMembers,
       Set<Topic> topics,
       InboundHandler handler) {
@@ -100,10 +100,10 @@ final class PeerLinkManager implements MeshLink.Owner, MeshRelayAdapter.Owner {
     this.handler = handler;
     this.observersBytes = parts.settings().observersBytes();
     this.observerRoom =
-        InboundFrameResources.of(
+        InboundFrameAllocatorAndLimits.of(
             MeshLink.HEAP,
             OBSERVER_PART_BYTES,
-            new EventLoopTimeLimiter(OBSERVERS_TIME, System.nanoTime()));
+            new ConnectionGroupCpuLimiter(OBSERVERS_TIME, System.nanoTime()));
     observerRoom.unfinished().limit(observersBytes);
     EventLoop loop = parts.loop();
     MeshLink.Shared shared =

@@ -60,7 +60,7 @@ public final class BroadcastAssembler {
 
   private static final class Sender {
     final Deque<Assembly> assemblies = new ArrayDeque<>();
-    final Deque<Piece> early = new ArrayDeque<>();
+    final Deque<ErasureCodedPiece> early = new ArrayDeque<>();
 
     /**
      * The pieces of this member's broadcasts that were queued for forwarding, by target peer. A
@@ -157,7 +157,7 @@ public final class BroadcastAssembler {
     }
     senders.forEach(
         (from, sender) -> {
-          for (Piece piece : List.copyOf(sender.early)) {
+          for (ErasureCodedPiece piece : List.copyOf(sender.early)) {
             if (piece.origin().equals(origin) && piece.id() == manifest.id()) {
               sender.early.remove(piece);
               take(assembly, from, piece);
@@ -198,7 +198,7 @@ public final class BroadcastAssembler {
   }
 
   public void onPiece(PeerId from, Bytes body) throws DecodeException {
-    Piece piece = Piece.decode(body);
+    ErasureCodedPiece piece = ErasureCodedPiece.decode(body);
     Optional<Assembly> assembly =
         Optional.ofNullable(senders.get(piece.origin())).stream()
             .flatMap(origin -> origin.assemblies.stream())
@@ -208,7 +208,7 @@ public final class BroadcastAssembler {
       take(assembly.get(), from, piece);
       return;
     }
-    Deque<Piece> early = heardFrom(from).early;
+    Deque<ErasureCodedPiece> early = heardFrom(from).early;
     early.add(piece);
     while (early.size() > EARLY
         || early.stream().mapToLong(each -> each.data().length()).sum() > longestFrame) {
@@ -216,7 +216,7 @@ public final class BroadcastAssembler {
     }
   }
 
-  private void take(Assembly assembly, PeerId from, Piece piece) {
+  private void take(Assembly assembly, PeerId from, ErasureCodedPiece piece) {
     BroadcastManifest manifest = assembly.manifest;
     boolean isOwn = from.equals(piece.origin());
     int index = manifest.recipients().indexOf(isOwn ? self : from);
@@ -245,7 +245,7 @@ public final class BroadcastAssembler {
    * Forwards this node's piece to the other recipients. Starts with the next one in the list, so
    * that the members do not all serve the same one first.
    */
-  private void passOn(BroadcastManifest manifest, int own, Piece piece) {
+  private void passOn(BroadcastManifest manifest, int own, ErasureCodedPiece piece) {
     Map<PeerId, List<ByteBuffer>> relayed =
         Objects.requireNonNull(senders.get(piece.origin())).relayed;
     relayed.keySet().removeIf(peer -> !pieceTransport.isConnected(peer));

@@ -38,7 +38,7 @@ final class RelayFailoverSelector {
   private static final int SLOW_ROUND_TICKS = 10;
 
   private final PeerId member;
-  private final MeshForRelayEndpoints mesh;
+  private final RelayPathMeshAccess mesh;
   private final Function<PeerId, RelayedPeerSession> newPath;
   private final Map<PeerId, RelayedPeerSession> paths = new LinkedHashMap<>();
   private final Map<PeerId, Long> failedAt = new HashMap<>();
@@ -61,7 +61,7 @@ final class RelayFailoverSelector {
    */
   RelayFailoverSelector(
       PeerId member,
-      MeshForRelayEndpoints mesh,
+      RelayPathMeshAccess mesh,
       Function<PeerId, RelayedPeerSession> newPath,
       int turn) {
     this.member = member;

@@ -26,7 +26,7 @@ public final class RelayPathManager {
   private final PeerId self;
   private final DiffieHellmanKey key;
   private final DiffieHellmanCertificate certificate;
-  private final MeshForRelayEndpoints mesh;
+  private final RelayPathMeshAccess mesh;
   private final RelayQueues queues;
   private final Random random;
   private final CertificateCheckThrottle verificationQueue = new CertificateCheckThrottle();
@@ -43,7 +43,7 @@ public final class RelayPathManager {
       PeerId self,
       DiffieHellmanKey key,
       DiffieHellmanCertificate certificate,
-      MeshForRelayEndpoints mesh,
+      RelayPathMeshAccess mesh,
       RelayQueues queues,
       Random random) {
     this.self = self;

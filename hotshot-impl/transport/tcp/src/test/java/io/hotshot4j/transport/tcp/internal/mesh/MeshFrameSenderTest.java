@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
-import io.hotshot4j.transport.tcp.internal.pieces.BroadcastSplitter;
+import io.hotshot4j.transport.tcp.internal.pieces.ErasureCodedBroadcastSender;
 import io.hotshot4j.transport.tcp.internal.relay.VirtualMesh;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,8 @@ class MeshFrameSenderTest {
         new MeshFrameSender(Map.of(direct.id, direct), new Counters(), this::nanoTime);
     outbox.setPaths(mesh.pathsOf(0));
     onClock = () -> outbox.setPaths(Map.of());
-    outbox.broadcast(TOPIC, FORWARD.toFrame(), new BroadcastSplitter(id(0), null, null, 0));
+    outbox.broadcast(
+        TOPIC, FORWARD.toFrame(), new ErasureCodedBroadcastSender(id(0), null, null, 0));
     assertFalse(outbox.isRelayed(id(1)));
     mesh.run(1);
     assertEquals(List.of(FORWARD), mesh.framesAt(1));

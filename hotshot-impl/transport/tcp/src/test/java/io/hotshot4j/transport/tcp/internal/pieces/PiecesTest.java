@@ -42,8 +42,8 @@ class PiecesTest {
   private final Map<PeerId, Bytes> delivered = new HashMap<>();
   private final Set<PeerId> outOfReachOfLast = new HashSet<>();
   private final AsyncErasureCoder coder = new AsyncErasureCoder(Runnable::run);
-  private final BroadcastSplitter splitter =
-      new BroadcastSplitter(ORIGIN, members(ORIGIN), coder, 0);
+  private final ErasureCodedBroadcastSender splitter =
+      new ErasureCodedBroadcastSender(ORIGIN, members(ORIGIN), coder, 0);
   private final Map<PeerId, BroadcastAssembler> assemblers = new HashMap<>();
   private int wholeFrames;
 

@@ -109,7 +109,7 @@ public final class VirtualMesh {
     settle();
   }
 
-  final class Node implements MeshForRelayEndpoints, RelayQueues.Links {
+  final class Node implements RelayPathMeshAccess, RelayQueues.Links {
     final List<Map.Entry<Integer, Bytes>> delivered = new ArrayList<>();
     final DiffieHellmanCertificate certificate;
     Map<PeerId, RelayedPeerSession> paths = Map.of();

@@ -1,0 +1,3 @@
+package io.hotshot4j.node.chain;
+
+record DefaultChainReport(long first, long last, long bytes) implements ChainReport {}

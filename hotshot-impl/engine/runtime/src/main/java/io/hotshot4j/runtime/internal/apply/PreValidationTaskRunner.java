@@ -1,0 +1,57 @@
+package io.hotshot4j.runtime.internal.apply;
+
+import io.hotshot4j.api.app.Screening;
+import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.runtime.internal.lane.Lane;
+import io.hotshot4j.support.internal.text.CallbackFailureTagger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+
+/** Runs the tasks of {@link Screening#prepare} on other lanes. Used on the application lane. */
+public final class PreValidationTaskRunner {
+  private final Screening screening;
+  private final Lane application;
+  private final List<Lane> workers;
+  private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
+
+  /** Creates an instance that spreads the tasks for each payload over the worker lanes. */
+  public PreValidationTaskRunner(Screening screening, Lane application, List<Lane> workers) {
+    this.screening = screening;
+    this.application = application;
+    this.workers = workers;
+  }
+
+  /**
+   * Runs a payload's preparation tasks on the workers. The returned stage completes on the
+   * application lane, after the stages of earlier calls. For an empty payload it is already
+   * complete.
+   *
+   * @param isOver whether the remaining tasks are of no use any more
+   */
+  public CompletionStage<?> prepare(Payload payload, BooleanSupplier isOver) {
+    if (payload.transactions().isEmpty()) {
+      return CompletableFuture.completedStage(true);
+    }
+    List<Runnable> tasks = CallbackFailureTagger.call("prepare", () -> screening.prepare(payload));
+    if (!tasks.isEmpty() || !last.isDone()) {
+      List<CompletableFuture<?>> all = new ArrayList<>(List.of(last));
+      for (Runnable task : tasks) {
+        Runnable unlessOver =
+            () -> {
+              if (!isOver.getAsBoolean()) {
+                task.run();
+              }
+            };
+        Lane worker = workers.get(all.size() % workers.size());
+        all.add(CompletableFuture.runAsync(unlessOver, worker::execute));
+      }
+      last =
+          CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
+              .handleAsync((any, failure) -> true, application::execute);
+    }
+    return last;
+  }
+}
