@@ -80,7 +80,7 @@ class ArchitectureTest {
             HostRules.throwawayNodesAreSilent(ROOT),
             HostRules.nothingIsDeserialized(ROOT),
             HostRules.nothingStaticChanges(ROOT),
-            HostRules.onlyTheAttestLaneSigns(ROOT),
+            HostRules.onlyTheSigningQueueSigns(ROOT),
             HostRules.onlyNamedClassesUseEthereumKeys(ROOT),
             SignatureRules.exportedSignaturesAreOurs(ROOT))
         .map(rule -> dynamic(rule, () -> rule.allowEmptyShould(false).check(LIBRARY)));

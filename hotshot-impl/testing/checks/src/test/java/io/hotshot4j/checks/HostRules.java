@@ -132,24 +132,24 @@ final class HostRules {
   }
 
   /** One road to a signature. */
-  static ArchRule onlyTheAttestLaneSigns(String root) {
+  static ArchRule onlyTheSigningQueueSigns(String root) {
     return classes()
         .that()
         .resideInAPackage(root + "..")
         .and(
             DescribedPredicate.describe(
-                "are neither the attest lane nor a handshake nor a test of signers",
+                "are neither the signing queue nor a handshake nor a test of signers",
                 type -> !maySign(type, root)))
         .should(Types.notTouch("Signer.sign", Types.members(root + ".api.crypto.Signer.sign")))
         .because(
-            "a statement is durable before it is signed, and the attest lane is where that is"
+            "a statement is durable before it is signed, and the signing queue is where that is"
                 + " made sure; a handshake signs a challenge, which counts nowhere in consensus");
   }
 
   private static boolean maySign(JavaClass type, String root) {
     String name = type.getName();
     return name.startsWith(root + ".runtime.internal.attest.")
-        // The spies in front of a simulated node's key, called by the attest lane.
+        // The spies in front of a simulated node's key, called by the signing queue.
         || name.startsWith(root + ".runtimesim.node.SimSigner")
         || name.startsWith(root + ".runtimesim.internal.host.KnownSignatures")
         || name.startsWith(root + ".runtimesim.internal.rollup.Probe")

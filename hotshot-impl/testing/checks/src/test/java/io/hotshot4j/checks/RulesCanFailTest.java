@@ -121,10 +121,10 @@ class RulesCanFailTest {
 
   @Test
   void signatures() {
-    ArchRule rule = HostRules.onlyTheAttestLaneSigns(ROOT);
+    ArchRule rule = HostRules.onlyTheSigningQueueSigns(ROOT);
     reports(rule, "runtime.Sneaky.call", "Signer.sign");
     reports(rule, "runtime.Sneaky.refer", "Signer.sign");
-    assertEquals(2, failures(rule).size(), "the attest lane may: " + failures(rule));
+    assertEquals(2, failures(rule).size(), "the signing queue may: " + failures(rule));
   }
 
   @Test

@@ -349,11 +349,11 @@ class PersistThenSignQueueTest implements ConsensusStorage, Signer, PersistThenS
 
   @Override
   public void prune(View view, BlockHeight height) {
-    throw new AssertionError("the attest lane does not prune");
+    throw new AssertionError("the signing queue does not prune");
   }
 
   @Override
   public void close() {
-    throw new AssertionError("the attest lane does not close");
+    throw new AssertionError("the signing queue does not close");
   }
 }
