@@ -15,10 +15,16 @@ final class Await {
 
   /** Returns as soon as the condition holds; fails with a description after a deadline. */
   static void until(Supplier<String> what, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + DEADLINE.toNanos();
+    until(what, Duration.ZERO, condition);
+  }
+
+  /** Waits for something that the product may postpone by up to {@code delay}. */
+  static void until(Supplier<String> what, Duration delay, BooleanSupplier condition) {
+    Duration limit = DEADLINE.plus(delay);
+    long deadline = System.nanoTime() + limit.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - deadline > 0) {
-        fail("not within " + DEADLINE + ": " + what.get());
+        fail("not within " + limit + ": " + what.get());
       }
       LockSupport.parkNanos(1_000_000L);
     }

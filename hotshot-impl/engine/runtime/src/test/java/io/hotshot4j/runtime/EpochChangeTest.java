@@ -213,8 +213,11 @@ class EpochChangeTest {
       network.changeTo(4, 5);
       BlockHeight root = network.node(4).epochs().latest().root().height();
       // Former members serve blocks too, and each node prunes at heights of its own.
+      // If a node has started late or lagged, its peers have offered it a snapshot, and keep the
+      // blocks above that for two minutes.
       Await.until(
-          "all nodes prune the second epoch",
+          () -> "all nodes prune the second epoch" + network,
+          Duration.ofMinutes(2),
           () -> {
             network.awaitProgress();
             return network.nodes.values().stream()
