@@ -22,13 +22,13 @@ public final class SampleEndings {
   public static DecidedBlock ending(SampleChain chain, List<KeyPair> next, Transaction... content) {
     Roster roster = Roster.of(Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(next))));
     long number = chain.epochs().latest().epoch().value();
-    return chain.ending(next, HeaderMembershipData.Ending.of(number, 0, roster).encoded(), content);
+    return chain.ending(next, HeaderPart.Ending.of(number, 0, roster).encoded(), content);
   }
 
   /** Returns an ending part for these members, of which only the first has an address. */
   public static Bytes withPosition(List<KeyPair> next, Optional<L1Position> position) {
     List<Seat> seats = new ArrayList<>(List.of(Seat.of(next.get(0))));
     Ed25519.publicKeys(next).stream().skip(1).forEach(it -> seats.add(Seat.of(new Member(it, 1))));
-    return HeaderMembershipData.Ending.of(1, 0, new Roster(seats)).at(position).encoded();
+    return HeaderPart.Ending.of(1, 0, new Roster(seats)).at(position).encoded();
   }
 }

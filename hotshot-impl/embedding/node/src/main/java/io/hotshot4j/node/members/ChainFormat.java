@@ -49,7 +49,7 @@ public enum ChainFormat {
     try {
       // Decode as BLOCK_TREE for both formats. They differ only in that, with EXECUTED, the header
       // of an epoch's last block never has an L1 position.
-      return HeaderMembershipData.position(BLOCK_TREE, header);
+      return HeaderPart.position(BLOCK_TREE, header);
     } catch (ChangeException e) {
       return Optional.empty();
     }

@@ -107,7 +107,7 @@ final class L1EntryInclusionRules {
   /**
    * Chooses the L1 messages for a new block, and the header prefix with its L1 position (how far
    * the chain has followed L1). A block that ends its epoch gets neither; its position is in {@code
-   * HeaderMembershipData.Ending}.
+   * HeaderPart.Ending}.
    */
   Plan plan(BuildContext context, MembersState parent, boolean ends) {
     boolean mayHaveEntry =

@@ -323,7 +323,7 @@ class MembersApplication extends ForwardingApplication implements DispersedAppli
       Block block, @Nullable Payload payload, MembersState parent, Hash parentState) {
     boolean isFallback = host.format().isFallback(block, parentState);
     MembersState after = parent.validate(block, isFallback, host.verifier());
-    Optional<L1Position> named = HeaderMembershipData.position(host.format(), block.header());
+    Optional<L1Position> named = HeaderPart.position(host.format(), block.header());
     Optional<String> objection = l1.objectionTo(block, payload, parent, isFallback, named);
     if (objection.isPresent()) {
       throw ChangeException.invalid(objection.get());

@@ -135,8 +135,7 @@ final class MembersSnapshotCodec {
 
   private static MembersState afterEnd(Block block, CanonicalReader reader, MembersState state)
       throws DecodeException {
-    HeaderMembershipData.Ending ending =
-        HeaderMembershipData.Ending.of(state.base().format(), block.header());
+    HeaderPart.Ending ending = HeaderPart.Ending.of(state.base().format(), block.header());
     Roster next =
         ending.roster().isPresent()
             ? ending.roster().get()
@@ -151,12 +150,11 @@ final class MembersSnapshotCodec {
   private static MembersState readChanges(Block at, CanonicalReader reader, MembersState first)
       throws DecodeException {
     int members = first.membership().committee().size();
-    Optional<HeaderMembershipData.Summary> found =
-        HeaderMembershipData.summary(first.base().format(), at, members);
+    Optional<HeaderPart.Summary> found = HeaderPart.summary(first.base().format(), at, members);
     if (found.isEmpty()) {
       return first;
     }
-    HeaderMembershipData.Summary summary = found.get();
+    HeaderPart.Summary summary = found.get();
     boolean isSettled = summary.change().equals(Hash.ZERO) && summary.transfer().equals(Hash.ZERO);
     Optional<MembersState.Complete> latest =
         isSettled || reader.u8() == 0

@@ -151,7 +151,7 @@ final class MembersState {
    * nothing. After the first L1 batch, only the engine's own empty blocks have such a header.
    */
   MembersState at(Block block) {
-    return at(HeaderMembershipData.position(base.format(), block.header()));
+    return at(HeaderPart.position(base.format(), block.header()));
   }
 
   MembersState at(Optional<L1Position> named) {
@@ -182,14 +182,13 @@ final class MembersState {
         : summary(link, Optional.empty()).encoded();
   }
 
-  HeaderMembershipData.Summary summary(long previous, Optional<MemberChangeFragment> installment) {
-    return new HeaderMembershipData.Summary(
-        number, previous, changeHash, transferHash, installment);
+  HeaderPart.Summary summary(long previous, Optional<Installment> installment) {
+    return new HeaderPart.Summary(number, previous, changeHash, transferHash, installment);
   }
 
   /** Returns the application's part of a header that ends the epoch. */
   Bytes ending(NextEpoch next) {
-    return HeaderMembershipData.Ending.of(number, link, rosterOf(next)).at(position).encoded();
+    return HeaderPart.Ending.of(number, link, rosterOf(next)).at(position).encoded();
   }
 
   private Roster rosterOf(NextEpoch next) {
@@ -205,22 +204,22 @@ final class MembersState {
    * large change is spread over several headers.
    */
   Bytes carrying(Change change, int proposer, long timeMillis) {
-    MemberChangeFragment installment = nextInstallment(change, proposer);
+    Installment installment = nextInstallment(change, proposer);
     return with(installment, proposer, link, timeMillis, null)
         .summary(link, Optional.of(installment))
         .encoded();
   }
 
-  private MemberChangeFragment nextInstallment(Change change, int proposer) {
+  private Installment nextInstallment(Change change, int proposer) {
     ChangeDescriptor descriptor = change.descriptor();
     Optional<PartlyReceivedMemberChanges.PartialChange> arriving = assembly.arriving(descriptor);
     if (arriving.isPresent()) {
-      return MemberChangeFragment.of(change, List.of(), arriving.get().seats().size());
+      return Installment.of(change, List.of(), arriving.get().seats().size());
     }
     Committee committee = membership().committee();
     SignerSet counted = assembly.signers(proposer, descriptor);
     long stake = committee.weightOf(counted);
-    int full = MemberChangeFragment.full(change.approvals());
+    int full = Installment.full(change.approvals());
     List<ChangeApproval> more = new ArrayList<>();
     for (ChangeApproval approval : change.approvals()) {
       if (stake < committee.quorum()
@@ -231,8 +230,8 @@ final class MembersState {
       }
     }
     return stake < committee.quorum()
-        ? MemberChangeFragment.ofApprovals(descriptor, more)
-        : MemberChangeFragment.of(change, more, 0);
+        ? Installment.ofApprovals(descriptor, more)
+        : Installment.of(change, more, 0);
   }
 
   // ---------------------------------------------------------------- applying
@@ -272,11 +271,11 @@ final class MembersState {
     if (base.format().isSilent(header)) {
       return this;
     }
-    Optional<MemberChangeFragment> installment;
+    Optional<Installment> installment;
     try {
       installment =
-          HeaderMembershipData.summary(base.format(), block, membership().committee().size())
-              .flatMap(HeaderMembershipData.Summary::installment);
+          HeaderPart.summary(base.format(), block, membership().committee().size())
+              .flatMap(HeaderPart.Summary::installment);
     } catch (DecodeException e) {
       throw ChangeException.invalid(String.valueOf(e.getMessage()));
     }
@@ -305,7 +304,7 @@ final class MembersState {
   /** Returns the initial state of the next epoch, given the current epoch's last block. */
   MembersState begin(Block ending, long lastNumber, Roster next) {
     List<Roster> unlisted = new ArrayList<>(base.unlisted());
-    if (next.seats().size() > HeaderMembershipData.Ending.MAX_LISTED) {
+    if (next.seats().size() > HeaderPart.Ending.MAX_LISTED) {
       unlisted.add(next);
     }
     return new MembersState(
@@ -323,7 +322,7 @@ final class MembersState {
   }
 
   private MembersState with(
-      MemberChangeFragment installment,
+      Installment installment,
       int proposer,
       long height,
       long timeMillis,
@@ -344,9 +343,8 @@ final class MembersState {
     SignerSet all = counted.union(added);
     boolean isQuorum = committee.weightOf(all) >= committee.quorum();
     boolean isFull =
-        added.size() == MemberChangeFragment.full(installment.approvals())
-            && installment.equals(
-                MemberChangeFragment.ofApprovals(descriptor, installment.approvals()));
+        added.size() == Installment.full(installment.approvals())
+            && installment.equals(Installment.ofApprovals(descriptor, installment.approvals()));
     if (counted.intersects(added) || !(isQuorum || isFull)) {
       throw new ChangeException("too_few_approvals", "the change has too few distinct approvals");
     }
@@ -369,7 +367,7 @@ final class MembersState {
   }
 
   private MembersState withSeats(
-      MemberChangeFragment installment,
+      Installment installment,
       PartlyReceivedMemberChanges others,
       PartlyReceivedMemberChanges.PartialChange before,
       long height,

@@ -56,8 +56,7 @@ final class MembersStateLoader {
       return Optional.of(Roster.of(membership.genesis()));
     }
     try {
-      HeaderMembershipData.Ending ending =
-          HeaderMembershipData.Ending.of(format, membership.root().header());
+      HeaderPart.Ending ending = HeaderPart.Ending.of(format, membership.root().header());
       return Stream.concat(ending.roster().stream(), unlisted.stream())
           .filter(roster -> roster.hash().equals(ending.hash()))
           .findFirst();
@@ -122,7 +121,7 @@ final class MembersStateLoader {
   }
 
   private MembersState afterEnd(StateAtHeight from, Block block) throws DecodeException {
-    HeaderMembershipData.Ending ending = HeaderMembershipData.Ending.of(format, block.header());
+    HeaderPart.Ending ending = HeaderPart.Ending.of(format, block.header());
     return ending.roster().isPresent()
         ? from.state().begin(block, ending.number(), ending.roster().get())
         : replay(from, ending.link()).apply(block);
@@ -138,10 +137,7 @@ final class MembersStateLoader {
     Deque<Long> heights = new ArrayDeque<>();
     for (long at = last; at > from.height(); ) {
       heights.push(at);
-      long link =
-          HeaderMembershipData.summary(format, block(at), members)
-              .map(HeaderMembershipData::link)
-              .orElse(at);
+      long link = HeaderPart.summary(format, block(at), members).map(HeaderPart::link).orElse(at);
       if (link >= at) {
         throw new DecodeException("block " + at + " does not link to a lower one");
       }

@@ -40,7 +40,7 @@ record PartlyReceivedMemberChanges(
      * Returns a copy with the proposed members from one more header appended. Throws unless they
      * match the approved hash of the member list.
      */
-    PartialChange with(MemberChangeFragment more) {
+    PartialChange with(Installment more) {
       List<Seat> all = new ArrayList<>(seats);
       all.addAll(more.seats());
       if (!Roster.chain(more.seats(), more.rest()).equals(rest)

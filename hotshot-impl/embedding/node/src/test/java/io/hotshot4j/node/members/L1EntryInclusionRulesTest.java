@@ -403,7 +403,7 @@ class L1EntryInclusionRulesTest {
   @Test
   void thePositionFitsBesideTheMostListedAddresses() {
     L1Position position = activate();
-    Roster most = roster(0, HeaderMembershipData.Ending.MAX_LISTED);
+    Roster most = roster(0, HeaderPart.Ending.MAX_LISTED);
     node.carry(approved(node.membership(), 1, most));
     node.end();
     Bytes part = node.tip().header().application();

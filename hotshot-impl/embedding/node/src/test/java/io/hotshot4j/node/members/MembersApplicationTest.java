@@ -94,7 +94,7 @@ class MembersApplicationTest {
     assertRejected(node, node.block(0, good.header().application()), "unknown kind");
     assertEquals(
         Optional.of(roster(0, 4)),
-        HeaderMembershipData.Ending.of(node.format, node.decide(good).header()).roster());
+        HeaderPart.Ending.of(node.format, node.decide(good).header()).roster());
   }
 
   @Test
@@ -148,9 +148,7 @@ class MembersApplicationTest {
         "an address can change only");
     ChangeApproval one = change.approvals().get(0);
     assertRejected(
-        node,
-        carrying(node, 1, MemberChangeFragment.of(change, List.of(one, one, one), 0)),
-        "distinct");
+        node, carrying(node, 1, Installment.of(change, List.of(one, one, one), 0)), "distinct");
     node.time = NOW + 1_001;
     assertBothRefuse(change, "expired", "expired");
     node.time = NOW;
@@ -161,8 +159,7 @@ class MembersApplicationTest {
     assertRefused(late, "replayed");
     assertRejected(
         node,
-        carrying(
-            node, 1, MemberChangeFragment.of(approved(late, 4), approved(late, 4).approvals(), 0)),
+        carrying(node, 1, Installment.of(approved(late, 4), approved(late, 4).approvals(), 0)),
         "does not match the change");
   }
 
@@ -176,7 +173,7 @@ class MembersApplicationTest {
         assertThrows(ChangeException.class, () -> dispersed.members.submit(small)).code());
     assertRejected(
         dispersed,
-        carrying(dispersed, 1, MemberChangeFragment.of(small, small.approvals(), 0)),
+        carrying(dispersed, 1, Installment.of(small, small.approvals(), 0)),
         "data availability committee needs 3");
   }
 
@@ -254,26 +251,19 @@ class MembersApplicationTest {
     node.members.submit(large);
     node.next();
     assertEquals(Optional.empty(), node.due());
-    int arrived = MemberChangeFragment.of(large, large.approvals(), 0).seats().size();
-    MemberChangeFragment rest = MemberChangeFragment.of(large, List.of(), arrived);
+    int arrived = Installment.of(large, large.approvals(), 0).seats().size();
+    Installment rest = Installment.of(large, List.of(), arrived);
     List<Seat> reversed = new ArrayList<>(rest.seats());
     Collections.reverse(reversed);
     assertRejected(
         node,
-        carrying(
-            node,
-            1,
-            new MemberChangeFragment(large.descriptor(), List.of(), reversed, rest.rest())),
+        carrying(node, 1, new Installment(large.descriptor(), List.of(), reversed, rest.rest())),
         "not those that were approved");
     assertRejected(
-        node,
-        carrying(node, 1, MemberChangeFragment.of(large, large.approvals(), 0)),
-        "members only");
+        node, carrying(node, 1, Installment.of(large, large.approvals(), 0)), "members only");
     node.restart(node.tip().height().value());
     assertEquals(1, node.carry(large), "after a restart, the node continues where the chain is");
-    assertEquals(
-        Optional.empty(),
-        HeaderMembershipData.Ending.of(node.format, node.end().header()).roster());
+    assertEquals(Optional.empty(), HeaderPart.Ending.of(node.format, node.end().header()).roster());
 
     assertEquals(2, node.carry(approved(node.membership(), 2, roster(0, 160))));
     node.end();
@@ -290,14 +280,13 @@ class MembersApplicationTest {
     int size = 0;
     for (int round = 0; round < 2; round++) {
       large.next();
-      Change faulty = approved(proposed(in, 5 + round, roster(5, 6)), MemberChangeFragment.FULL);
+      Change faulty = approved(proposed(in, 5 + round, roster(5, 6)), Installment.FULL);
       assertRejected(
           large,
           carrying(
               large,
               1,
-              MemberChangeFragment.ofApprovals(
-                  faulty.descriptor(), faulty.approvals().subList(0, 1))),
+              Installment.ofApprovals(faulty.descriptor(), faulty.approvals().subList(0, 1))),
           "too few");
       MembersState state = MembersState.of(large.genesis, large.format);
       for (Block block : large.chain) {
@@ -315,17 +304,15 @@ class MembersApplicationTest {
     assertEquals(Optional.of(honest.next().committee()), newcomer.due());
   }
 
-  private static Block carrying(SampleNode on, int leader, MemberChangeFragment installment) {
+  private static Block carrying(SampleNode on, int leader, Installment installment) {
     return on.block(
         leader,
-        new HeaderMembershipData.Summary(1, 0, Hash.ZERO, Hash.ZERO, Optional.of(installment))
-            .encoded());
+        new HeaderPart.Summary(1, 0, Hash.ZERO, Hash.ZERO, Optional.of(installment)).encoded());
   }
 
   private void assertBothRefuse(Change bad, String code, String reason) {
     assertRefused(bad, code);
-    assertRejected(
-        node, carrying(node, 1, MemberChangeFragment.of(bad, bad.approvals(), 0)), reason);
+    assertRejected(node, carrying(node, 1, Installment.of(bad, bad.approvals(), 0)), reason);
   }
 
   private void assertRefused(Change bad, String code) {

@@ -42,7 +42,7 @@ class WithdrawalTest {
     assertWithdrawn(mistake(number));
 
     Change mistake = mistake(number);
-    MemberChangeFragment installment = MemberChangeFragment.of(mistake, mistake.approvals(), 0);
+    Installment installment = Installment.of(mistake, mistake.approvals(), 0);
     MembersState state = MembersState.of(node.genesis, node.format);
     Block forced = node.block(1, state.summary(1, Optional.of(installment)).encoded());
     assertTrue(node.objection(forced).contains("already taken number"), node.objection(forced));

@@ -21,19 +21,19 @@ import java.util.List;
  * @param <T> the type of values
  */
 public final class Codec<T> {
-  private static final ClassValue<JsonShape> SHAPES =
+  private static final ClassValue<Shape> SHAPES =
       new ClassValue<>() {
         @Override
-        protected JsonShape computeValue(Class<?> type) {
+        protected Shape computeValue(Class<?> type) {
           return JsonShapeFactory.of(type, List.of());
         }
       };
 
-  final JsonShape shape;
+  final Shape shape;
 
   private final Type type;
 
-  private Codec(JsonShape shape, Type type) {
+  private Codec(Shape shape, Type type) {
     this.type = type;
     this.shape = shape;
   }
@@ -73,7 +73,7 @@ public final class Codec<T> {
    */
   public Bytes encode(T value) {
     StringBuilder json = new StringBuilder();
-    shape.write(JsonShape.present(value), json);
+    shape.write(Shape.present(value), json);
     return Bytes.ofUtf8(json.toString());
   }
 
@@ -94,7 +94,7 @@ public final class Codec<T> {
    * @param machineVersion the version in force, which {@code state.machineVersion()} returns
    */
   public T decode(Bytes json, int machineVersion) {
-    JsonCursor in = new JsonCursor(json, machineVersion);
+    Cursor in = new Cursor(json, machineVersion);
     @SuppressWarnings("unchecked") // The shape is that of T.
     T value = (T) shape.read(in);
     in.expectEnd();

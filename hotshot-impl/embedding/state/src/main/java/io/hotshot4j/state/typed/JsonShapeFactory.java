@@ -1,9 +1,9 @@
 package io.hotshot4j.state.typed;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.state.typed.JsonShape.Case;
-import io.hotshot4j.state.typed.JsonShape.Cases;
-import io.hotshot4j.state.typed.JsonShape.Component;
+import io.hotshot4j.state.typed.Shape.Case;
+import io.hotshot4j.state.typed.Shape.Cases;
+import io.hotshot4j.state.typed.Shape.Component;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.ParameterizedType;
@@ -19,32 +19,29 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Derives from a Java type its {@code JsonShape}, which reads and writes the type's values as JSON.
- */
+/** Derives from a Java type its {@code Shape}, which reads and writes the type's values as JSON. */
 final class JsonShapeFactory {
-  private static final JsonShape LONG = new ScalarJsonShape.Whole(Long.MIN_VALUE, Long.MAX_VALUE);
-  private static final JsonShape INT =
-      new ScalarJsonShape.Whole(Integer.MIN_VALUE, Integer.MAX_VALUE);
-  private static final Map<Type, JsonShape> SCALARS =
+  private static final Shape LONG = new Scalar.Whole(Long.MIN_VALUE, Long.MAX_VALUE);
+  private static final Shape INT = new Scalar.Whole(Integer.MIN_VALUE, Integer.MAX_VALUE);
+  private static final Map<Type, Shape> SCALARS =
       Map.ofEntries(
           Map.entry(long.class, LONG),
           Map.entry(Long.class, LONG),
           Map.entry(int.class, INT),
           Map.entry(Integer.class, INT),
-          Map.entry(BigInteger.class, new ScalarJsonShape.Unsigned(0)),
-          Map.entry(boolean.class, new ScalarJsonShape.Flag()),
-          Map.entry(Boolean.class, new ScalarJsonShape.Flag()),
-          Map.entry(String.class, new ScalarJsonShape.Text()),
-          Map.entry(Instant.class, new ScalarJsonShape.Time()),
-          Map.entry(Bytes.class, new ScalarJsonShape.Hex(false)),
-          Map.entry(Account.class, new ScalarJsonShape.Hex(true)));
+          Map.entry(BigInteger.class, new Scalar.Unsigned(0)),
+          Map.entry(boolean.class, new Scalar.Flag()),
+          Map.entry(Boolean.class, new Scalar.Flag()),
+          Map.entry(String.class, new Scalar.Text()),
+          Map.entry(Instant.class, new Scalar.Time()),
+          Map.entry(Bytes.class, new Scalar.Hex(false)),
+          Map.entry(Account.class, new Scalar.Hex(true)));
 
   private JsonShapeFactory() {}
 
   /** Returns the JSON reader and writer for a type that is nested in the {@code outer} types. */
-  static JsonShape of(Type type, List<Type> outer) {
-    JsonShape scalar = SCALARS.get(type);
+  static Shape of(Type type, List<Type> outer) {
+    Shape scalar = SCALARS.get(type);
     if (scalar != null) {
       return scalar;
     }
@@ -53,15 +50,15 @@ final class JsonShapeFactory {
       throw unsupported(path, "a type must not contain itself");
     }
     if (type instanceof ParameterizedType list && list.getRawType().equals(List.class)) {
-      return new JsonShape.Items(of(list.getActualTypeArguments()[0], path));
+      return new Shape.Items(of(list.getActualTypeArguments()[0], path));
     }
     if (type instanceof ParameterizedType optional
         && optional.getRawType().equals(Optional.class)) {
-      JsonShape item = of(optional.getActualTypeArguments()[0], path);
-      if (item instanceof JsonShape.Maybe) {
+      Shape item = of(optional.getActualTypeArguments()[0], path);
+      if (item instanceof Shape.Maybe) {
         throw unsupported(path, "an Optional cannot hold another directly");
       }
-      return new JsonShape.Maybe(item);
+      return new Shape.Maybe(item);
     }
     try {
       if (type instanceof Class<?> named && named.isEnum()) {
@@ -80,17 +77,17 @@ final class JsonShapeFactory {
             + " an enum, a record or a sealed interface");
   }
 
-  private static JsonShape constants(Class<?> type, List<Type> path) throws NoSuchFieldException {
+  private static Shape constants(Class<?> type, List<Type> path) throws NoSuchFieldException {
     SortedMap<String, Case<Object>> cases = new TreeMap<>();
     for (Object constant : type.getEnumConstants()) {
       String name = name(((Enum<?>) constant).name(), path);
       cases.put(name, new Case<>(constant, since(type.getField(name))));
     }
-    return new ScalarJsonShape.Constant(type, new Cases<>(cases));
+    return new Scalar.Constant(type, new Cases<>(cases));
   }
 
-  private static JsonShape union(Class<?> type, List<Type> path) {
-    SortedMap<String, Case<JsonShape>> cases = new TreeMap<>();
+  private static Shape union(Class<?> type, List<Type> path) {
+    SortedMap<String, Case<Shape>> cases = new TreeMap<>();
     for (Class<?> each : type.getPermittedSubclasses()) {
       String name = name(each.getSimpleName(), path);
       if (!each.isRecord() || cases.containsKey(name)) {
@@ -98,24 +95,23 @@ final class JsonShapeFactory {
       }
       cases.put(name, new Case<>(of(each, path), since(each)));
     }
-    return new JsonShape.Union(new Cases<>(cases));
+    return new Shape.Union(new Cases<>(cases));
   }
 
-  private static JsonShape struct(Class<?> type, List<Type> path)
-      throws ReflectiveOperationException {
+  private static Shape struct(Class<?> type, List<Type> path) throws ReflectiveOperationException {
     List<Component> components = new ArrayList<>();
     for (RecordComponent each : type.getRecordComponents()) {
       if (type.getDeclaredField(each.getName()).isAnnotationPresent(Since.class)) {
         throw unsupported(path, "@Since cannot add a component; add a record instead");
       }
-      JsonShape shape = of(each.getGenericType(), path);
+      Shape shape = of(each.getGenericType(), path);
       // Check the field too, because Kotlin puts the annotation only there.
       if (each.isAnnotationPresent(Positive.class)
           || type.getDeclaredField(each.getName()).isAnnotationPresent(Positive.class)) {
-        if (shape instanceof ScalarJsonShape.Whole whole) {
-          shape = new ScalarJsonShape.Whole(1, whole.max());
-        } else if (shape instanceof ScalarJsonShape.Unsigned) {
-          shape = new ScalarJsonShape.Unsigned(1);
+        if (shape instanceof Scalar.Whole whole) {
+          shape = new Scalar.Whole(1, whole.max());
+        } else if (shape instanceof Scalar.Unsigned) {
+          shape = new Scalar.Unsigned(1);
         } else {
           throw unsupported(path, "@Positive needs an int, a long or a BigInteger");
         }
@@ -125,7 +121,7 @@ final class JsonShapeFactory {
     }
     var types = Stream.of(type.getRecordComponents()).map(RecordComponent::getType);
     var constructor = type.getDeclaredConstructor(types.toArray(Class<?>[]::new));
-    return new JsonShape.Struct(opened(constructor, path), List.copyOf(components));
+    return new Shape.Struct(opened(constructor, path), List.copyOf(components));
   }
 
   private static int since(AnnotatedElement element) {

@@ -63,7 +63,7 @@ public sealed class Table<K, V> permits Counters {
 
   /** Returns an entry's key in the store, which a proof needs. It is UTF-8 text. */
   public Bytes storeKey(K key) {
-    return form.encode(JsonShape.present(key));
+    return form.encode(Shape.present(key));
   }
 
   /** Returns what the store's keys start with if their first components have these values. */

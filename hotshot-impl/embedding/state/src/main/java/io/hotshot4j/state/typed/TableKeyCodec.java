@@ -7,15 +7,15 @@ import java.util.List;
 /** The keys of a table in the store: its name and the key's parts, separated by slashes. */
 final class TableKeyCodec {
   private final String table;
-  private final JsonShape shape;
-  private final List<ScalarJsonShape> parts;
+  private final Shape shape;
+  private final List<Scalar> parts;
 
-  TableKeyCodec(String table, JsonShape shape) {
-    List<JsonShape> shapes =
-        shape instanceof JsonShape.Struct struct
-            ? struct.components().stream().map(JsonShape.Component::shape).toList()
+  TableKeyCodec(String table, Shape shape) {
+    List<Shape> shapes =
+        shape instanceof Shape.Struct struct
+            ? struct.components().stream().map(Shape.Component::shape).toList()
             : List.of(shape);
-    if (shapes.isEmpty() || !shapes.stream().allMatch(ScalarJsonShape.class::isInstance)) {
+    if (shapes.isEmpty() || !shapes.stream().allMatch(Scalar.class::isInstance)) {
       throw new UnsupportedOperationException(
           "a key of "
               + table
@@ -23,12 +23,12 @@ final class TableKeyCodec {
     }
     this.table = table;
     this.shape = shape;
-    this.parts = shapes.stream().map(ScalarJsonShape.class::cast).toList();
+    this.parts = shapes.stream().map(Scalar.class::cast).toList();
   }
 
   Bytes encode(Object key) {
     return Bytes.ofUtf8(
-        shape instanceof JsonShape.Struct struct
+        shape instanceof Shape.Struct struct
             ? join(struct.components().stream().map(it -> it.of(key)).toArray())
             : join(key));
   }
@@ -46,7 +46,7 @@ final class TableKeyCodec {
     if (texts.length == parts.size() + 1) {
       Object[] values = new Object[parts.size()];
       Arrays.setAll(values, i -> parts.get(i).fromKey(texts[i + 1]));
-      Object key = shape instanceof JsonShape.Struct struct ? struct.create(values) : values[0];
+      Object key = shape instanceof Shape.Struct struct ? struct.create(values) : values[0];
       if (encode(key).equals(stored)) {
         return key;
       }

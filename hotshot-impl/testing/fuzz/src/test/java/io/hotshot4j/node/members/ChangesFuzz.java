@@ -73,9 +73,8 @@ public final class ChangesFuzz {
       Laws.canonical(
           data,
           200,
-          input ->
-              HeaderMembershipData.Ending.of(ChainFormat.BLOCK_TREE, block.header().ending(NEXT)),
-          HeaderMembershipData::encoded);
+          input -> HeaderPart.Ending.of(ChainFormat.BLOCK_TREE, block.header().ending(NEXT)),
+          HeaderPart::encoded);
     }
   }
 

@@ -57,8 +57,7 @@ class L1SimulationTest {
       Block block = decided.block();
       BlockHeader header = block.header();
       assertEquals(parent.commitment(), block.leaf().parent());
-      Optional<L1Position> named =
-          HeaderMembershipData.position(ChainFormat.BLOCK_TREE, block.header());
+      Optional<L1Position> named = HeaderPart.position(ChainFormat.BLOCK_TREE, block.header());
       List<Transaction> entries =
           named.isPresent() || position.isPresent() ? in(decided, L1Entry.NAMESPACE) : List.of();
       int before = delivered.size();

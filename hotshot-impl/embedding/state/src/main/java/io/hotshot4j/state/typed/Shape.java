@@ -14,8 +14,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON form of one type. The type drives the reading, so input cannot nest deeper than it. */
-interface JsonShape {
-  Object read(JsonCursor in);
+interface Shape {
+  Object read(Cursor in);
 
   void write(Object value, StringBuilder out);
 
@@ -29,9 +29,9 @@ interface JsonShape {
   }
 
   /** A list. */
-  record Items(JsonShape item) implements JsonShape {
+  record Items(Shape item) implements Shape {
     @Override
-    public Object read(JsonCursor in) {
+    public Object read(Cursor in) {
       List<Object> items = new ArrayList<>();
       in.expect("[");
       if (!in.take("]")) {
@@ -61,9 +61,9 @@ interface JsonShape {
   }
 
   /** An optional value. */
-  record Maybe(JsonShape item) implements JsonShape {
+  record Maybe(Shape item) implements Shape {
     @Override
-    public Object read(JsonCursor in) {
+    public Object read(Cursor in) {
       return in.take("null") ? Optional.empty() : Optional.of(item.read(in));
     }
 
@@ -79,7 +79,7 @@ interface JsonShape {
   }
 
   /** A component of a record, with the text that precedes its value. */
-  record Component(String label, Method accessor, JsonShape shape) {
+  record Component(String label, Method accessor, Shape shape) {
     Object of(Object owner) {
       try {
         return present(accessor.invoke(owner));
@@ -90,9 +90,9 @@ interface JsonShape {
   }
 
   /** A record. */
-  record Struct(Constructor<?> constructor, List<Component> components) implements JsonShape {
+  record Struct(Constructor<?> constructor, List<Component> components) implements Shape {
     @Override
-    public Object read(JsonCursor in) {
+    public Object read(Cursor in) {
       Object[] values = new Object[components.size()];
       in.expect("{");
       for (int i = 0; i < values.length; i++) {
@@ -150,7 +150,7 @@ interface JsonShape {
           .map(Case::value);
     }
 
-    T read(JsonCursor in) {
+    T read(Cursor in) {
       return in.quoted(
           name -> find(name, in.machineVersion),
           () ->
@@ -171,11 +171,11 @@ interface JsonShape {
   }
 
   /** A sealed interface. */
-  record Union(Cases<JsonShape> cases) implements JsonShape {
+  record Union(Cases<Shape> cases) implements Shape {
     @Override
-    public Object read(JsonCursor in) {
+    public Object read(Cursor in) {
       in.expect("{");
-      JsonShape chosen = cases.read(in);
+      Shape chosen = cases.read(in);
       in.expect(":");
       Object value = chosen.read(in);
       in.expect("}");

@@ -1,7 +1,7 @@
 package io.hotshot4j.state.typed;
 
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.state.typed.JsonShape.Cases;
+import io.hotshot4j.state.typed.Shape.Cases;
 import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A type without parts, which can also be in a table's key. */
-interface ScalarJsonShape extends JsonShape {
+interface Scalar extends Shape {
   /** Returns the form that a value has in a key. */
   String toKey(Object value);
 
@@ -32,11 +32,11 @@ interface ScalarJsonShape extends JsonShape {
   }
 
   /** An int or a long. It is quoted, because JavaScript rounds numbers above 2^53. */
-  record Whole(long min, long max) implements ScalarJsonShape {
+  record Whole(long min, long max) implements Scalar {
     private static final int KEY_DIGITS = 19;
 
     @Override
-    public Object read(JsonCursor in) {
+    public Object read(Cursor in) {
       return boxed(
           in.quoted(
               text -> exactly(text, Long::valueOf, it -> Long.toString(checked(it))),
@@ -84,11 +84,11 @@ interface ScalarJsonShape extends JsonShape {
   }
 
   /** An unsigned integer of 256 bits. */
-  record Unsigned(int min) implements ScalarJsonShape {
+  record Unsigned(int min) implements Scalar {
     private static final int DIGITS = 78;
 
     @Override
-    public Object read(JsonCursor in) {
+    public Object read(Cursor in) {
       return in.quoted(
           text -> exactly(text, Unsigned::parse, it -> checked(it).toString()), this::allowed);
     }
@@ -143,7 +143,7 @@ interface ScalarJsonShape extends JsonShape {
   }
 
   /** An instant, as JavaScript's Date prints it. Its fixed length makes it sort by time. */
-  record Time() implements ScalarJsonShape {
+  record Time() implements Scalar {
     private static final int LENGTH = 24;
     private static final String ALLOWED =
         "a time in whole milliseconds from the year 0 to 9999, such as 2030-01-31T12:00:00.000Z";
@@ -151,7 +151,7 @@ interface ScalarJsonShape extends JsonShape {
         new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
     @Override
-    public Object read(JsonCursor in) {
+    public Object read(Cursor in) {
       return in.quoted(text -> exactly(text, this::fromKey, this::toKey), () -> ALLOWED);
     }
 
@@ -186,9 +186,9 @@ interface ScalarJsonShape extends JsonShape {
   }
 
   /** A boolean. */
-  record Flag() implements ScalarJsonShape {
+  record Flag() implements Scalar {
     @Override
-    public Object read(JsonCursor in) {
+    public Object read(Cursor in) {
       boolean isTrue = in.take("true");
       if (!isTrue && !in.take("false")) {
         throw in.expected("true or false");
@@ -218,9 +218,9 @@ interface ScalarJsonShape extends JsonShape {
   }
 
   /** Bytes or an account. */
-  record Hex(boolean isAccount) implements ScalarJsonShape {
+  record Hex(boolean isAccount) implements Scalar {
     @Override
-    public Object read(JsonCursor in) {
+    public Object read(Cursor in) {
       return in.quoted(
           text -> exactly(text, this::fromKey, this::toKey),
           () -> "0x and " + (isAccount ? "40 or 64" : "pairs of") + " lower-case hex digits");
@@ -251,11 +251,11 @@ interface ScalarJsonShape extends JsonShape {
    * The JSON form of a string. All non-ASCII characters are escaped, so that the encoding does not
    * depend on Unicode tables, which differ between JDKs.
    */
-  record Text() implements ScalarJsonShape {
+  record Text() implements Scalar {
     private static final int ESCAPE_LENGTH = 6;
 
     @Override
-    public Object read(JsonCursor in) {
+    public Object read(Cursor in) {
       return in.quoted(
           text -> exactly(text, Text::unescape, Text::escape),
           () ->
@@ -323,9 +323,9 @@ interface ScalarJsonShape extends JsonShape {
   }
 
   /** An enum. */
-  record Constant(Class<?> type, Cases<Object> cases) implements ScalarJsonShape {
+  record Constant(Class<?> type, Cases<Object> cases) implements Scalar {
     @Override
-    public Object read(JsonCursor in) {
+    public Object read(Cursor in) {
       return cases.read(in);
     }
 

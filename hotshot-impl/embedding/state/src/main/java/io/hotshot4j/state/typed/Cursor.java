@@ -6,12 +6,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A position in untrusted JSON. Its errors never quote the input. */
-final class JsonCursor {
+final class Cursor {
   final int machineVersion;
   private final Bytes json;
   private int at;
 
-  JsonCursor(Bytes json, int machineVersion) {
+  Cursor(Bytes json, int machineVersion) {
     this.json = json;
     this.machineVersion = machineVersion;
   }

@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * The membership data in a block header. A header whose membership data is empty has no such part.
  */
-sealed interface HeaderMembershipData {
+sealed interface HeaderPart {
   int SUMMARY = 1;
   int ENDING = 2;
 
@@ -37,12 +37,8 @@ sealed interface HeaderMembershipData {
    * @param transfer the hash of the changes that are only partly on chain, or zero
    */
   record Summary(
-      long number,
-      long link,
-      Hash change,
-      Hash transfer,
-      Optional<MemberChangeFragment> installment)
-      implements HeaderMembershipData {
+      long number, long link, Hash change, Hash transfer, Optional<Installment> installment)
+      implements HeaderPart {
     @Override
     public Bytes encoded() {
       CanonicalWriter writer = new CanonicalWriter(96).u8(SUMMARY).i64(number).i64(link);
@@ -68,7 +64,7 @@ sealed interface HeaderMembershipData {
       Hash hash,
       Optional<Roster> roster,
       Optional<L1Position> position)
-      implements HeaderMembershipData {
+      implements HeaderPart {
     /** The largest committee whose addresses are in the header. */
     static final int MAX_LISTED = 180;
 
@@ -162,7 +158,7 @@ sealed interface HeaderMembershipData {
             reader.hash(),
             reader.remaining() == 0
                 ? Optional.empty()
-                : Optional.of(MemberChangeFragment.read(reader, members)));
+                : Optional.of(Installment.read(reader, members)));
     reader.end();
     return Optional.of(summary);
   }

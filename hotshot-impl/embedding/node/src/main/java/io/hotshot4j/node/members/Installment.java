@@ -15,7 +15,7 @@ import java.util.List;
  * @param seats the next of the named members; none before a quorum has been reached
  * @param rest the hash of the members that follow; zero if there are none
  */
-record MemberChangeFragment(
+record Installment(
     ChangeDescriptor descriptor, List<ChangeApproval> approvals, List<Seat> seats, Hash rest) {
   /** The most approvals in one header. An installment with fewer must complete a quorum. */
   static final int FULL = 230;
@@ -35,11 +35,11 @@ record MemberChangeFragment(
    * Returns the part of a change for one header: these approvals, and as many of the proposed
    * members from index {@code from} on as fit.
    */
-  static MemberChangeFragment of(Change change, List<ChangeApproval> approvals, int from) {
+  static Installment of(Change change, List<ChangeApproval> approvals, int from) {
     List<Seat> all = change.next().seats();
     int room = SPACE - approvals.size() * ChangeApproval.maxBytes(approvals);
     int to = Math.min(all.size(), from + room / Seat.maxBytes(all));
-    return new MemberChangeFragment(
+    return new Installment(
         change.descriptor(),
         approvals,
         all.subList(from, to),
@@ -50,9 +50,8 @@ record MemberChangeFragment(
    * Returns a part of a change with only approvals and no proposed members, for a header in which
    * the approvals do not yet reach a quorum.
    */
-  static MemberChangeFragment ofApprovals(
-      ChangeDescriptor descriptor, List<ChangeApproval> approvals) {
-    return new MemberChangeFragment(descriptor, approvals, List.of(), descriptor.roster());
+  static Installment ofApprovals(ChangeDescriptor descriptor, List<ChangeApproval> approvals) {
+    return new Installment(descriptor, approvals, List.of(), descriptor.roster());
   }
 
   CanonicalWriter write(CanonicalWriter writer) {
@@ -60,8 +59,8 @@ record MemberChangeFragment(
         .hash(rest);
   }
 
-  static MemberChangeFragment read(CanonicalReader reader, int members) throws DecodeException {
-    return new MemberChangeFragment(
+  static Installment read(CanonicalReader reader, int members) throws DecodeException {
+    return new Installment(
         ChangeDescriptor.read(reader),
         ChangeApproval.readAll(reader, members),
         Seat.readAll(reader),
