@@ -32,6 +32,9 @@ final class FalseClock {
         offset,
         "DONT_FAKE_MONOTONIC",
         "1",
+        // Turn off a workaround that makes the JVM's timed waits return at once, so that it spins.
+        "FAKETIME_FORCE_MONOTONIC_FIX",
+        "0",
         "NO_FAKE_STAT",
         "1");
   }
