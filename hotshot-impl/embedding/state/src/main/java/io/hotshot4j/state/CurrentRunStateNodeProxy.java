@@ -192,8 +192,8 @@ final class CurrentRunStateNodeProxy<R> implements ReplicatedState<R>, Consisten
                   : NodeReadiness.Reason.NOT_RUNNING,
           describe(failure.get()));
     }
-    Optional<String> migration = runs.latest().application().switches().failure();
-    if (migration.isPresent() && !isClosed.get()) {
+    Optional<String> migration = migrationFailure();
+    if (migration.isPresent()) {
       return NodeReadiness.of(NodeReadiness.Reason.APPLICATION_NOT_READY, migration.get());
     }
     return runs.latest()
@@ -203,6 +203,11 @@ final class CurrentRunStateNodeProxy<R> implements ReplicatedState<R>, Consisten
         .filter(why -> !isClosed.get())
         .map(why -> NodeReadiness.of(NodeReadiness.Reason.STATE_UNCONFIRMED, why))
         .orElseGet(this::readinessOfEngine);
+  }
+
+  /** Returns why the machine's migration has failed, if it has and this node is not closed. */
+  Optional<String> migrationFailure() {
+    return runs.latest().application().switches().failure().filter(why -> !isClosed.get());
   }
 
   /**

@@ -1,7 +1,6 @@
 package io.hotshot4j.state;
 
 import io.hotshot4j.api.HotShotException;
-import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.crypto.Signer;
@@ -28,6 +27,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -147,9 +147,10 @@ public final class LocalCluster<R> implements AutoCloseable {
         "The upgrade to version " + version + " has not ended",
         running,
         node -> {
-          NodeReadiness readiness = node.readiness();
-          if (readiness.reason() == NodeReadiness.Reason.APPLICATION_NOT_READY) {
-            throw new HotShotException(readiness.detail());
+          // Asks for the failure itself, because a node that has just started is unready too.
+          Optional<String> failure = ((CurrentRunStateNodeProxy<R>) node).migrationFailure();
+          if (failure.isPresent()) {
+            throw new HotShotException(failure.get());
           }
           StateSummary now = node.summary();
           if (running.size() < nodes.size()

@@ -117,6 +117,20 @@ class LocalClusterTest {
     }
   }
 
+  /**
+   * With this extension, a node is unready after each start until it has polled the application.
+   */
+  @Test
+  @Tag("slow")
+  void anUpgradeToleratesMembersThatHaveJustStarted() {
+    try (LocalCluster<Long> cluster = LocalCluster.startWithMembers(1, new Cents(1, false))) {
+      for (int version = 2; version <= 40; version++) {
+        cluster.upgrade(new Cents(version, false));
+        assertEquals(version, cluster.node(0).summary().machineVersion());
+      }
+    }
+  }
+
   @Test
   void rejectsAnEmptyCluster() {
     assertEquals(
