@@ -62,7 +62,17 @@ final class EarlyBlockBuildScheduler {
    */
   void onProposal(Block block) {
     View next = state.view().next();
-    openFrom(View.max(open, isLoaded(block) && !state.leads(next) ? next.next() : next));
+    openFrom(View.max(open, isLoaded(block) && maySkip(next) ? next.next() : next));
+  }
+
+  /**
+   * Returns whether forwards may skip the leader of a view. They never skip a DA member for a
+   * leader that lacks payloads and so cannot propose them. That would repeat in every round for as
+   * long as the preceding leader has a backlog.
+   */
+  private boolean maySkip(View next) {
+    return !state.leads(next)
+        && (!state.leaderStoresPayloads(next) || state.leaderStoresPayloads(next.next()));
   }
 
   /** Skips the next proposer, which has not proposed the transactions that it was sent. */

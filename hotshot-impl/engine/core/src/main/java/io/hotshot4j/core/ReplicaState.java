@@ -225,6 +225,11 @@ final class ReplicaState {
     return daCommittee.contains(member(peer).orElse(-1));
   }
 
+  /** Whether the leader of a view stores whole payloads. */
+  boolean leaderStoresPayloads(View of) {
+    return daCommittee.contains(leaders.leader(of));
+  }
+
   /** Whether this node keeps its share of a payload and not the payload. */
   boolean keepsShares() {
     return kept == PayloadKey.Kind.SHARE;

@@ -4,14 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.Timing;
+import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.safety.Unsigned;
@@ -219,6 +222,24 @@ class EarlyBlockBuildSchedulerTest {
     voteInViewOne(1, loaded);
     assertEquals(List.of(), attested().toList());
     assertEquals(new Effect.NextProposer(new View(3), 3), lastProposer());
+  }
+
+  /** The DA committee has the first members. With three, the leader of view 2 is its last. */
+  @ParameterizedTest
+  @CsvSource({"2, 3", "3, 2", "4, 3"})
+  void forwardsDoNotSkipADaMemberForALeaderWithoutPayloads(int daMembers, int open) {
+    var dispersed = new Fixture(new Availability(daMembers), 1, 1, 1, 1);
+    replica = dispersed.replica(new PublicKey(Bytes.ofUtf8("observer")), Fixture.fastTiming());
+    Payload payload = Payload.of(List.of(Transaction.ofUtf8("x".repeat(loaded))));
+    BlockHeader header = Fixture.header(payload, Fixture.vid(payload.merkleRoot()), 1_000);
+    Block block = Block.extending(dispersed.genesis.block().leaf(), ONE, Epoch.FIRST, header);
+    Message proposal =
+        dispersed.proposal(block, dispersed.genesis.quorumCertificate(), Optional.empty());
+    Verification checked =
+        dispersed.verifier().check(genesis.committee().member(1).key().toPeerId(), proposal);
+    step(new Input.Started());
+    step(new Input.Received(((Verification.Passed) checked).message()));
+    assertEquals(new Effect.NextProposer(new View(open), open), lastProposer());
   }
 
   /** The wait is there to collect transactions: a block must not be made before it. */

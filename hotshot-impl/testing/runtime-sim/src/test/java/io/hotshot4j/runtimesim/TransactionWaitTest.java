@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TransactionWaitTest {
   @ParameterizedTest
   @Tag("slow")
-  @ValueSource(longs = {7, 19})
+  @ValueSource(longs = {7, 19, 806744091004L})
   void fixedSeeds(long seed) {
     run(seed);
   }
