@@ -15,9 +15,11 @@ import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Isolated("reads the log")
 class DispersedVersionTest {
   @ParameterizedTest
   @CsvSource({"1, true", "2, true", "3, false"})

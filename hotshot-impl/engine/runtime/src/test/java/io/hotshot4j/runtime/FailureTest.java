@@ -32,7 +32,9 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("it looks at all threads of the JVM")
 class FailureTest {
   private static Termination terminationOf(HotShotNode node) throws Exception {
     return node.termination().toCompletableFuture().get(30, TimeUnit.SECONDS);

@@ -22,7 +22,9 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("it looks at all threads of the JVM")
 class ForkTest {
   @Test
   @DisplayName("B-46 I-15: two certificates of one view stop a node, and it says who signed both")
