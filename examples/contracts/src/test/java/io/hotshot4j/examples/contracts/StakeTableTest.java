@@ -304,22 +304,7 @@ class StakeTableTest {
     Bytes data =
         Registration.sign(scope, Ed25519.signer(key), key::deriveSecret, gwei, "u".repeat(128))
             .call(EthereumKey.ofMember(key::deriveSecret));
-    String value = "0x" + Long.toHexString(gwei * 1_000_000_000);
-    Map<String, String> call =
-        Map.of(
-            "from",
-            ACCOUNT,
-            "to",
-            address,
-            "data",
-            "0x" + data.toHex(),
-            "value",
-            value,
-            "gas",
-            "0x200000");
-    String hash = l1.rpc().call("eth_sendTransaction", call).text();
-    l1.rpc().call("evm_mine");
-    return l1.rpc().call("eth_getTransactionReceipt", hash);
+    return l1.send(l1.request(address, data, gwei * 1_000_000_000));
   }
 
   private StakeTable deploy(StakeTerms terms) throws Exception {

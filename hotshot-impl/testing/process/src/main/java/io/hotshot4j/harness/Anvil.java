@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** An anvil process on a free port of loopback. */
 public final class Anvil implements AutoCloseable, ProxyProvider.Backend {
@@ -141,8 +142,15 @@ public final class Anvil implements AutoCloseable, ProxyProvider.Backend {
     transaction.put("from", FIRST_ACCOUNT);
     transaction.put("gas", "0xf00000");
     String hash = rpc.call("eth_sendTransaction", transaction).text();
-    rpc.call("evm_mine");
-    Json receipt = rpc.call("eth_getTransactionReceipt", hash);
+    // Automatic mining is asynchronous. If this method mined as well, the automatic block could
+    // arrive after it has returned, and move the head under the caller.
+    if (!call("anvil_getAutomine").asBoolean()) {
+      rpc.call("evm_mine");
+    }
+    Json receipt =
+        Eventually.retry(
+            "the receipt of " + hash,
+            () -> Optional.of(rpc.call("eth_getTransactionReceipt", hash)).filter(Json::isObject));
     if (!receipt.field("status").text().equals("0x1")) {
       throw new IOException("the transaction failed: " + receipt.plain());
     }
