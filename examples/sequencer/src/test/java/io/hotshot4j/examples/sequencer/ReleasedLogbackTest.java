@@ -15,8 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An operator's copy of any released {@code logback.xml} still works. */
 class ReleasedLogbackTest {
   /**
-   * The file of 1a0ed743 equals that of a8d39cef, and the file of 9797db719 that of 6de4c083. The
-   * file of c486f2dc names a filter that its own release lacks, and that Logback skips.
+   * The file of 1a0ed743 equals that of a8d39cef, and the files of 9797db719 and ef7e4bd84 that of
+   * 6de4c083. The file of c486f2dc names a filter that its own release lacks, and that Logback
+   * skips.
    */
   @ParameterizedTest
   @ValueSource(strings = {"8ff7183", "c486f2dc", "a8d39cef", "6de4c083"})
