@@ -26,10 +26,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Programs written for a release keep working, and the API grows only where it can. */
 @Tag("slow")
 class ReleasedApiTest {
-  private static final String LATEST = "9797db719";
+  private static final String LATEST = "ef7e4bd84";
 
   @ParameterizedTest
-  @ValueSource(strings = {"8ff7183", "c486f2dc", "1a0ed743", "a8d39cef", "6de4c083", LATEST})
+  @ValueSource(
+      strings = {"8ff7183", "c486f2dc", "1a0ed743", "a8d39cef", "6de4c083", "9797db719", LATEST})
   void everythingAProgramCouldCallIsThere(String release) throws IOException {
     assertEquals("", ReleasedApi.broken(released(release), ReleasedApi.jar(library())));
   }
