@@ -10,6 +10,7 @@ import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.Hash;
@@ -23,6 +24,7 @@ import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.Store;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -42,20 +44,35 @@ final class Counter implements Application, StateMachine<Long> {
   /** Whether the cause of the bad transactions' failure is gone. */
   boolean isRepaired;
 
+  /** The factor by which this member executes and commits more slowly than the workload says. */
+  int slowdown = 1;
+
+  /** The last committed block and the nonces that are used up to it, which survive a restart. */
+  long committedHeight;
+
+  long committedNonces;
+
+  private final LoadNetwork network;
   private final Workload workload;
   private final CallTime time;
 
-  Counter(Workload workload, CallTime time) {
-    this.workload = workload;
+  Counter(LoadNetwork network, CallTime time) {
+    this.network = network;
+    this.workload = network.workload;
     this.time = time;
   }
 
   /** Spends the time for the transactions up to the first bad one, and returns whether none is. */
-  private boolean run(List<Transaction> transactions) {
+  private boolean run(List<Transaction> transactions, boolean ignoresBad) {
+    double jitter = workload.jitters ? 0.25 + 1.5 * network.dice.unit() : 1;
+    time.spend((long) (jitter * slowdown * workload.readMillis * LoadNetwork.MILLI));
+    if (network.databaseWaitMillis(transactions) > 0) {
+      throw new IllegalStateException("the database is down");
+    }
     for (Transaction each : transactions) {
       String[] words = each.utf8().split(" ", 4);
-      time.spend(Long.parseLong(words[1]) * LoadNetwork.MILLI);
-      if (words[0].equals("bad") && !isRepaired) {
+      time.spend(slowdown * Long.parseLong(words[1]) * LoadNetwork.MILLI);
+      if (words[0].equals("bad") && !isRepaired && !ignoresBad) {
         return false;
       }
     }
@@ -63,9 +80,11 @@ final class Counter implements Application, StateMachine<Long> {
   }
 
   private Hash after(StateRef parent, List<Transaction> transactions) {
-    return transactions.isEmpty() || workload.kind == Kind.STATELESS
-        ? parent.commitment()
-        : new CanonicalWriter(40).hash(parent.commitment()).i32(transactions.size()).sha256();
+    if (transactions.isEmpty() || workload.kind == Kind.STATELESS) {
+      return parent.commitment();
+    }
+    Hash next = new CanonicalWriter(40).hash(parent.commitment()).i32(transactions.size()).sha256();
+    return workload.hasNonces ? Nonces.record(next, parent, transactions) : next;
   }
 
   private <T> CompletionStage<T> fail() {
@@ -89,7 +108,9 @@ final class Counter implements Application, StateMachine<Long> {
                   .filter(each -> !each.utf8().startsWith("waiting"))
                   .toList());
     }
-    if (workload.kind != Kind.CARELESS_BUILD && !run(taken)) {
+    taken = Nonces.inOrder(context.parentState(), taken);
+    taken = taken.subList(0, Math.min(taken.size(), workload.buildLimit));
+    if (workload.kind != Kind.CARELESS_BUILD && !run(taken, workload.buildsRejected)) {
       return fail();
     }
     wantsBlock = !taken.isEmpty(); // As in the book's recipe, a build that throws leaves it.
@@ -102,8 +123,13 @@ final class Counter implements Application, StateMachine<Long> {
     List<Transaction> transactions = block.payload().transactions();
     if (workload.rejectsEmpty && transactions.isEmpty()) {
       return completedStage(Verdict.reject("a block needs a transaction"));
-    } else if (run(transactions)) {
-      return completedStage(Verdict.accept(StateRef.of(after(block.parentState(), transactions))));
+    }
+    int valid = Nonces.countUntilGap(block.parentState(), transactions);
+    if (run(transactions.subList(0, Math.min(valid + 1, transactions.size())), false)) {
+      return completedStage(
+          valid < transactions.size()
+              ? Verdict.reject("a wrong nonce")
+              : Verdict.accept(StateRef.of(after(block.parentState(), transactions))));
     }
     return workload.failure == Failure.REJECTED
         ? completedStage(Verdict.reject("a bad transaction"))
@@ -118,8 +144,19 @@ final class Counter implements Application, StateMachine<Long> {
   }
 
   @Override
+  public BlockHeight onStart(BlockHeight lastDecided) {
+    return new BlockHeight(committedHeight);
+  }
+
+  @Override
+  public Optional<String> objectionTo(Transaction transaction) {
+    boolean isUsed = (committedNonces & Nonces.of(List.of(transaction))) != 0;
+    return isUsed ? Optional.of("a used nonce") : Optional.empty();
+  }
+
+  @Override
   public Outcome<Long> execute(Store state, Transaction call, BlockInfo block) {
-    if (!run(List.of(call))) {
+    if (!run(List.of(call), false)) {
       throw new StackOverflowError("a bad transaction");
     }
     return Outcome.done(state.add("count", 1));

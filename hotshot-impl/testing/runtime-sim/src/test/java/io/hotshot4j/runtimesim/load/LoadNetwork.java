@@ -36,7 +36,7 @@ final class LoadNetwork implements AutoCloseable {
   final Genesis genesis;
   final SimNet net;
 
-  /** The members that run. */
+  /** The members, except those that {@link #killOne} has stopped. */
   final List<LoadNode> nodes = new ArrayList<>();
 
   /** The waits of the decided good transactions, in milliseconds. */
@@ -53,10 +53,18 @@ final class LoadNetwork implements AutoCloseable {
   /** The number of decided blocks that the last member has proposed. */
   long blocksOfLast;
 
+  /** The last block that has decided a good transaction. */
+  long lastFilledHeight;
+
+  /** The end of the last outage of the members' databases. */
+  long databaseBackMillis;
+
   private final FakeCrypto crypto = new FakeCrypto();
   private final Signer client;
   private long submitted;
   private long openCostMillis;
+  private long outageEndMillis;
+  private long outagesMillis;
 
   /** A good transaction, with the cost of those that were open at its submission. */
   record Submitted(long millis, long costMillis, long aheadMillis) {}
@@ -80,7 +88,7 @@ final class LoadNetwork implements AutoCloseable {
     net.setMostLatencyNanos(workload.latencyMillis * MILLI);
     for (PublicKey key : keys) {
       CryptoSuite suite = new CryptoSuite(new FakeSigner(crypto, key), crypto, crypto);
-      nodes.add(new LoadNode(this, nodes.size(), suite, dice.split()));
+      nodes.add(new LoadNode(this, nodes.size(), suite, dice.split(), null));
     }
     runUntil(3_000);
   }
@@ -89,13 +97,46 @@ final class LoadNetwork implements AutoCloseable {
     return universe.time.nowNanos() / MILLI;
   }
 
+  /** Returns the time without the outages. Waits are measured with it. */
+  long healthyMillis() {
+    return Math.max(millis(), outageEndMillis) - outagesMillis;
+  }
+
+  /** Stops the clock of {@link #healthyMillis} for a time, and returns when that ends. */
+  long beginOutage(long millis) {
+    outagesMillis += millis;
+    outageEndMillis = millis() + millis;
+    return outageEndMillis;
+  }
+
+  /** Returns how long the database stays unavailable to a block with these transactions. */
+  long databaseWaitMillis(List<Transaction> transactions) {
+    boolean reads = workload.emptyBlocksRead || !transactions.isEmpty();
+    return reads ? Math.max(0, databaseBackMillis - millis()) : 0;
+  }
+
   /** Submits a transaction whose text begins with {@code kind} to a member, and returns it. */
   Transaction submit(int node, String kind, long costMillis) {
     return submit(node, kind, costMillis, 0);
   }
 
   Transaction submit(int node, String kind, long costMillis, int padding) {
-    String text = kind + " " + costMillis + " " + submitted++ + " ".repeat(padding);
+    Transaction transaction = create(kind, costMillis, " ".repeat(padding));
+    if (workload.kind == Kind.OWN_POOL) {
+      for (LoadNode each : nodes) {
+        each.addToOwnPool(transaction);
+      }
+    } else {
+      var result = nodes.get(node).engine().submit(transaction).toCompletableFuture().join();
+      Violation.unless(
+          result == SubmitResult.ACCEPTED, "pool", () -> transaction + " is " + result);
+    }
+    return transaction;
+  }
+
+  /** Returns a new transaction. The wait of a good one begins now. */
+  Transaction create(String kind, long costMillis, String suffix) {
+    String text = kind + " " + costMillis + " " + submitted++ + suffix;
     Transaction transaction = Transaction.ofUtf8(text);
     if (workload.kind == Kind.STATE_MACHINE) {
       Instant expiry = Instant.ofEpochMilli(NodeClock.EPOCH_MILLIS + millis() + 600_000);
@@ -104,15 +145,7 @@ final class LoadNetwork implements AutoCloseable {
     }
     if (kind.equals("good")) {
       openCostMillis += costMillis;
-      open.put(transaction, new Submitted(millis(), costMillis, openCostMillis));
-    }
-    if (workload.kind == Kind.OWN_POOL) {
-      for (LoadNode each : nodes) {
-        each.addToOwnPool(transaction);
-      }
-    } else {
-      var result = nodes.get(node).engine().submit(transaction).toCompletableFuture().join();
-      Violation.unless(result == SubmitResult.ACCEPTED, "pool", () -> text + " is " + result);
+      open.put(transaction, new Submitted(healthyMillis(), costMillis, openCostMillis));
     }
     return transaction;
   }
@@ -125,7 +158,8 @@ final class LoadNetwork implements AutoCloseable {
     for (Transaction each : block.transactions()) {
       Submitted known = open.remove(each);
       if (known != null) {
-        waits.add(millis() - known.millis());
+        waits.add(healthyMillis() - known.millis());
+        lastFilledHeight = height;
         openCostMillis -= known.costMillis();
       }
     }
@@ -141,7 +175,7 @@ final class LoadNetwork implements AutoCloseable {
     }
   }
 
-  private void runUntil(long millis) {
+  void runUntil(long millis) {
     universe.time.at(millis * MILLI, () -> {});
     while (millis() < millis && universe.time.runNext()) {
       if (universe.violation().isPresent()) {

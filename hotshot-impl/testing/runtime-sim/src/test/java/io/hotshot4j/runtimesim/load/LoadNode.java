@@ -2,6 +2,7 @@ package io.hotshot4j.runtimesim.load;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.crypto.CryptoSuite;
@@ -25,6 +26,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -49,23 +51,43 @@ final class LoadNode implements InvocationHandler {
   long signMillis;
   long callMillis;
 
+  /** The factor by which a commit takes longer on this member's disk. */
+  int diskSlowdown = 1;
+
   long validations;
+  private final int index;
+  private final CryptoSuite crypto;
+  private final Platter platter;
   private final LoadNetwork network;
   private final Workload workload;
   private final CallTime time;
   private final Application application;
   private @Nullable HotShotNode engine;
+  private boolean isKilled;
 
-  LoadNode(LoadNetwork network, int index, CryptoSuite crypto, Dice dice) {
+  /** Starts a member, on the disk and database of a killed one if that is given. */
+  LoadNode(
+      LoadNetwork network, int index, CryptoSuite crypto, Dice dice, @Nullable LoadNode killed) {
+    this.index = index;
+    this.crypto = crypto;
+    platter = killed == null ? new Platter() : killed.platter;
     this.network = network;
     this.workload = network.workload;
     NodeClock clock = new NodeClock(network.universe, dice.split());
-    process =
-        new SimProcess(network.universe, dice, network.net, index, clock, new Platter(), () -> {});
+    process = new SimProcess(network.universe, dice, network.net, index, clock, platter, () -> {});
+    process.setBlockSpacing(Duration.ofMillis(workload.spacingMillis));
+    process.setSegmentBytes(workload.segmentBytes);
     time =
         new CallTime(
             network.universe.time, workload.blocks ? process.scheduling::occupy : nanos -> {});
-    counter = new Counter(workload, time);
+    counter = new Counter(network, time);
+    if (killed != null) {
+      syncMillis = killed.syncMillis;
+      diskSlowdown = killed.diskSlowdown;
+      counter.slowdown = killed.counter.slowdown;
+      counter.committedHeight = killed.counter.committedHeight;
+      counter.committedNonces = killed.counter.committedNonces;
+    }
     application =
         workload.kind == Kind.STATE_MACHINE
             ? new StateApplication<>(
@@ -80,11 +102,38 @@ final class LoadNode implements InvocationHandler {
         "start-" + index,
         () -> {
           NodeOptions options = NodeOptions.defaults();
+          if (workload.periodMillis > 0) {
+            Duration period = Duration.ofMillis(workload.periodMillis);
+            options = options.withTiming(Timing.defaults().withBlockPeriod(period));
+          }
           engine = process.start(network.genesis, suite, timed, options, workload.version);
           engine
               .termination()
               .thenAccept(end -> network.universe.found("fatal", index + " has " + end, null));
         });
+  }
+
+  void kill() {
+    isKilled = true;
+    process.kill();
+  }
+
+  /** Starts this killed member again, and puts the new process in its place in the network. */
+  void restart() {
+    network.nodes.set(index, new LoadNode(network, index, crypto, network.dice.split(), this));
+  }
+
+  boolean isKilled() {
+    return isKilled;
+  }
+
+  /** Returns whether the member has finished starting, and has not been killed. */
+  boolean isUp() {
+    return engine != null && !isKilled;
+  }
+
+  boolean isReady() {
+    return isUp() && engine().readiness().isReady();
   }
 
   private ConsensusStorage slowed(ConsensusStorage storage) {
@@ -129,7 +178,31 @@ final class LoadNode implements InvocationHandler {
   void addToOwnPool(Transaction transaction) {
     counter.pool.add(transaction);
     counter.wantsBlock = true;
-    engine().requestBlock();
+    requestBlock();
+  }
+
+  private void requestBlock() {
+    if (engine != null && workload.periodMillis == 0) {
+      engine.requestBlock();
+    }
+  }
+
+  /** Completes the stage of {@code onDecide} once the database has committed the block. */
+  private CompletionStage<Void> commit(DecidedBlock block, CompletionStage<Void> applied) {
+    long millis = workload.commitMillis * Math.max(counter.slowdown, diskSlowdown) + callMillis;
+    long nanos = (millis + network.databaseWaitMillis(block.transactions())) * LoadNetwork.MILLI;
+    if (workload.commitBlocks) {
+      time.spend(nanos);
+    }
+    var committed = workload.commitBlocks ? time.call(() -> applied) : time.after(nanos, applied);
+    committed.thenRun(
+        () -> {
+          if (!isKilled) {
+            counter.committedHeight = block.height().value();
+            counter.committedNonces |= workload.hasNonces ? Nonces.of(block.transactions()) : 0;
+          }
+        });
+    return committed;
   }
 
   @Override
@@ -147,10 +220,10 @@ final class LoadNode implements InvocationHandler {
     } else if (Objects.requireNonNull(arguments)[0] instanceof DecidedBlock block) {
       network.onDecided(block);
       CompletionStage<Void> applied = application.onDecide(block);
-      if (engine != null && counter.wantsBlock && !counter.pool.isEmpty()) {
-        engine.requestBlock();
+      if (counter.wantsBlock && !counter.pool.isEmpty()) {
+        requestBlock();
       }
-      return time.after((workload.commitMillis + callMillis) * LoadNetwork.MILLI, applied);
+      return commit(block, applied);
     }
     time.spend((workload.callMillis + callMillis) * LoadNetwork.MILLI);
     return time.call(() -> stage(method, arguments));

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtimesim.load;
 
+import io.hotshot4j.runtimesim.node.SimProcess;
 import io.hotshot4j.sim.kit.Dice;
 import java.util.List;
 
@@ -48,6 +49,30 @@ final class Workload {
 
   /** Whether the work blocks the application thread, or runs on another one. */
   boolean blocks = true;
+
+  /** The time that each execution of a block spends in the database, and whether it varies. */
+  long readMillis;
+
+  boolean jitters;
+
+  /** Whether a commit blocks the application thread. */
+  boolean commitBlocks;
+
+  /** Whether blocks without transactions need the database too. */
+  boolean emptyBlocksRead;
+
+  /** Whether a custom {@code build} takes bad transactions, which {@code validate} then rejects. */
+  boolean buildsRejected;
+
+  /** Whether transactions may have {@link Nonces}. */
+  boolean hasNonces;
+
+  /** The most transactions that a custom {@code build} takes. */
+  int buildLimit = Integer.MAX_VALUE;
+
+  long spacingMillis;
+  long periodMillis;
+  long segmentBytes = SimProcess.SEGMENT_BYTES;
 
   static Workload random(Dice dice) {
     Workload it = new Workload();
