@@ -4,6 +4,7 @@ import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.View;
+import io.hotshot4j.core.internal.InternalEffect;
 import io.hotshot4j.core.internal.SlowLinkTransitTime;
 import io.hotshot4j.core.pacemaker.Presence;
 import io.hotshot4j.core.tree.Entry;
@@ -256,6 +257,9 @@ final class ViewTimeoutSchedule {
     long excess = current ? Math.max(0, state.now - clock.deadlineNanos(state.now)) : 0;
     boolean overran = current && isBuilding() && (failed || excess > 0);
     rule.ended(state.leaders.leader(view), overran, excess);
+    if (overran && !clock.hasProposal()) {
+      state.emit(new InternalEffect.Overrun());
+    }
   }
 
   /**

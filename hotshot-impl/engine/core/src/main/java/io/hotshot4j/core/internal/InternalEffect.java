@@ -22,6 +22,8 @@ public sealed interface InternalEffect {
 
     void onOverdue(Overdue effect);
 
+    void onOverrun(Overrun effect);
+
     void onHalt(Halt effect);
 
     void onEndEpoch(EndEpoch effect);
@@ -59,6 +61,14 @@ public sealed interface InternalEffect {
     @Override
     public void accept(Visitor visitor) {
       visitor.onOverdue(this);
+    }
+  }
+
+  /** A view has failed while its leader was still building its block. */
+  record Overrun() implements InternalEffect {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.onOverrun(this);
     }
   }
 

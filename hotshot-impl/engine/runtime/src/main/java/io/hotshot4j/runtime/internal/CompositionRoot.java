@@ -72,8 +72,6 @@ import io.hotshot4j.runtime.internal.verify.PeerRequestSink;
 import io.hotshot4j.runtime.internal.verify.VerifyingInbox;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
 import io.hotshot4j.transport.PeerId;
-import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -231,7 +229,6 @@ final class CompositionRoot {
       var endings =
           new EpochEndVotingPolicy(node.epochs().history(), named, change::book, broadcast);
       Timing timing = own.options().timing();
-      Duration delay = timing.minProposeTime().plus(timing.roundStartDelay());
       var context =
           new ApplicationCallDependencies(
               app,
@@ -241,7 +238,6 @@ final class CompositionRoot {
               node.reporter()::trouble,
               base::onPoolChanged,
               node.steps()::onSkipped,
-              Collections.max(List.of(delay, own.pacing().spacing())),
               node.steps().delays()::takeProbe);
       votes = new VoteBackpressure(base.loop, node::nanoTime, timing.viewTimeout(), height);
       Membership epoch = node.epochs().current().membership();

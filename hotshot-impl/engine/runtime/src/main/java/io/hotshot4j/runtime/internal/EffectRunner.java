@@ -435,6 +435,11 @@ final class EffectRunner implements ReplicaLoop.Effects {
   }
 
   @Override
+  public void onOverrun(InternalEffect.Overrun effect) {
+    application.onOverrun();
+  }
+
+  @Override
   public void onHalt(InternalEffect.Halt effect) {
     node.fail(SafetyRollbackDetector.found(effect.statement(), effect.view(), effect.recorded()));
   }

@@ -5,7 +5,6 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
-import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -20,7 +19,6 @@ import java.util.function.Consumer;
  * @param poolChanged called when transactions have left the pool or are proposable again
  * @param onSkipped receives each transaction that is skipped because the application fails on a
  *     block with only that transaction
- * @param blockInterval how long leaders are configured to wait between blocks
  * @param takeProbe returns whether the validation of an empty block should be timed now
  */
 public record ApplicationCallDependencies(
@@ -31,5 +29,4 @@ public record ApplicationCallDependencies(
     Consumer<String> trouble,
     Runnable poolChanged,
     Consumer<Hash> onSkipped,
-    Duration blockInterval,
     BooleanSupplier takeProbe) {}

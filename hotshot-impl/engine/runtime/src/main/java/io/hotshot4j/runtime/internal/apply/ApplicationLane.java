@@ -134,6 +134,11 @@ public final class ApplicationLane {
     return job;
   }
 
+  /** Records that a view has failed while its leader was building. Any thread. */
+  public void onOverrun() {
+    lane.execute(builder.drafts.size::onOverrun);
+  }
+
   /** Returns whether no block can be built until the decided ones are applied. Any thread. */
   public boolean awaitsApply() {
     return states.awaitsApply();
@@ -235,7 +240,7 @@ public final class ApplicationLane {
               BlockBuildOutcome.Failed.of(
                   block.header().stateCommitment(), before, verdict, failure);
           if (refusal.isEmpty()) {
-            builder.drafts.onProposalAccepted(block, parent.block());
+            builder.drafts.onProposalAccepted();
           } else if (verdict != null || !vote.isOver()) {
             builder.drafts.onProposalFailed(block.view(), payload, refusal.get());
           }

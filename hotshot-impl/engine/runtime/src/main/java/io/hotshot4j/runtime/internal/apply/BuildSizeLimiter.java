@@ -1,6 +1,5 @@
 package io.hotshot4j.runtime.internal.apply;
 
-import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
@@ -9,126 +8,97 @@ import java.util.HashSet;
 import java.util.List;
 
 /**
- * Limits the number of transactions that a leader passes to {@code build} to what the application
- * can build and validate within a view. It learns from this leader's builds and from the validation
- * of every member's blocks. On the application lane.
+ * Limits the number of transactions that a leader passes to {@code build}. There is no limit until
+ * the transactions of a call take a third of the time to build, or a view fails while its leader
+ * builds. The limit ends with the backlog. On the application lane.
  */
 final class BuildSizeLimiter {
-  /**
-   * The target time for building or validating a block's transactions. After a failed view, the
-   * other members wait only 500 ms for a leader.
-   */
-  private static final long TARGET_NANOS = 400_000_000L;
+  private static final int ALL = Integer.MAX_VALUE;
 
-  /**
-   * After a failed view, the number of transactions passed to {@code build} is capped. This is the
-   * lowest value of that cap.
-   */
-  private static final int AFTER_FAILED_VIEW = 64;
+  /** The least time that members wait for a leader that builds is 500 ms. */
+  private static final long MIN_TARGET_NANOS = 400_000_000L;
 
-  private static final int CAUTIOUS_BLOCKS = 2;
+  /** A build that outlasts its view lowers the limit to twice the last block, but not below this. */
+  private static final int AFTER_OVERRUN = 64;
 
-  final Cost validations = new Cost();
-  private final Cost builds = new Cost();
-  private final long targetNanos;
+  final Limit validations = new Limit();
+  private final Limit builds = new Limit();
   final boolean limitsItself;
 
-  /**
-   * How many of the transactions passed to {@code build} this leader's last proposal has used and
-   * left out.
-   */
+  /** The time for one call: a third of the time to build, because a draft may need two calls. */
+  private long allowedNanos = 5_000_000_000L;
+
+  /** How many offered transactions this leader's last proposal has used and left out. */
   private int used;
 
   private int unused;
 
-  /**
-   * For how many more non-empty blocks, after a failed view, the number of transactions passed to
-   * {@code build} may grow only gradually.
-   */
-  private int cautiousBlocks;
+  /** The limit that follows from the calls of one method. */
+  final class Limit {
+    private int max = ALL;
+    private int lastCount;
+    private long lastNanos;
 
-  /** The cost of one callback, estimated from its latest calls. */
-  static final class Cost {
-    /**
-     * The duration of a call without transactions. It is the shorter of the last two such calls,
-     * because one may have waited behind another call.
-     */
-    private long emptyNanos;
+    /** The time of a call with at most one transaction, which smaller blocks cannot save. */
+    private long fixedNanos;
 
-    private long lastEmptyNanos = Long.MAX_VALUE;
-
-    /**
-     * The time by which a call with one transaction exceeds a call with none. It counts as a fixed
-     * cost, which smaller blocks cannot save.
-     */
-    private long singleNanos;
-
-    /** The transactions of the latest call that had any, and the time attributed to them. */
-    private int count;
-
-    private long nanos;
-
-    void add(int transactions, long callNanos) {
-      if (transactions == 0) {
-        emptyNanos = Math.min(callNanos, lastEmptyNanos);
-        lastEmptyNanos = callNanos;
+    /** Records a call that has succeeded. Only one that took too long lowers the limit. */
+    void add(int count, long nanos) {
+      lastNanos = nanos;
+      if (count == 0) {
+        fixedNanos = Math.max(fixedNanos, nanos);
         return;
       }
-      count = transactions;
-      emptyNanos = 2 * callNanos < emptyNanos ? 0 : emptyNanos;
-      nanos = Math.max(0, callNanos - emptyNanos);
-      singleNanos = count == 1 ? nanos : 2 * nanos < singleNanos ? 0 : singleNanos;
-      // Subtract the fixed cost, but keep at least an eighth of the time. A cost that seems fixed
-      // may not be, so the number of transactions per block may grow at most 16-fold.
-      nanos = count == 1 ? nanos : Math.max(nanos - singleNanos, nanos / 8);
+      lastCount = count;
+      fixedNanos = count == 1 ? nanos : 2 * nanos < fixedNanos ? 0 : fixedNanos;
+      // A cost that seems fixed may not be, so an eighth of the time always counts.
+      long variable = Math.max(nanos - fixedNanos, nanos / 8);
+      max = Math.max(variable > allowedNanos ? 1 : max, fitting(count, variable));
     }
 
-    /**
-     * Returns the time allowed for a block's transactions: the target, or more if the callback's
-     * fixed cost is high, because smaller blocks would not reduce that cost.
-     */
-    private long allowedNanos(long target) {
-      return Math.max(target, Math.max(2 * singleNanos, emptyNanos));
-    }
-
-    private long limit(long target) {
-      double fitting = (double) count * allowedNanos(target) / nanos;
-      return nanos == 0 ? Integer.MAX_VALUE : Math.max(1, (int) fitting);
+    private void lower(long count) {
+      max = (int) Math.min(max, Math.max(1, count));
     }
   }
 
-  /**
-   * Sets the target time for a block to 400 ms or the configured block interval, whichever is
-   * longer.
-   */
   BuildSizeLimiter(ApplicationCallDependencies context) {
-    targetNanos = Math.max(TARGET_NANOS, context.blockInterval().toNanos());
     limitsItself = context.application().screening().orElse(null) instanceof SelfTimedBuildMarker;
   }
 
-  /**
-   * Records the duration of a build. A build that used none of its offered transactions is ignored,
-   * because it says nothing about their cost.
-   */
+  private int fitting(int count, long nanos) {
+    return (int) ((double) count * allowedNanos / Math.max(1, nanos));
+  }
+
   void onBuilt(List<Transaction> offered, Payload draft, long nanos) {
-    int count = countUsed(offered, draft);
-    if (count > 0 || offered.isEmpty()) {
-      builds.add(count, nanos);
+    builds.add(countUsed(offered, draft), nanos);
+  }
+
+  /** Records a draft that has failed. It shows a cost too if it took too long. */
+  void onFailed(int count, long nanos) {
+    if (nanos > allowedNanos && count > 1) {
+      validations.lower(fitting(count, nanos));
     }
   }
 
-  /** Records an accepted proposal of any leader. */
-  void onAccepted(Block block, Block parent) {
-    if (!block.view().follows(parent.view())) {
-      cautiousBlocks = CAUTIOUS_BLOCKS;
-    } else if (block.header().transactionCount() > 0 && cautiousBlocks > 0) {
-      cautiousBlocks--;
-    }
+  /**
+   * Records that a view has failed while its leader was building. The leader may still be executing
+   * a backlog whose cost nobody knows. A small block shows that cost to all members, which would
+   * otherwise each be blocked by the same backlog.
+   */
+  void onOverrun() {
+    long count = Math.max(AFTER_OVERRUN, 2L * validations.lastCount);
+    validations.lower(count);
+    builds.lower(count);
   }
 
-  void onProposed(List<Transaction> offered, Payload draft) {
+  /** Records this leader's proposal, and lifts the limit unless it has kept a transaction out. */
+  void onProposed(List<Transaction> offered, Payload draft, boolean isWholeBacklog) {
     used = countUsed(offered, draft);
     unused = offered.size() - used;
+    if (isWholeBacklog && Math.max(builds.lastNanos, validations.lastNanos) <= allowedNanos) {
+      builds.max = ALL;
+      validations.max = ALL;
+    }
   }
 
   private static int countUsed(List<Transaction> offered, Payload draft) {
@@ -137,28 +107,20 @@ final class BuildSizeLimiter {
         : (int) offered.stream().filter(new HashSet<>(draft.transactions())::contains).count();
   }
 
-  /** Returns how long one attempt to build and validate a block should take. */
-  long draftNanos(Effect.Build build) {
-    long nanos = Math.max(builds.allowedNanos(targetNanos), validations.allowedNanos(targetNanos));
-    return Math.min(nanos, build.budgetNanos() / 2);
+  /**
+   * Returns how long a leader can build without risking its view. Members extend their wait by 4
+   * times the validation of the previous block, so the target grows with the blocks.
+   */
+  long targetNanos() {
+    return Math.min(MIN_TARGET_NANOS + 2 * validations.lastNanos, allowedNanos);
   }
 
   /** Returns the most transactions to pass to the application's {@code build} for a block. */
   int limit(Effect.Build build) {
-    long target = Math.min(targetNanos, build.budgetNanos() / 2);
-    long limit = Math.min(builds.limit(target), validations.limit(target));
-    boolean isAfterFailure = !build.view().follows(build.parent().view());
-    if (isAfterFailure || cautiousBlocks > 0) {
-      // After a failed view, cap the transaction count at a multiple of the last validated block's.
-      // The failed leader may still be building from the same pending transactions, whose cost
-      // nobody has measured.
-      limit =
-          Math.min(
-              limit, Math.max(AFTER_FAILED_VIEW, (isAfterFailure ? 2L : 16L) * validations.count));
-    }
-    // Raise the limit for the transactions that the builder left out last time, so that they do
-    // not crowd out the others.
+    allowedNanos = build.budgetNanos() / 3;
+    long limit = Math.min(builds.max, validations.max);
+    // Transactions that the builder leaves out cost no time, and must not crowd out the others.
     limit += (2L * used < limit ? 2L : 1L) * unused;
-    return limitsItself ? Integer.MAX_VALUE : (int) Math.min(Integer.MAX_VALUE, limit);
+    return limitsItself ? ALL : (int) Math.min(ALL, limit);
   }
 }

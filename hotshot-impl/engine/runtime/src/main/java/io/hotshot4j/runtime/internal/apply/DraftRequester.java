@@ -2,7 +2,6 @@ package io.hotshot4j.runtime.internal.apply;
 
 import static java.util.function.Predicate.not;
 
-import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
@@ -153,8 +152,7 @@ final class DraftRequester {
     unaccepted++;
   }
 
-  void onProposalAccepted(Block block, Block parent) {
-    size.onAccepted(block, parent);
+  void onProposalAccepted() {
     unaccepted = Math.max(0, unaccepted - 1);
   }
 
@@ -235,8 +233,8 @@ final class DraftRequester {
       this.maxTransactions = maxTransactions;
       this.maxPayloadBytes = maxPayloadBytes;
       this.target = target;
-      draftNanos = size.draftNanos(effect);
       maxCount = Math.max(size.limit(effect), pool.window().minTransactions());
+      draftNanos = size.targetNanos();
       candidates = target.select(Math.min(maxCount, maxTransactions));
     }
 
@@ -298,6 +296,7 @@ final class DraftRequester {
     private void onFailed(List<Transaction> offered, Failed failure) {
       boolean isFirst = failing.isEmpty() && passed.isEmpty();
       lastFailure = failure;
+      size.onFailed(offered.size(), lastNanos);
       validatedBlocks = failure.callback().equals("validate") ? REDUCED_DRAFTS : validatedBlocks;
       failing = without(offered, passed);
       // Retry with fewer transactions, or exclude the failing ones if the limit was already 1.
@@ -376,7 +375,7 @@ final class DraftRequester {
       }
       isProposed = true;
       if (best != null) {
-        size.onProposed(passed, best.payload());
+        size.onProposed(passed, best.payload(), passed.size() < maxCount && limit == ALL);
         pool.onBuilt(passed, best.payload());
       }
       target.finish(best);

@@ -132,7 +132,6 @@ class ApplicationLaneTest {
               troubles::add,
               () -> {},
               any -> {},
-              Duration.ZERO,
               () -> false),
           new ApplicationDivergenceCheck(
               new FullReplicationBlockExecution(

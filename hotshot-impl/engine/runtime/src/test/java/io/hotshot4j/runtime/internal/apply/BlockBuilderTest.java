@@ -118,7 +118,6 @@ class BlockBuilderTest {
               troubles::add,
               () -> {},
               skipped::add,
-              Duration.ZERO,
               () -> false),
           (block, payload, parent) ->
               application.validate(new ProposedBlock(block, payload, parent)),

@@ -15,7 +15,6 @@ import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -77,7 +76,6 @@ class PoolRecheckTest {
               troubles::add,
               () -> changes++,
               any -> {},
-              Duration.ZERO,
               () -> false));
 
   /** In the pool, and a leader has had them. */

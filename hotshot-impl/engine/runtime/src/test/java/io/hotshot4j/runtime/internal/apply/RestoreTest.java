@@ -116,7 +116,6 @@ class RestoreTest {
               text -> {},
               () -> {},
               any -> {},
-              Duration.ZERO,
               () -> false),
           new FullReplicationBlockExecution(
               application, snapshots, states, tasks, Optional.empty()),

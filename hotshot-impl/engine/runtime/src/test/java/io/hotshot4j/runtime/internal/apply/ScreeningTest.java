@@ -23,7 +23,6 @@ import io.hotshot4j.runtime.internal.pool.ForwardScreeningQueue;
 import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import io.hotshot4j.transport.PeerId;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -152,7 +151,6 @@ class ScreeningTest {
             done::add,
             () -> {},
             any -> {},
-            Duration.ZERO,
             () -> false);
     PoolRecheck recheck = new PoolRecheck(context);
     pool.submit(Transaction.ofUtf8("own"));

@@ -36,7 +36,6 @@ import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +91,6 @@ class WaitingDecisionsTest {
                 trouble -> {},
                 () -> {},
                 any -> {},
-                Duration.ZERO,
                 () -> false),
             new FullReplicationBlockExecution(none, null, null, null, Optional.empty()),
             Membership.of(GENESIS),
