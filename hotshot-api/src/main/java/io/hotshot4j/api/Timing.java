@@ -95,9 +95,10 @@ public record Timing(
 
   /**
    * Returns a copy with which leaders propose one block per period, whether the network is idle or
-   * under load. Give it to every member. The time to build and certify a block adds to the period.
-   * With commit votes (a second round of voting, from protocol version 2) a block is final before
-   * the next one is proposed, otherwise one period later.
+   * under load. Give it to every member. The period counts from the start of the previous block, so
+   * it includes the time to build and certify one. If that takes longer, the gaps grow. With commit
+   * votes (a second round of voting, from protocol version 2) a block is final before the next one
+   * is proposed, otherwise one period later.
    *
    * <p>This sets the round start delay to the period, and both propose times to zero. It raises the
    * view timeout to twice the period if it is shorter, because a leader waits for at most half of

@@ -33,19 +33,23 @@ import org.jspecify.annotations.NullUnmarked;
  * <h2 id="failures">Failures</h2>
  *
  * <p>A call fails if it throws an exception or a {@link StackOverflowError}, returns null, or its
- * stage fails. Any other {@link Error} may stop the node, whichever method throws it.
+ * stage fails. So does a call that builds, validates or checks transactions if it throws a {@link
+ * LinkageError}, an {@link AssertionError}, or an {@link OutOfMemoryError} that leaves the heap
+ * with room. Any other {@link Error} may stop the node.
  *
  * <ul>
  *   <li><b>A draft (a block being built) fails</b> if {@code build} or {@code commit} fails, if it
- *       is too large or too late, or if this node's {@code validate} rejects it or fails on it. The
- *       leader then calls {@code build} again with fewer transactions, in the same view while there
- *       is time, and otherwise proposes an empty block.
- *   <li><b>A transaction whose draft fails alone</b> is skipped and named in the log. It stays in
- *       the pool, and is tried again at growing intervals, in drafts that are not proposed.
- *   <li><b>If a draft without transactions fails too</b>, no transaction is skipped. The node is
- *       not ready, and the network decides at most 4 empty blocks a second. The node controls only
- *       the transactions in {@link BuildContext#pending} and those that {@link
- *       BlockStamp#withoutUndecided} returns.
+ *       is too large or too late, if this node's {@code validate} rejects it or fails on it, or if
+ *       the members disagree on it. The leader then calls {@code build} with parts of its
+ *       transactions, in this view and later ones, and proposes the last draft that has succeeded.
+ *       The node controls only the transactions in {@link BuildContext#pending} and those that
+ *       {@link BlockStamp#withoutUndecided} returns.
+ *   <li><b>A transaction that fails alone</b>, or that {@code build} {@linkplain
+ *       BlockStamp#reportFailure reports}, is set aside and tried again at growing intervals. If it
+ *       fails again after others have succeeded, the log names it as skipped, and a full pool may
+ *       evict it.
+ *   <li><b>If all transactions fail</b>, none is skipped. The node is not ready, at once if a draft
+ *       without transactions fails too, and otherwise after 30 s.
  *   <li><b>If {@code validate} fails on a proposal</b>, the node reports that and does not vote.
  *   <li><b>If a check of one transaction fails</b>, the node goes on: {@code objectionTo} and
  *       {@code quotaKey} keep it out of the pool, and {@code objectionToPending} leaves it in.
@@ -235,9 +239,9 @@ public interface Application {
    * replaces a draft gets its commitment in the same way. If the application rejects it, the view
    * is skipped.
    *
-   * <p>The node measures this method and {@code validate}, and passes in as many transactions as
-   * take about 400 ms. The draft must stay within {@link BuildContext#maxTransactions} and {@link
-   * BuildContext#maxPayloadBytes}, which the pending transactions alone may reach. Leave out
+   * <p>The node passes in all pending transactions that fit, unless a draft has failed or has come
+   * close to its deadline. The draft must stay within {@link BuildContext#maxTransactions} and
+   * {@link BuildContext#maxPayloadBytes}, which the pending transactions alone may reach. Leave out
    * pending transactions that {@link #objectionTo} or {@link #objectionToPending} rejects, because
    * they are invalid in every later block, and a built block must pass validation (application
    * rules A6 and A3).

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Transaction;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -71,9 +72,9 @@ public interface BlockStamp {
    * <p>The node's implementation applies the limits of the engine's pool too, so pass the
    * candidates in order of preference. It leaves out those that are <a
    * href="Application.html#failures">skipped</a> because the application fails on them, and returns
-   * only as many as the network's links and the application can handle in a view. That is at least
-   * one, unless the node wants a draft without transactions, and more if recent drafts have left
-   * some out. If it cuts the list, the node keeps blocks coming until it leads again.
+   * only as many as the network's links can handle in a view, and fewer after a draft has failed or
+   * has come close to its deadline. If it cuts the list, the node keeps blocks coming until it
+   * leads again.
    */
   default List<Transaction> withoutUndecided(Collection<Transaction> candidates) {
     Set<Transaction> fresh = new LinkedHashSet<>(candidates);
@@ -83,6 +84,25 @@ public interface BlockStamp {
             fresh::clear);
     return List.copyOf(fresh);
   }
+
+  /**
+   * Returns how long {@code build} should take at most, measured from the call. It is shorter than
+   * the {@linkplain BuildContext#timeLeft deadline}, because the other members may leave the view
+   * before that. A builder that stops at this time should still take one transaction. The time is
+   * at least 400 ms with the default timing, and grows with the time that blocks take to validate.
+   */
+  default Duration targetTime() {
+    return Duration.ofMillis(400);
+  }
+
+  /**
+   * Tells the node that {@code build} has failed on a transaction, so that the node need not search
+   * for it. Call this before the stage completes, and then either leave the transaction out or
+   * fail. The node treats it like a transaction whose <a href="Application.html#failures">draft has
+   * failed alone</a>. It ignores one that came neither from {@link BuildContext#pending} nor from
+   * {@link #withoutUndecided}.
+   */
+  default void reportFailure(Transaction transaction, Throwable cause) {}
 
   /** Returns a stamp with these values, for example to call {@code build} in a test. */
   static BlockStamp of(long timestampMillis, Proposer proposer) {

@@ -15,11 +15,12 @@ import java.util.List;
  * @param view the view of the new block
  * @param parent the block to extend
  * @param parentState the state after the parent
- * @param pending pending transactions that fit in one block and take a limited time, oldest first
+ * @param pending pending transactions that fit in one block, oldest first unless a draft has failed
  * @param maxTransactions the maximum number of transactions in this block; 0 if it must be empty
  *     because the data availability committee may have no quorum
  * @param maxPayloadBytes the maximum size of the encoded payload
- * @param timeLeft the time available for building, measured from the call
+ * @param timeLeft the time until the deadline for building, measured from the call; see also {@link
+ *     BlockStamp#targetTime}
  */
 public record BuildContext(
     View view,

@@ -43,6 +43,9 @@ final class ProposalDueTime {
    */
   private boolean mayLookSilent;
 
+  /** When the latest proposal's leader began to build it, by this member's estimate. */
+  private OptionalLong begunNanos = OptionalLong.empty();
+
   ProposalDueTime(ReplicaState state, AdaptiveTimeoutRule rule, BlockPacing pacing) {
     this.state = state;
     this.rule = rule;
@@ -54,6 +57,21 @@ final class ProposalDueTime {
 
   void onViewEntered() {
     demandedNanos = OptionalLong.empty();
+  }
+
+  /**
+   * Records a proposal whose build began shortly before {@code latestNanos}. Its start is taken to
+   * be a block period after the previous one if that is plausible, so that the delays of messages
+   * do not lengthen the period.
+   */
+  void onBuildBegun(long latestNanos) {
+    long planned = begunNanos.isPresent() ? periodEndNanos() : latestNanos;
+    long earliest = latestNanos - rule.overdueNanos() / 2;
+    begunNanos = OptionalLong.of(Math.max(earliest, Math.min(planned, latestNanos)));
+  }
+
+  private long periodEndNanos() {
+    return begunNanos.orElseThrow() + state.config.timing().roundStartDelay().toNanos();
   }
 
   void onPoolChanged(int transactions) {
@@ -137,10 +155,12 @@ final class ProposalDueTime {
 
   /**
    * Returns when a proposal that becomes due now may be built, after the configured {@code
-   * roundStartDelay}.
+   * roundStartDelay}. A block period counts from the start of the previous block, so it includes
+   * the work. Voters still allow a whole period, which leaders of earlier releases need.
    */
   long delayedUntilNanos() {
-    return timing.delayedUntilNanos(state.pacemaker.enteredNanos(), state.now);
+    long until = timing.delayedUntilNanos(state.pacemaker.enteredNanos(), state.now);
+    return hasBlockPeriod() && begunNanos.isPresent() ? Math.min(until, periodEndNanos()) : until;
   }
 
   /**

@@ -116,6 +116,9 @@ final class ProposalRemindersAndHeartbeats {
   }
 
   private void beat() {
+    if (nextHeartbeatNanos.isEmpty() && canBuild) {
+      schedule.onBuilding();
+    }
     if (nextHeartbeatNanos.isEmpty() || state.now >= nextHeartbeatNanos.getAsLong()) {
       if (nextHeartbeatNanos.isPresent() && canBuild) {
         sendHeartbeat(heartbeatsSent++ == 0);

@@ -171,6 +171,7 @@ final class ViewTimeoutSchedule {
     } else if (!clock.hasProposal()) {
       setClock();
       clock.onProposal(state.now);
+      proposal.onBuildBegun(state.now - heartbeats * ExtendableViewTimer.HEARTBEAT_NANOS);
       setLeaderActive(true);
       payloadBytes = bytes;
       payloadTimeoutNanos = rule.payloadTimeoutNanos(bytes, state.now);
@@ -193,6 +194,16 @@ final class ViewTimeoutSchedule {
     leaderIsActive = active;
     rule.setSilent(state.leader(), !active);
     changed = true;
+  }
+
+  /**
+   * Records that this leader has begun to build its block. If it still took itself for silent, it
+   * would leave a view in which the others wait for it.
+   */
+  void onBuilding() {
+    changed |= rule.isSilent(state.leader());
+    rule.setSilent(state.leader(), false);
+    arm();
   }
 
   /** Records whether this member's vote or proposal waits for a validation. */
@@ -257,7 +268,9 @@ final class ViewTimeoutSchedule {
     long excess = current ? Math.max(0, state.now - clock.deadlineNanos(state.now)) : 0;
     boolean overran = current && isBuilding() && (failed || excess > 0);
     rule.ended(state.leaders.leader(view), overran, excess);
-    if (overran && !clock.hasProposal()) {
+    boolean builtLong =
+        current && 3 * heartbeats * ExtendableViewTimer.HEARTBEAT_NANOS > state.buildNanos();
+    if ((overran || builtLong) && payloadBytes == 0) {
       state.emit(new InternalEffect.Overrun());
     }
   }
@@ -406,7 +419,11 @@ final class ViewTimeoutSchedule {
 
   /** The timeout of the current view, without extensions. */
   long timeoutNanos() {
-    long nanos = rule.timeoutNanos(state.leader(), state.pacemaker.failedViews());
+    // The backoff does not apply to a rejected block, which no wait can save. After an outage of
+    // the
+    // application, the last such view would otherwise last about as long as the outage.
+    int failedViews = rejected.isPresent() ? 0 : state.pacemaker.failedViews();
+    long nanos = rule.timeoutNanos(state.leader(), failedViews);
     if (leaderIsActive && !state.votesGoToEveryone()) {
       nanos = Math.max(nanos, rule.timeoutNanos(state.leader(), 0));
     }

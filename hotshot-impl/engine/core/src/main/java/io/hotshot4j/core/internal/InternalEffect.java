@@ -64,7 +64,7 @@ public sealed interface InternalEffect {
     }
   }
 
-  /** A view has failed while its leader was still building its block. */
+  /** A view has ended without transactions after its leader has built for too long. */
   record Overrun() implements InternalEffect {
     @Override
     public void accept(Visitor visitor) {

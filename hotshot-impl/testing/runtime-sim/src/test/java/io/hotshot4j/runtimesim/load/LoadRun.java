@@ -38,10 +38,11 @@ public final class LoadRun {
   private final Dice dice;
   private final double badShare;
   private long badCostMillis;
+  private int badCount;
 
   /**
-   * The work of the burst. Nobody has measured it when the first leader drafts it, so that draft
-   * also delays the transactions at its front.
+   * The work of the burst. A leader is offered all of it, which also delays the transactions at its
+   * front, and the others wait for a busy leader several times as long as a block takes.
    */
   private long burstMillis;
 
@@ -97,9 +98,10 @@ public final class LoadRun {
     while (!network.open.isEmpty()) {
       pass(100);
     }
+    // A slow member has time for only one draft in a turn to find the bad transactions.
     long height = -1;
     for (int i = 0; height != network.height; i++) {
-      Violation.unless(i < 30, "idle", () -> "blocks do not end");
+      Violation.unless(i < 30 + (fault == 2 ? badCount : 0), "idle", () -> "blocks do not end");
       height = network.height;
       pass(IDLE_MILLIS);
     }
@@ -112,6 +114,7 @@ public final class LoadRun {
   private void submit(int node, long costMillis) {
     boolean isBad = dice.chance(badShare);
     network.submit(node, isBad ? "bad" : "good", costMillis);
+    badCount += isBad ? 1 : 0;
     // Each member finds a bad transaction by itself, with a few drafts.
     badCostMillis += isBad ? network.workload.members * (costMillis + blockMillis()) : 0;
   }
@@ -128,7 +131,7 @@ public final class LoadRun {
         "lag",
         () -> "a quorum is " + network.mostLag + " blocks behind");
     for (LoadNetwork.Submitted each : network.open.values()) {
-      long work = Math.max(WORK_FACTOR * (each.aheadMillis() + badCostMillis), burstMillis);
+      long work = WORK_FACTOR * (each.aheadMillis() + badCostMillis + burstMillis);
       long blocks = BLOCKS + each.aheadMillis() / BLOCK_WORK_MILLIS;
       long allowed = SLACK_MILLIS + work + blocks * blockMillis();
       Violation.unless(

@@ -226,7 +226,7 @@ public final class ApplicationLane {
       return;
     }
     Vote vote = new Vote(states.failedViewsBefore(block), abandoned);
-    builder.drafts.onProposal();
+    builder.drafts.onProposal(parent.block());
     builder.validate(
         block.header(),
         parent,
@@ -240,7 +240,7 @@ public final class ApplicationLane {
               BlockBuildOutcome.Failed.of(
                   block.header().stateCommitment(), before, verdict, failure);
           if (refusal.isEmpty()) {
-            builder.drafts.onProposalAccepted();
+            builder.drafts.onProposalAccepted(block);
           } else if (verdict != null || !vote.isOver()) {
             builder.drafts.onProposalFailed(block.view(), payload, refusal.get());
           }

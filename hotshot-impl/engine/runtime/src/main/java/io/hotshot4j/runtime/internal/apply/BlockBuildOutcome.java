@@ -19,14 +19,14 @@ sealed interface BlockBuildOutcome {
    * A draft that cannot be proposed.
    *
    * @param callback the application's method that has failed
-   * @param payload the draft's payload if it is too large, and otherwise the empty one
    */
-  record Failed(Cause cause, String callback, String reason, Payload payload)
-      implements BlockBuildOutcome {
+  record Failed(Cause cause, String callback, String reason) implements BlockBuildOutcome {
     static final Failed LATE = new Failed(Cause.TOO_LATE, "build or validate", "took too long");
+    static final Failed UNCERTIFIED =
+        new Failed(Cause.REJECTED, "validate", "seems to give another result on other members");
 
-    Failed(Cause cause, String callback, String reason) {
-      this(cause, callback, reason, Payload.EMPTY);
+    static Failed thrown(String callback, @Nullable Throwable cause) {
+      return new Failed(Cause.THROWN, callback, "failed: " + FailureText.describe(cause));
     }
 
     /**
@@ -45,7 +45,7 @@ sealed interface BlockBuildOutcome {
       return Optional.of(
           verdict instanceof Verdict.Rejected rejected
               ? new Failed(Cause.REJECTED, "validate", "rejects the block: " + rejected.reason())
-              : new Failed(Cause.THROWN, "validate", "failed: " + FailureText.describe(thrown)));
+              : thrown("validate", thrown));
     }
 
     /**

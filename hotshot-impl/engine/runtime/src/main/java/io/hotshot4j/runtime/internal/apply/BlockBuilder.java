@@ -209,7 +209,6 @@ final class BlockBuilder {
       private final BlockHeader empty;
       private final int maxTransactions;
       private final int maxPayloadBytes;
-      private boolean isFinished;
 
       Drafting(
           ApplicationStatesByBlock.State parent,
@@ -248,6 +247,11 @@ final class BlockBuilder {
       }
 
       @Override
+      public int leaders() {
+        return membership.committee().size();
+      }
+
+      @Override
       public boolean isCurrent() {
         return hasParent.getAsBoolean();
       }
@@ -256,7 +260,6 @@ final class BlockBuilder {
       public void draft(
           BuildTransactionOffer offer, boolean validates, Consumer<BlockBuildOutcome> next) {
         long called = scheduling.nanoTime();
-        boolean isTrial = isFinished;
         BuildContext building =
             new BuildContext(
                 effect.view(),
@@ -268,21 +271,23 @@ final class BlockBuilder {
                 Duration.ofNanos(Math.max(0, dueNanos - called)));
         BlockStamp stamp =
             new BlockInfoForBuild(
-                effect, membership, empty.timestampMillis(), end, undecided, highQc, offer);
+                effect,
+                membership,
+                empty.timestampMillis(),
+                end,
+                undecided,
+                highQc,
+                offer,
+                Duration.ofNanos(drafts.size.targetNanos()));
         reads.timed(
             () -> context.application().build(building, stamp),
             scheduling::nanoTime,
             (draft, failure, nanos) -> {
               if (draft == null) {
-                next.accept(
-                    new Failed(Cause.THROWN, "build", "failed: " + FailureText.describe(failure)));
+                next.accept(Failed.thrown("build", failure));
               } else {
-                // Record the build time, except for a test build of a suspect transaction after the
-                // proposal, which may have waited for the proposal's validation.
-                if (!isTrial || offer.all().isEmpty()) {
-                  drafts.size.onBuilt(offer.all(), draft.payload(), nanos);
-                }
-                complete(draft, validates, next);
+                drafts.size.onBuilt(offer.all(), draft.payload(), nanos);
+                complete(draft, validates || offer.group().isRetry(), next);
               }
             },
             Job.this::answerEmpty);
@@ -300,7 +305,7 @@ final class BlockBuilder {
         Payload payload = draft.payload();
         Optional<String> excess = maker.excess(payload, end);
         if (excess.isPresent()) {
-          next.accept(new Failed(Cause.TOO_LARGE, "build", excess.get(), payload));
+          next.accept(new Failed(Cause.TOO_LARGE, "build", excess.get()));
           return;
         }
         BlockHeader header;
@@ -347,8 +352,11 @@ final class BlockBuilder {
 
       @Override
       public void finish(@Nullable Built draft) {
-        isFinished = true;
         if (draft != null) {
+          // The empty blocks of an outage are paced like those that replace a failed draft.
+          failed |=
+              draft.payload().transactions().isEmpty()
+                  && drafts.outage.failsOnTransactions(1_000_000_000L);
           draft.propose().run();
           if (isCurrent() && context.takeProbe().getAsBoolean()) {
             validate(empty, Payload.EMPTY, parent, right -> {}, failure -> {}, () -> {});

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Proposer;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.Effect;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -21,11 +22,17 @@ record BlockInfoForBuild(
     Optional<NextEpoch> end,
     Optional<List<Payload>> undecided,
     QuorumCertificate highQc,
-    BuildTransactionOffer offer)
+    BuildTransactionOffer offer,
+    Duration targetTime)
     implements BlockStamp {
   @Override
   public List<Transaction> withoutUndecided(Collection<Transaction> candidates) {
     return offer.admit(BlockStamp.super.withoutUndecided(candidates));
+  }
+
+  @Override
+  public void reportFailure(Transaction transaction, Throwable cause) {
+    offer.name(transaction, cause);
   }
 
   @Override

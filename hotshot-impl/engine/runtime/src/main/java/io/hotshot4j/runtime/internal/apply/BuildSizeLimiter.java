@@ -18,8 +18,15 @@ final class BuildSizeLimiter {
   /** The least time that members wait for a leader that builds is 500 ms. */
   private static final long MIN_TARGET_NANOS = 400_000_000L;
 
-  /** A build that outlasts its view lowers the limit to twice the last block, but not below this. */
+  /**
+   * A build that outlasts its view lowers the limit to twice the last block, but not below this.
+   */
   private static final int AFTER_OVERRUN = 64;
+
+  /**
+   * The limit grows at most this much with a call, because few transactions say little about many.
+   */
+  private static final int MAX_GROWTH = 16;
 
   final Limit validations = new Limit();
   private final Limit builds = new Limit();
@@ -33,11 +40,16 @@ final class BuildSizeLimiter {
 
   private int unused;
 
+  /**
+   * Whether the limit has kept nothing out of this leader's last proposal, and not fallen since.
+   */
+  private boolean hadWholeBacklog;
+
   /** The limit that follows from the calls of one method. */
   final class Limit {
     private int max = ALL;
     private int lastCount;
-    private long lastNanos;
+    long lastNanos;
 
     /** The time of a call with at most one transaction, which smaller blocks cannot save. */
     private long fixedNanos;
@@ -53,10 +65,16 @@ final class BuildSizeLimiter {
       fixedNanos = count == 1 ? nanos : 2 * nanos < fixedNanos ? 0 : fixedNanos;
       // A cost that seems fixed may not be, so an eighth of the time always counts.
       long variable = Math.max(nanos - fixedNanos, nanos / 8);
-      max = Math.max(variable > allowedNanos ? 1 : max, fitting(count, variable));
+      int fitting = (int) Math.min(fitting(count, variable), (long) MAX_GROWTH * count);
+      if (variable > allowedNanos) {
+        lower(fitting);
+      } else {
+        max = Math.max(max, fitting);
+      }
     }
 
     private void lower(long count) {
+      hadWholeBacklog = false;
       max = (int) Math.min(max, Math.max(1, count));
     }
   }
@@ -86,19 +104,19 @@ final class BuildSizeLimiter {
    * otherwise each be blocked by the same backlog.
    */
   void onOverrun() {
-    long count = Math.max(AFTER_OVERRUN, 2L * validations.lastCount);
-    validations.lower(count);
-    builds.lower(count);
+    validations.lower(Math.max(AFTER_OVERRUN, 2L * validations.lastCount));
   }
 
-  /** Records this leader's proposal, and lifts the limit unless it has kept a transaction out. */
+  /** Records this leader's proposal, and lifts the limit if it has been needless for a round. */
   void onProposed(List<Transaction> offered, Payload draft, boolean isWholeBacklog) {
     used = countUsed(offered, draft);
     unused = offered.size() - used;
-    if (isWholeBacklog && Math.max(builds.lastNanos, validations.lastNanos) <= allowedNanos) {
+    if (isWholeBacklog && hadWholeBacklog) {
       builds.max = ALL;
       validations.max = ALL;
     }
+    hadWholeBacklog =
+        isWholeBacklog && Math.max(builds.lastNanos, validations.lastNanos) <= allowedNanos;
   }
 
   private static int countUsed(List<Transaction> offered, Payload draft) {

@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.apply;
 
 import static java.util.function.Predicate.not;
 
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
@@ -10,101 +11,87 @@ import io.hotshot4j.core.Effect;
 import io.hotshot4j.runtime.internal.apply.BlockBuildOutcome.Built;
 import io.hotshot4j.runtime.internal.apply.BlockBuildOutcome.Cause;
 import io.hotshot4j.runtime.internal.apply.BlockBuildOutcome.Failed;
+import io.hotshot4j.runtime.internal.pool.SuspectTransactions;
+import io.hotshot4j.runtime.internal.pool.SuspectTransactions.Group;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the application to build drafts (candidate blocks), and offers it fewer transactions after
- * each one that fails. It asks again in the same view while there is time. The lower limit also
- * holds for later views, because a slow application has time for only one draft in each.
- *
- * <p>Once a failure is narrowed down to one transaction, that one is left out and gets a
- * <em>trial</em> after the block is proposed: a draft without transactions, and then a draft with
- * only that one. It is skipped if only the second fails, and gets further trials at growing
- * intervals. On the application lane.
+ * Asks the application to build drafts (candidate blocks). While nothing fails, a leader's turn has
+ * one draft. Otherwise each draft adds fresh transactions or a part of a {@linkplain
+ * SuspectTransactions group of suspects} to those that have passed in the turn, and the last
+ * successful draft is proposed. On the application lane.
  */
 final class DraftRequester {
   /** The most calls of the application's {@code build} for one block. */
   static final int MAX_DRAFTS = 1_000;
 
-  /**
-   * The limit on transactions that a failed build imposes is lifted after this many builds in a row
-   * have succeeded.
-   */
-  static final int REDUCED_DRAFTS = 16;
+  /** After a validation has failed, a leader validates this many blocks before proposing them. */
+  static final int VALIDATED_BLOCKS = 16;
 
-  /**
-   * The most transactions that are logged within 10 s as skipped because the application fails on
-   * them.
-   */
+  /** The most transactions that are logged as skipped within 10 s. */
   static final int MAX_NAMED = 100;
 
-  private static final int ALL = Integer.MAX_VALUE;
+  /**
+   * A turn has up to this many drafts of fresh transactions even if they exceed its target time.
+   */
+  private static final int FRESH_DRAFTS = 3;
+
+  /** The time that a view is assumed to lose if its block is not certified. */
+  private static final long FAILED_VIEW_NANOS = 1_000_000_000L;
 
   final BuildSizeLimiter size;
   final BuildOutageTracker outage;
   private final ApplicationCallDependencies context;
   private final TransactionPool pool;
+  private final SuspectTransactions suspects;
   private final LongSupplier nanoTime;
-  private final CallbackFailureReporter reductions;
+  private final CallbackFailureReporter failures;
   private final CallbackFailureReporter skips;
-
-  /**
-   * The number of proposals, since this node last built a block, whose validation has begun but has
-   * not ended in acceptance.
-   */
-  private int unaccepted;
-
-  /**
-   * The number of further blocks that this leader validates before proposing them, after a
-   * validation has failed. The search for a bad transaction halves the block repeatedly, and if it
-   * fails only in validation, each halving would otherwise cost each leader a view.
-   */
-  private int validatedBlocks;
 
   /** The drafts that the application has not completed. */
   private final List<Running> running = new ArrayList<>();
 
-  private @Nullable Search latest;
+  private @Nullable Turn latest;
+
+  /** The proposals since this leader's last turn that the application has not accepted. */
+  private int unaccepted;
+
+  /** Whether there was such a proposal in the round before this leader's last turn. */
+  private boolean sawRejection;
 
   /**
-   * The most transactions to pass to the next {@code build}, beyond those that a successful build
-   * in the same view was given.
+   * The number of further blocks that this leader validates before proposing them. A transaction
+   * that fails only in validation would otherwise cost a view for each step of the search.
    */
-  private int limit = ALL;
+  private int validatedBlocks;
 
-  /** The last failure of a draft with transactions. */
-  private @Nullable Failed lastFailure;
-
-  /** The number of builds that have succeeded since a failure lowered the limit on transactions. */
-  private int succeeded;
-
-  /**
-   * Whether a transaction was excluded as the suspected cause of a failed build, and no build has
-   * succeeded since.
-   */
-  private boolean hasLeftOut;
+  /** When this leader's failures are within their share of the time again. */
+  private long shareNanos;
 
   /** The block to be proposed, for which the application builds one or more candidates. */
   interface Target {
-    /** Selects up to {@code maxCount} transactions from the pool. */
+    /** Selects up to {@code maxCount} fresh transactions from the pool, and the suspects. */
     List<Transaction> select(int maxCount);
 
     /**
-     * Calls the application's {@code build}, and validates the result if {@code validates} is set
-     * or the header's state commitment may need correction.
+     * Calls the application's {@code build}. Validates the result if {@code validates} is set, the
+     * offer has retries, or the header's state commitment may need correction.
      */
     void draft(BuildTransactionOffer offer, boolean validates, Consumer<BlockBuildOutcome> next);
 
     /** Returns whether the application still has the parent's state. */
     boolean isCurrent();
+
+    /** Returns the number of members that take turns to lead. */
+    int leaders();
 
     /** Proposes a draft, or the empty block if there is none. */
     void finish(@Nullable Built draft);
@@ -115,23 +102,34 @@ final class DraftRequester {
   DraftRequester(ApplicationCallDependencies context, LongSupplier nanoTime) {
     this.context = context;
     this.pool = context.pool();
+    this.suspects = pool.suspects();
     this.nanoTime = nanoTime;
     size = new BuildSizeLimiter(context);
     outage = new BuildOutageTracker(context.trouble(), nanoTime);
-    reductions = new CallbackFailureReporter(context.trouble(), nanoTime);
+    failures = new CallbackFailureReporter(context.trouble(), nanoTime);
     skips = new CallbackFailureReporter(context.trouble(), nanoTime, MAX_NAMED);
+    shareNanos = nanoTime.getAsLong();
+    pool.onEvicted(
+        each -> context.receipts().onObjection(each, "it keeps failing, and the pool is full"));
   }
 
-  /**
-   * Has the application build a block within these limits, retrying with fewer transactions after a
-   * failure, and passes the result to {@code target}.
-   */
+  /** Has the application build a block within these limits, and passes it to {@code target}. */
   void request(Effect.Build effect, int maxTransactions, int maxPayloadBytes, Target target) {
-    validatedBlocks = unaccepted > 0 ? REDUCED_DRAFTS : Math.max(0, validatedBlocks - 1);
-    unaccepted = 0;
+    Turn last = latest;
     latest = null;
     expire();
-    latest = new Search(effect, maxTransactions, maxPayloadBytes, target);
+    if (last != null) {
+      last.onExtended(effect.parent());
+      // A missing certificate counts only if members disagree on blocks. Otherwise the network is
+      // the likelier cause.
+      if (last.awaitsCertificate && (sawRejection || unaccepted > 0 || last.isDisputed)) {
+        last.onUncertified(Failed.UNCERTIFIED, true);
+      }
+    }
+    validatedBlocks = unaccepted > 0 ? VALIDATED_BLOCKS : Math.max(0, validatedBlocks - 1);
+    sawRejection = unaccepted > 0;
+    unaccepted = 0;
+    latest = new Turn(effect, maxTransactions, maxPayloadBytes, target);
     latest.offer();
   }
 
@@ -144,352 +142,288 @@ final class DraftRequester {
     }
   }
 
-  /**
-   * Records that the validation of a proposal, from any leader, has begun. The validation may fail,
-   * or never complete.
-   */
-  void onProposal() {
+  /** Records that the validation of any leader's proposal has begun. It may never complete. */
+  void onProposal(Block parent) {
     unaccepted++;
+    if (latest != null) {
+      latest.onExtended(parent);
+    }
   }
 
-  void onProposalAccepted() {
+  void onProposalAccepted(Block block) {
     unaccepted = Math.max(0, unaccepted - 1);
+    if (block.header().transactionCount() > 0) {
+      onSuccess();
+    }
   }
 
-  /**
-   * Handles a proposal that the application has rejected or failed on, if it is this leader's
-   * latest. If it was empty, records that the application itself is failing. Otherwise, if it had
-   * passed validation before it was proposed, halves the number of transactions for the next build.
-   */
+  /** Handles a proposal that the application has rejected or failed on, if it is this leader's. */
   void onProposalFailed(View view, Payload payload, Failed failure) {
-    Search own = latest;
-    if (own == null
-        || own.best == null
-        || !own.effect.view().equals(view)
-        || !own.best.payload().equals(payload)) {
-      return;
-    }
-    if (own.passed.isEmpty()) {
-      outage.begin(failure);
-    } else if (own.best.isValidated()) {
-      // Halve the number of transactions for the next build. The block passed validation and failed
-      // only at the vote, so more validations before proposing would not find the cause.
-      limit = Math.max(1, own.passed.size() / 2);
-      lastFailure = null;
-      succeeded = 0;
-      if (own.passed.size() == 1 && outage.reason(true).isEmpty()) {
-        skip(own.passed.get(0), failure, 0);
-      }
+    Turn own = latest;
+    if (own != null
+        && own.best != null
+        && own.effect.view().equals(view)
+        && own.best.payload().equals(payload)) {
+      own.onUncertified(failure, own.best.isValidated());
     }
   }
 
-  private boolean hasSpecificFailure() {
-    return lastFailure != null && lastFailure.isSpecific();
-  }
-
-  private void skip(Transaction transaction, Failed failure, long draftNanos) {
-    if (pool.skipped().onFailed(transaction.hash(), draftNanos)) {
-      context.onSkipped().accept(transaction.hash());
-      skips.report(
-          ("skipping transaction %s, for which %s. It is tried again at growing intervals; make the"
-                  + " application reject such a transaction when it is submitted")
-              .formatted(transaction.hash(), failure.describe()));
+  /** Records that the application has built or accepted a block with transactions. */
+  private void onSuccess() {
+    suspects.onSuccess();
+    if (outage.onTransactionsPassed()) {
+      suspects.merge();
+      shareNanos = nanoTime.getAsLong();
     }
-    pool.onBuilt(List.of(transaction), Payload.EMPTY);
   }
 
-  /**
-   * The attempts to build one block, which narrow down the transactions that make the application
-   * fail.
-   */
-  private final class Search {
+  /** The drafts for one block. */
+  private final class Turn {
     private final Effect.Build effect;
     private final int maxTransactions;
     private final int maxPayloadBytes;
     private final Target target;
-    private final long draftNanos;
-    private final int maxCount;
     private final List<Transaction> candidates;
-    private long beganNanos = nanoTime.getAsLong();
+    private final long beganNanos = nanoTime.getAsLong();
+    private final long targetNanos;
 
-    /** The largest draft that has succeeded, and the transactions that it was offered. */
+    /** The inverse of this leader's share of the time. All leaders together get half of it. */
+    private final long factor;
+
+    /** The last successful draft, and the transactions that it was offered. */
     private @Nullable Built best;
 
     private List<Transaction> passed = List.of();
-
-    /**
-     * The transactions of a failed build, less those that a successful one was given. One of them
-     * is the cause.
-     */
-    private List<Transaction> failing = List.of();
-
-    private int leftOut;
-    private boolean isProposed;
+    private boolean hasFresh;
+    private boolean isDisputed;
+    private boolean awaitsCertificate;
     private int drafts;
-    private long lastNanos;
+    private int freshDrafts;
+    private long spentNanos;
 
-    Search(Effect.Build effect, int maxTransactions, int maxPayloadBytes, Target target) {
+    Turn(Effect.Build effect, int maxTransactions, int maxPayloadBytes, Target target) {
       this.effect = effect;
       this.maxTransactions = maxTransactions;
       this.maxPayloadBytes = maxPayloadBytes;
       this.target = target;
-      maxCount = Math.max(size.limit(effect), pool.window().minTransactions());
-      draftNanos = size.targetNanos();
-      candidates = target.select(Math.min(maxCount, maxTransactions));
+      factor = 2L * target.leaders();
+      candidates = target.select(Math.min(maxCount(), maxTransactions));
+      targetNanos = size.targetNanos();
+    }
+
+    private int maxCount() {
+      return Math.max(size.limit(effect), pool.window().minTransactions());
+    }
+
+    /**
+     * Returns the precedence of a group, or 0 if it is not offered. Suspects get the first half of
+     * the turn and the time that is left, while failures are within their share. Otherwise they get
+     * only the turns in which no fresh transaction passes.
+     */
+    private int rank(Group group) {
+      if (group == Group.FRESH) {
+        return freshDrafts > 0 || 2 * spentNanos >= targetNanos ? 6 : 3;
+      }
+      int rank = group.isRetry() ? 1 : 2;
+      return nanoTime.getAsLong() - shareNanos >= 0 ? 3 + rank : hasFresh ? 0 : rank;
     }
 
     void offer() {
-      Set<Transaction> wanted = new HashSet<>(passed);
-      wanted.addAll(failing.subList(0, Math.min(limit, failing.size())));
-      Predicate<Transaction> isAllowed =
-          failing.isEmpty() ? each -> !pool.skipped().contains(each.hash()) : wanted::contains;
-      int count = (int) Math.min(maxCount, (long) passed.size() + limit);
-      BuildTransactionOffer offer =
-          new BuildTransactionOffer(candidates, isAllowed, count, pool.window().wantedBytes());
-      draft(
-          offer,
-          false,
-          draft -> {
-            pool.setOwnPoolWaiting(offer.leavesOwn(draft instanceof Built && failing.isEmpty()));
-            if (draft instanceof Built built) {
-              next(onBuilt(offer, built) && passed.size() < maxCount);
-            } else if (offer.all().isEmpty()) {
-              isOutage((Failed) draft);
-              next(false);
-            } else {
-              onFailed(offer.all(), (Failed) draft);
-              next(true);
-            }
-          });
+      var offer =
+          new BuildTransactionOffer(
+              suspects, this::rank, passed, maxCount(), pool.window().wantedBytes());
+      offer.addPending(candidates, maxTransactions, maxPayloadBytes);
+      draft(offer, (draft, nanos) -> onDraft(offer, draft, nanos));
     }
 
-    /**
-     * Records a successful build and adjusts the limit on transactions for the next. Returns
-     * whether to build again with more transactions.
-     */
-    private boolean onBuilt(BuildTransactionOffer offer, Built built) {
-      boolean hasGrown = offer.all().size() > passed.size();
-      boolean isSearching = hasSpecificFailure() && limit != ALL;
-      best = built;
-      passed = offer.all();
-      failing = without(failing, passed);
-      if (isSearching && !failing.isEmpty()) {
-        hasLeftOut = false;
-        narrow(failing.size() / 2);
-        return hasGrown;
+    /** Records the outcome of a draft, and then asks for another one or proposes. */
+    private void onDraft(BuildTransactionOffer offer, BlockBuildOutcome draft, long nanos) {
+      Group tried = offer.group();
+      List<Transaction> added = offer.added();
+      List<Transaction> culprits = onNamed(offer, nanos);
+      spentNanos += nanos;
+      if (draft instanceof Failed || !culprits.isEmpty()) {
+        charge(Math.min(nanos, spentNanos - targetNanos));
       }
-      if (++succeeded >= REDUCED_DRAFTS || isSearching && (hasLeftOut || !offer.hasMore())) {
-        limit = ALL;
-      } else if (isSearching || fitsTwice(built.payload())) {
-        limit = (int) Math.min(ALL, 2L * limit);
+      freshDrafts += tried == Group.FRESH ? 1 : 0;
+      boolean goesOn = !added.isEmpty();
+      if (draft instanceof Built built) {
+        goesOn &= onBuilt(offer, built, culprits);
+      } else if (offer.all().isEmpty()) {
+        onEmptyDraft(draft);
+      } else if (draft instanceof Failed failure && goesOn && culprits.isEmpty()) {
+        // A transaction that merely does not fit behind the others is not the cause.
+        goesOn = failure.cause() != Cause.TOO_LARGE || added.size() > 1 || passed.isEmpty();
+        if (goesOn) {
+          onFailed(added, tried, failure, nanos, false);
+        }
+        goesOn &=
+            !outage.isFailing() && (best == null || added.size() > 1 || !offer.waiting().isEmpty());
       }
-      hasLeftOut = false;
-      return isSearching && hasGrown && offer.hasMore();
-    }
-
-    private boolean fitsTwice(Payload built) {
-      return 2L * built.transactions().size() <= maxTransactions
-          && 2L * built.encoded().length() <= maxPayloadBytes
-          && 2 * lastNanos <= effect.budgetNanos();
-    }
-
-    private void onFailed(List<Transaction> offered, Failed failure) {
-      boolean isFirst = failing.isEmpty() && passed.isEmpty();
-      lastFailure = failure;
-      size.onFailed(offered.size(), lastNanos);
-      validatedBlocks = failure.callback().equals("validate") ? REDUCED_DRAFTS : validatedBlocks;
-      failing = without(offered, passed);
-      // Retry with fewer transactions, or exclude the failing ones if the limit was already 1.
-      // There may still be two: one from the engine's pool and one from the application's.
-      narrow(limit == 1 ? 0 : reduced(failure, isFirst));
-      succeeded = 0;
-      if (!failing.isEmpty()) {
-        reductions.report(
-            "the draft for view %s has failed: %s; offering build %d transactions instead of %d"
-                .formatted(
-                    effect.view(), failure.describe(), passed.size() + limit, offered.size()));
-      }
-    }
-
-    /** Returns how many of a failed build's transactions to pass to the next build. */
-    private int reduced(Failed failure, boolean isFirst) {
-      int half = Math.min(limit, failing.size()) / 2;
-      if (failure.cause() == Cause.TOO_LATE) {
-        return (int) Math.min(half, Math.max(1, failing.size() * draftNanos / (lastNanos + 1)));
-      } else if (failure.isSpecific()) {
-        // After the first failure, try the first transaction alone: a bad one moves to the front of
-        // the pool as other leaders decide those around it. Do so if the build was so quick that a
-        // wrong guess is cheap, or so slow that there is no time to bisect.
-        boolean isQuick = lastNanos < draftNanos / 3;
-        return isFirst && (isQuick || lastNanos >= draftNanos) ? Math.min(1, half) : half;
-      }
-      // The draft is too large. As a first guess, drop offered transactions from the end until
-      // it would fit, assuming that the rest of the draft stays the same. Drop at most half.
-      int count = failure.payload().transactions().size();
-      long bytes = failure.payload().encoded().length();
-      int kept = limit != ALL && succeeded == 0 ? half : failing.size();
-      while (kept > half && (count > maxTransactions || bytes > maxPayloadBytes)) {
-        count--;
-        bytes -= Payload.encodedLength(failing.get(--kept));
-      }
-      return kept;
-    }
-
-    /**
-     * Limits the next build to {@code count} of the failed build's transactions. With 0, marks them
-     * all as suspects, which are left out of blocks until each has been tested alone.
-     */
-    private void narrow(int count) {
-      limit = count;
-      if (count == 0) {
-        failing.forEach(each -> pool.skipped().suspect(each.hash()));
-        failing = List.of();
-        leftOut++;
-        // After two transactions in a row were excluded for failing the build, try one at a time.
-        // With many consecutive bad ones, bisection would have to isolate each from scratch.
-        limit = hasLeftOut ? 1 : ALL;
-        hasLeftOut = true;
-      }
-    }
-
-    /** Asks for another draft if one is wanted and there is time, and otherwise proposes. */
-    private void next(boolean isWanted) {
-      // If the first build failed and the next has one transaction, try it even if time is short.
-      // Its block lets all leaders measure a transaction's execution time, which the failed build
-      // did not reveal.
-      boolean showsCost = drafts == 1 && limit == 1 && !failing.isEmpty() && hasSpecificFailure();
-      if (!isWanted || !showsCost && !isWithin(draftNanos * 3 / 2 - lastNanos / 2)) {
-        propose();
-      } else if (best == null && leftOut == 2) {
-        // Two transactions are excluded and no build has succeeded. Try an empty block: if the
-        // application fails on everything, every transaction would otherwise be excluded.
-        later(() -> tryEmpty(() -> next(true)));
-      } else {
+      boolean hasFailed = draft instanceof Failed && !added.isEmpty();
+      pool.setHeldBack(
+          offer.isCut()
+              || hasFailed && tried != Group.DUE
+              || offer.waiting().stream().anyMatch(it -> it != Group.DUE));
+      boolean owesFresh =
+          !hasFresh
+              && freshDrafts < FRESH_DRAFTS
+              && (tried == Group.FRESH ? added.size() > 1 : offer.waiting().contains(Group.FRESH));
+      if (goesOn
+          && (spentNanos + nanos < targetNanos || owesFresh)
+          && drafts < MAX_DRAFTS
+          && nanoTime.getAsLong() - beganNanos < effect.budgetNanos() * 2 / 3) {
         later(this::offer);
+      } else if (latest == this) {
+        propose(offer);
       }
     }
 
-    private void propose() {
-      if (latest != this || isProposed) {
-        return;
+    /** Makes suspects wait, because a failure has exceeded the turn's target by this time. */
+    private void charge(long nanos) {
+      if (nanos > 0) {
+        shareNanos = nanoTime.getAsLong() + factor * Math.min(nanos, effect.budgetNanos() / 3);
       }
-      isProposed = true;
+    }
+
+    /** Records the transactions that the builder has named as failing, and returns them. */
+    private List<Transaction> onNamed(BuildTransactionOffer offer, long nanos) {
+      Map<Transaction, Throwable> named = offer.named();
+      List<Transaction> culprits =
+          named.isEmpty() ? List.of() : offer.added().stream().filter(named::containsKey).toList();
+      for (Transaction each : culprits) {
+        Failed failure = Failed.thrown("build", named.get(each));
+        onFailed(List.of(each), offer.group(), failure, nanos, false);
+      }
+      return culprits;
+    }
+
+    /** Records a successful draft, and returns whether another one could add transactions. */
+    private boolean onBuilt(BuildTransactionOffer offer, Built built, List<Transaction> culprits) {
+      int count = built.payload().transactions().size();
+      int before = best == null || passed.isEmpty() ? 0 : best.payload().transactions().size();
+      if (count > 0 && count <= before && culprits.isEmpty()) {
+        return false; // The builder may have reached its own limit, and not tried the added ones.
+      }
+      best = built;
+      passed = without(offer.all(), culprits);
+      hasFresh |= offer.group() == Group.FRESH && count > 0;
+      isDisputed = suspects.onPassed(without(offer.added(), culprits));
+      if (count > 0 && !passed.isEmpty()) {
+        onSuccess();
+      }
+      // Nothing is added to disputed transactions, because only the votes can make them fail.
+      return !isDisputed && !offer.isCut() && offer.waiting().stream().anyMatch(it -> rank(it) > 0);
+    }
+
+    /** Sets transactions that have failed aside. */
+    private void onFailed(
+        List<Transaction> failed, Group tried, Failed failure, long nanos, boolean isDisputed) {
+      size.onFailed(failed.size(), nanos);
+      Hash first = failed.get(0).hash();
+      if (tried == Group.FRESH) {
+        outage.onTransactionsFailed(effect.view(), failure);
+      }
+      if (!tried.isRetry()) {
+        validatedBlocks =
+            failure.callback().equals("validate") ? VALIDATED_BLOCKS : validatedBlocks;
+        String suspected =
+            failed.size() == 1
+                ? "transaction " + first
+                : "one of " + failed.size() + " transactions";
+        failures.report(
+            "the draft for view %s has failed: %s; suspecting %s"
+                .formatted(effect.view(), failure.describe(), suspected));
+      }
+      if (failed.size() > 1) {
+        // Without time for a search, the newer half stays fresh. A bad transaction is usually
+        // older, because earlier leaders have left it out.
+        boolean halves =
+            tried == Group.FRESH
+                && failure.isSpecific()
+                && !isDisputed
+                && (nanos + size.validations.lastNanos) * 4 > targetNanos;
+        suspects.onFailed(failed.subList(0, failed.size() / (halves ? 2 : 1)), tried, isDisputed);
+      } else if (suspects.onFailedAlone(first, 4 * factor * nanos, isDisputed)) {
+        pool.onBlamed(failed.get(0));
+        context.onSkipped().accept(first);
+        skips.report(
+            ("skipping transaction %s, for which %s. It is tried again at growing intervals; make"
+                    + " the application reject such a transaction when it is submitted")
+                .formatted(first, failure.describe()));
+      }
+    }
+
+    /**
+     * Records an outage if a draft without transactions has failed. A late one may only have waited
+     * behind a slow call, and an application may reject empty blocks on purpose.
+     */
+    private void onEmptyDraft(BlockBuildOutcome draft) {
+      if (draft instanceof Failed failure
+          && failure.cause() != Cause.TOO_LATE
+          && target.isCurrent()) {
+        outage.begin(failure);
+        if (outage.isFailing()) {
+          pool.releaseUnblamed();
+        }
+      }
+    }
+
+    private void propose(BuildTransactionOffer last) {
       if (best != null) {
-        size.onProposed(passed, best.payload(), passed.size() < maxCount && limit == ALL);
+        awaitsCertificate = !passed.isEmpty() && !size.limitsItself;
+        boolean isWhole = drafts == 1 && passed.size() < maxCount() && !last.isCut();
+        size.onProposed(passed, best.payload(), isWhole);
         pool.onBuilt(passed, best.payload());
       }
       target.finish(best);
       context.poolChanged().run();
-      beganNanos = nanoTime.getAsLong();
-      drafts = 0;
-      if (pool.skipped().isDue()) {
-        later(this::runTrials);
-      } else if (best == null && Failed.LATE.equals(lastFailure)) {
-        // The last build timed out and may never return. Build an empty block, because a later call
-        // that completes keeps the node from being reported as stuck and not ready.
-        later(() -> tryEmpty(() -> {}));
+      if (best == null && !last.all().isEmpty()) {
+        // Finds out whether the application fails or hangs without transactions too.
+        var none = new BuildTransactionOffer(suspects, any -> 0, List.of(), 0, 0);
+        later(() -> draft(none, (draft, nanos) -> onEmptyDraft(draft)));
       }
     }
 
-    private void runTrials() {
-      if (maxTransactions > 0 && isWithin(draftNanos / 4)) {
-        pool.skipped()
-            .takeDue(effect.budgetNanos())
-            .ifPresent(hash -> tryEmpty(() -> later(() -> tryAlone(hash))));
+    void onExtended(Block parent) {
+      awaitsCertificate &= !parent.view().equals(effect.view());
+    }
+
+    /** Counts the proposed block as a failed draft. */
+    void onUncertified(Failed failure, boolean hasPassed) {
+      awaitsCertificate = false;
+      if (passed.isEmpty()) {
+        outage.begin(failure);
+      } else if (!size.limitsItself) {
+        long nanos = hasPassed ? FAILED_VIEW_NANOS : 0;
+        charge(nanos);
+        onFailed(passed, Group.FRESH, failure, nanos, hasPassed);
+        pool.setHeldBack(true);
       }
     }
 
-    /**
-     * Builds a block without transactions and then runs {@code next}. If that block fails in a way
-     * that leaves no transaction to blame, stops retrying and proposes the best block so far
-     * instead.
-     */
-    private void tryEmpty(Runnable next) {
-      leftOut++;
-      draft(
-          new BuildTransactionOffer(List.of(), any -> false, 0, 0),
-          true,
-          empty -> {
-            if (empty instanceof Failed failure && isOutage(failure)) {
-              propose();
-            } else {
-              best = best == null && !isProposed && empty instanceof Built built ? built : best;
-              next.run();
-            }
-          });
-    }
-
-    /**
-     * Handles the failure of a draft without transactions. Returns true if the transactions cannot
-     * be blamed for earlier failures.
-     */
-    private boolean isOutage(Failed failure) {
-      if (failure.cause() == Cause.TOO_LATE || !target.isCurrent()) {
-        // Blame neither the transactions nor the application: the empty build may have waited
-        // behind a slow one. The watchdog reports a call that hangs.
-        return true;
-      }
-      outage.begin(failure);
-      if (failure.cause() == Cause.REJECTED && !failure.equals(lastFailure)) {
-        return false; // The application may reject only empty blocks.
-      }
-      pool.skipped().untried().forEach(pool::release);
-      limit = ALL;
-      hasLeftOut = false;
-      return true;
-    }
-
-    private void tryAlone(Hash hash) {
-      BuildTransactionOffer offer =
-          new BuildTransactionOffer(
-              pool.find(hash).stream().toList(), it -> it.hash().equals(hash), 1, 0);
-      draft(
-          offer,
-          true,
-          alone -> {
-            if (alone instanceof Failed failure && !offer.all().isEmpty()) {
-              skip(offer.all().get(0), failure, lastNanos);
-            } else {
-              pool.release(hash);
-              if (offer.leavesOwn(false)) {
-                pool.setOwnPoolWaiting(true);
-              }
-            }
-            context.poolChanged().run();
-            later(this::runTrials);
-          });
-    }
-
-    private void draft(
-        BuildTransactionOffer offer, boolean isTrial, Consumer<BlockBuildOutcome> next) {
+    private void draft(BuildTransactionOffer offer, ObjLongConsumer<BlockBuildOutcome> next) {
       long began = nanoTime.getAsLong();
-      // Give the test build of a suspect transaction 90% of the time allowed for a block, so that a
-      // transaction is skipped as too slow only if it takes about all of that time.
-      long patience = isTrial ? effect.budgetNanos() * 9 / 10 : draftNanos;
       Running call =
           new Running(
-              began + patience,
+              began + effect.budgetNanos() / 3,
               draft -> {
-                lastNanos = nanoTime.getAsLong() - began;
+                long nanos = nanoTime.getAsLong() - began;
                 if (draft instanceof Built built) {
                   outage.onBuilt(built);
                 }
-                next.accept(lastNanos > effect.budgetNanos() ? Failed.LATE : draft);
+                next.accept(nanos > effect.budgetNanos() ? Failed.LATE : draft, nanos);
               });
       drafts++;
       running.add(call);
       target.draft(
           offer,
-          isTrial || validatedBlocks > 0 && !size.limitsItself,
+          validatedBlocks > 0 && !size.limitsItself,
           draft -> {
             if (running.remove(call)) {
               call.next().accept(draft);
             }
           });
-    }
-
-    private boolean isWithin(long nanos) {
-      return drafts < MAX_DRAFTS && nanoTime.getAsLong() - beganNanos < nanos;
     }
 
     /** Continues in another task, so that validations and decisions can run in between. */
@@ -505,6 +439,6 @@ final class DraftRequester {
   }
 
   private static List<Transaction> without(List<Transaction> all, List<Transaction> some) {
-    return all.isEmpty() ? all : all.stream().filter(not(new HashSet<>(some)::contains)).toList();
+    return some.isEmpty() ? all : all.stream().filter(not(new HashSet<>(some)::contains)).toList();
   }
 }

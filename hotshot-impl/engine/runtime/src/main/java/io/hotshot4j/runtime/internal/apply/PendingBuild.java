@@ -8,6 +8,6 @@ public interface PendingBuild {
    */
   void onLate();
 
-  /** Returns whether the application has failed to build a draft that can be proposed. */
+  /** Returns whether the application has failed to build a draft with transactions. */
   boolean hasFailed();
 }

@@ -35,7 +35,9 @@ public final class PreValidationTaskRunner {
     if (payload.transactions().isEmpty()) {
       return CompletableFuture.completedStage(true);
     }
-    List<Runnable> tasks = CallbackFailureTagger.call("prepare", () -> screening.prepare(payload));
+    List<Runnable> tasks =
+        CallbackFailureTagger.call(
+            "prepare", () -> CallbackFailureTagger.contain(() -> screening.prepare(payload)));
     if (!tasks.isEmpty() || !last.isDone()) {
       List<CompletableFuture<?>> all = new ArrayList<>(List.of(last));
       for (Runnable task : tasks) {

@@ -19,6 +19,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,16 @@ import org.jspecify.annotations.Nullable;
  */
 public record WatchedApplication(Object target, CallbackTracker callbacks, StepTimer steps)
     implements InvocationHandler {
+  /** The methods that examine transactions and change no decided state. */
+  private static final Set<String> READ_ONLY =
+      Set.of(
+          "build",
+          "validate",
+          "validateHeader",
+          "commit",
+          "objectionTo",
+          "objectionToPending",
+          "quotaKey");
 
   /**
    * Returns a proxy that implements those of the engine's application interfaces that the
@@ -90,8 +101,8 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
       Throwable cause = e.getTargetException();
       throw CallbackFailureTagger.blame(
           method.getName(),
-          cause instanceof StackOverflowError overflow
-              ? CallbackFailureTagger.asException(overflow)
+          cause instanceof StackOverflowError || READ_ONLY.contains(name(method))
+              ? CallbackFailureTagger.contained(cause)
               : cause);
     } finally {
       CompletionStage<?> stage = result instanceof CompletionStage<?> it ? it : null;

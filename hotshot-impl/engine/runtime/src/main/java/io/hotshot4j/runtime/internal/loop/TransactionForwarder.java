@@ -171,7 +171,7 @@ public final class TransactionForwarder {
     if (!canLead) {
       return 0;
     }
-    int count = pool.proposable() + (canBuild && pool.isOwnPoolWaiting() ? 1 : 0);
+    int count = pool.proposable() + (canBuild && pool.hasHeldBack() ? 1 : 0);
     if (isSpaced && count >= minTransactions && isLarge(count)) {
       return Integer.MAX_VALUE;
     }

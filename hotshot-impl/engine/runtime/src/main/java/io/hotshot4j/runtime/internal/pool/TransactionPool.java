@@ -13,16 +13,20 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtime.internal.event.StepTimer;
+import io.hotshot4j.runtime.internal.pool.SuspectTransactions.Group;
+import io.hotshot4j.support.internal.text.CallbackFailureTagger;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -62,13 +66,16 @@ public final class TransactionPool {
   private final Function<Transaction, Optional<String>> objections;
   private final UnretrievedPayloads unseen;
   private final AdaptivePayloadLimit window;
-  private final FailingTransactions skipped;
+  private final SuspectTransactions suspects;
 
   // All guarded by this.
   private final LinkedHashMap<Hash, PendingTransaction> pending = new LinkedHashMap<>();
 
   /** The pending transactions that a leader has had and left out. */
   private final Map<Hash, PendingTransaction> passedOver = new LinkedHashMap<>();
+
+  /** The transactions of this node's clients that have been blamed, oldest first. */
+  private final Set<PendingTransaction> evictable = new LinkedHashSet<>();
 
   private final UndecidedBlockTransactions undecided = new UndecidedBlockTransactions();
   private final RecentlyDecidedHashes recent;
@@ -80,7 +87,8 @@ public final class TransactionPool {
   private int inBlocks;
   private int offeredInVain;
   private int emptyBlocks;
-  private volatile boolean isOwnPoolWaiting;
+  private volatile boolean hasHeldBack;
+  private volatile Consumer<Transaction> evictions = any -> {};
   private long bytes;
   private volatile int proposable;
 
@@ -109,7 +117,7 @@ public final class TransactionPool {
         new RecentlyDecidedHashes(RECENT_PER_TRANSACTION * Math.max(limits.transactions(), 10_000));
     unseen = new UnretrievedPayloads(learnsPayloads, recent.capacity());
     window = new AdaptivePayloadLimit(genesis.maxBlockBytes());
-    skipped = new FailingTransactions(nanoTime);
+    suspects = new SuspectTransactions(nanoTime);
     own = new TransactionPoolPartition(limits.transactions(), limits.bytes(), false);
     forwards = new ForwardQueue(limits, Membership.of(genesis), seesPayloads, nanoTime);
     this.seesPayloads = seesPayloads;
@@ -125,27 +133,42 @@ public final class TransactionPool {
     return window;
   }
 
-  public FailingTransactions skipped() {
-    return skipped;
+  public SuspectTransactions suspects() {
+    return suspects;
   }
 
-  /** Makes a skipped transaction proposable again. */
-  public synchronized void release(Hash hash) {
-    skipped.release(hash);
-    Optional.ofNullable(pending.get(hash)).ifPresent(this::clearInVain);
+  /** Makes the suspects proposable again, except those that are blamed. */
+  public synchronized void releaseUnblamed() {
+    suspects.forget(true);
+    clearInVain();
     publishCount();
   }
 
-  /**
-   * Sets whether the engine has kept a transaction of the application's own pool out of the latest
-   * block that it built. If so, this member keeps requesting blocks until it leads again.
-   */
-  public void setOwnPoolWaiting(boolean isWaiting) {
-    isOwnPoolWaiting = isWaiting;
+  /** Lets a full pool give up a transaction of this node's clients for a new one. */
+  public synchronized void onBlamed(Transaction transaction) {
+    PendingTransaction known = pending.get(transaction.hash());
+    if (known != null && known.quota == own) {
+      evictable.add(known);
+    }
   }
 
-  public boolean isOwnPoolWaiting() {
-    return isOwnPoolWaiting;
+  /**
+   * Sets the listener that learns, outside the lock, of each blamed transaction that is evicted.
+   */
+  public void onEvicted(Consumer<Transaction> listener) {
+    evictions = listener;
+  }
+
+  /**
+   * Sets whether the engine has kept a suspect, or a transaction of the application's own pool, out
+   * of its latest draft. If so, this member keeps requesting blocks until it leads again.
+   */
+  public void setHeldBack(boolean isHeldBack) {
+    hasHeldBack = isHeldBack;
+  }
+
+  public boolean hasHeldBack() {
+    return hasHeldBack;
   }
 
   /** Replaces the peers whose forwards have a quota of their own. */
@@ -159,7 +182,7 @@ public final class TransactionPool {
    */
   public synchronized void onEpoch(Membership membership, boolean sees) {
     seesPayloads = sees;
-    setOwnPoolWaiting(false);
+    setHeldBack(false);
     forwards.onEpoch(membership, sees);
     window.onEpoch();
   }
@@ -167,6 +190,9 @@ public final class TransactionPool {
   /** Records whether this node leads views of the current epoch. */
   public synchronized void setLeads(boolean leads) {
     forwards.setLeadsBlind(leads && !seesPayloads);
+    if (!leads) {
+      suspects.forget(false);
+    }
   }
 
   /**
@@ -181,8 +207,12 @@ public final class TransactionPool {
       return SubmitResult.TOO_LARGE;
     }
     long sender = senders.applyAsLong(transaction);
-    if (!hasRoomFor(sender, length)) {
-      return SubmitResult.POOL_FULL;
+    while (!hasRoomFor(sender, length)) {
+      Optional<Transaction> evicted = evictBlamed();
+      if (evicted.isEmpty()) {
+        return SubmitResult.POOL_FULL;
+      }
+      evictions.accept(evicted.get());
     }
     Optional<String> objection = objections.apply(transaction);
     if (objection.isEmpty()) {
@@ -220,15 +250,30 @@ public final class TransactionPool {
     return pending.containsKey(hash) || recent.contains(hash);
   }
 
+  /**
+   * Returns whether a transaction of this node's clients fits. A pool in which nothing waits but
+   * suspects takes up to a quarter more, one at a time, because only a transaction that succeeds
+   * can show that they are to blame.
+   */
   private synchronized boolean hasRoomFor(long sender, int length) {
-    return own.hasRoomFor(sender, length);
+    return own.hasRoomFor(sender, length)
+        || waiting() == 0 && !suspects.isEmpty() && own.hasReserve(length);
+  }
+
+  private synchronized Optional<Transaction> evictBlamed() {
+    Optional<PendingTransaction> oldest =
+        evictable.stream()
+            .filter(each -> each.inBlocks == 0 && suspects.isBlamed(each.transaction.hash()))
+            .findFirst();
+    oldest.ifPresent(this::remove);
+    return oldest.map(each -> each.transaction);
   }
 
   private synchronized SubmitResult submit(Transaction transaction, Hash hash, long sender) {
     if (isOwnOrDecided(hash)) {
       return SubmitResult.DUPLICATE;
     }
-    if (!own.hasRoomFor(sender, transaction.bytes().length())) {
+    if (!hasRoomFor(sender, transaction.bytes().length())) {
       return SubmitResult.POOL_FULL;
     }
     PendingTransaction known = pending.get(hash);
@@ -241,6 +286,9 @@ public final class TransactionPool {
     PendingTransaction owned = known != null ? known : add(transaction, own, sender);
     owned.span = spans.get();
     forwards.onOwned(owned);
+    if (!suspects.isEmpty() && suspects.isBlamed(hash)) {
+      evictable.add(owned);
+    }
     return SubmitResult.ACCEPTED;
   }
 
@@ -269,8 +317,8 @@ public final class TransactionPool {
 
   private static List<Transaction> admitted(Screening screening, List<Transaction> forwarded) {
     try {
-      return List.copyOf(screening.admitted(forwarded));
-    } catch (RuntimeException | StackOverflowError e) {
+      return List.copyOf(CallbackFailureTagger.contain(() -> screening.admitted(forwarded)));
+    } catch (RuntimeException e) {
       // Failure policy: check the transactions one by one, so that one on which the application
       // throws does not keep out the others.
       return passing(each -> !screening.admitted(List.of(each)).isEmpty(), forwarded);
@@ -288,8 +336,8 @@ public final class TransactionPool {
    */
   private static boolean passes(Predicate<Transaction> check, Transaction transaction) {
     try {
-      return check.test(transaction);
-    } catch (RuntimeException | StackOverflowError e) {
+      return CallbackFailureTagger.contain(() -> check.test(transaction));
+    } catch (RuntimeException e) {
       // Failure policy: an application that fails on a transaction does not want it.
       LOG.get().debug("The application failed on transaction {}", transaction, e);
       return false;
@@ -360,6 +408,7 @@ public final class TransactionPool {
     removed.quota.remove(removed);
     if (removed.quota == own) {
       forwards.onRemoved(removed);
+      evictable.remove(removed);
     }
     bytes -= removed.length();
     inBlocks -= removed.inBlocks > 0 ? 1 : 0;
@@ -418,7 +467,7 @@ public final class TransactionPool {
    * leader that lacks a payload of that chain selects only transactions that no other leader can
    * have received, and those of its own clients that other leaders have not included after many
    * forwards. The selection ends with the transaction that fills the {@linkplain
-   * AdaptivePayloadLimit size limit}.
+   * AdaptivePayloadLimit size limit}. Suspects do not count against the limits.
    */
   public synchronized List<Transaction> select(
       View view, Hash parent, int maxCount, int maxPayloadBytes) {
@@ -436,23 +485,26 @@ public final class TransactionPool {
     int windowBytes = window.bytes();
     int minTransactions = window.minTransactions();
     long wanted = window.wantedBytes();
+    int count = 0;
     for (PendingTransaction each : pending.values()) {
-      if (selected.size() >= maxCount
-          || room < 5
-          || (wanted <= 0 && selected.size() >= minTransactions)) {
+      if (count >= maxCount || room < 5 || (wanted <= 0 && count >= minTransactions)) {
         break;
       }
-      int length = Payload.encodedLength(each.transaction);
-      if (skipped.contains(each.transaction.hash())) {
+      Group group = suspects.groupOf(each.transaction);
+      int length = group == Group.FRESH ? Payload.encodedLength(each.transaction) : 0;
+      if (group != Group.FRESH) {
         markInVain(each);
-      } else if (length <= room
+      }
+      if (group != null
+          && length <= room
           && (takesShared || each.forwards == 0 || (forwards.givesUpOn(each) && takesOverdue))
           && !(each.quota == own
-              && selected.size() + 1 >= minTransactions
+              && count + 1 >= minTransactions
               && forwards.leavesToForwarding(each, view, windowBytes))
           && !UndecidedBlockTransactions.isIn(ancestors, each)) {
         forwards.onSelected(each, view);
         selected.add(each.transaction);
+        count += group == Group.FRESH ? 1 : 0;
         room -= length;
         wanted -= length;
       }
@@ -562,6 +614,13 @@ public final class TransactionPool {
     }
   }
 
+  /** Makes the transactions that were offered in vain proposable again, unless they rest. */
+  private void clearInVain() {
+    passedOver.values().stream()
+        .filter(known -> suspects.groupOf(known.transaction) != null)
+        .forEach(this::clearInVain);
+  }
+
   private void clearInVain(PendingTransaction known) {
     offeredInVain -= known.inVain ? 1 : 0;
     known.inVain = false;
@@ -599,11 +658,9 @@ public final class TransactionPool {
    */
   public synchronized void onDecided(View view, Payload decided) {
     List<UndecidedBlockTransactions.Node> over = undecided.removeUpTo(view);
+    suspects.onDecided(decided.transactions());
     if (offeredInVain > 0 && !decided.transactions().isEmpty()) {
-      // The new state may make a skipped transaction valid.
-      passedOver.values().stream()
-          .filter(known -> !skipped.contains(known.transaction.hash()))
-          .forEach(this::clearInVain);
+      clearInVain(); // The new state may make a skipped transaction valid.
     }
     recent.addAll(decided.transactions());
     for (PendingTransaction known :
@@ -703,24 +760,17 @@ public final class TransactionPool {
   }
 
   /**
-   * Returns whether the application's own pool has a proposable transaction, or a transaction of
-   * this node's clients is proposable now and was at an earlier call too.
+   * Returns whether the latest draft has held a transaction back, or a transaction of this node's
+   * clients is proposable now and was at an earlier call too.
    */
   public synchronized boolean stillHasOwnWaiting() {
-    boolean found = isOwnPoolWaiting;
+    boolean found = hasHeldBack;
     for (PendingTransaction each : pending.values()) {
       if (each.quota == own && each.inBlocks == 0 && !each.inVain) {
         found |= each.hasWaitedBefore();
       }
     }
     return found;
-  }
-
-  /** Returns a pending transaction, unless it is in an undecided block. */
-  public synchronized Optional<Transaction> find(Hash hash) {
-    return Optional.ofNullable(pending.get(hash))
-        .filter(known -> known.inBlocks == 0)
-        .map(known -> known.transaction);
   }
 
   public synchronized boolean contains(Hash transaction) {

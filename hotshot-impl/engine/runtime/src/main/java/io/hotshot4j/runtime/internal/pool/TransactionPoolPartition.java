@@ -41,6 +41,12 @@ final class TransactionPoolPartition {
     return transactions < maxTransactions && bytes + length <= maxBytes;
   }
 
+  /** Returns whether a transaction would exceed the limits by at most a quarter. */
+  boolean hasReserve(int length) {
+    return transactions - maxTransactions <= maxTransactions / 4
+        && bytes + length - maxBytes <= Math.max(length, maxBytes / 4);
+  }
+
   /** Returns whether the quota and the sender's own limit allow another transaction. */
   boolean hasRoomFor(long sender, int length) {
     return hasRoom(length)

@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime.internal.pool;
 
 import io.hotshot4j.api.app.Screening;
+import io.hotshot4j.support.internal.text.CallbackFailureTagger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -47,8 +48,8 @@ final class TransactionPrioritySorter {
 
   private static long priority(Screening screening, PendingTransaction pending) {
     try {
-      return screening.priority(pending.transaction);
-    } catch (RuntimeException | StackOverflowError e) {
+      return CallbackFailureTagger.contain(() -> screening.priority(pending.transaction));
+    } catch (RuntimeException e) {
       // Failure policy: one transaction must not stop the node, so it comes last.
       return Long.MIN_VALUE;
     }

@@ -203,11 +203,11 @@ class BlockBuilderTest {
   @Test
   void aDraftThatIsTooLargeIsBuiltAgainWithoutTheExcessUntilTheOfferIsCompleteAgain() {
     List<Integer> offers = offersToAdding(any -> TENTH, 0);
-    for (int i = 0; i <= DraftRequester.REDUCED_DRAFTS; i++) {
+    for (int i = 0; i <= 16; i++) {
       start(job());
     }
     assertEquals(List.of(10, 9, 9), offers.subList(0, 3));
-    assertEquals(List.of(9, 10, 9), offers.subList(DraftRequester.REDUCED_DRAFTS, offers.size()));
+    assertEquals(List.of(9, 10, 9), offers.subList(16, offers.size()));
     assertEquals(Set.of(10), Set.copyOf(counts(answers)));
     assertLinesMatch(List.of("the draft for view 1 .* 9 transactions instead of 10.*"), troubles);
   }
@@ -378,7 +378,7 @@ class BlockBuilderTest {
     start(job());
 
     assertEquals(List.of(1), counts(answers));
-    assertTrue(pool.isOwnPoolWaiting());
+    assertTrue(pool.hasHeldBack());
   }
 
   @Test

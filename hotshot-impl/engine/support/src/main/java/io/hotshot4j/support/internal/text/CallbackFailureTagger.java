@@ -1,5 +1,6 @@
 package io.hotshot4j.support.internal.text;
 
+import java.lang.ref.Reference;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -43,16 +44,46 @@ public final class CallbackFailureTagger {
       // Failure policy: the caller gets the same exception.
       throw blame(method, e);
     } catch (StackOverflowError e) {
-      throw blame(method, asException(e));
+      throw blame(method, new IllegalStateException(e.toString(), e));
     }
   }
 
   /**
-   * Wraps a stack overflow in an ordinary exception, so that it is not treated as fatal: one
-   * transaction can provoke it, and it leaves the JVM intact.
+   * Wraps an error that one transaction can provoke on every member in an ordinary exception, and
+   * returns any other failure as it is. Use it only for calls that change no decided state.
    */
-  public static RuntimeException asException(StackOverflowError overflow) {
-    return new IllegalStateException(overflow.toString(), overflow);
+  public static Throwable contained(Throwable failure) {
+    boolean isContained =
+        failure instanceof StackOverflowError
+            || failure instanceof LinkageError
+            || failure instanceof AssertionError
+            || failure instanceof OutOfMemoryError && hasFreeHeap();
+    return isContained ? new IllegalStateException(failure.toString(), failure) : failure;
+  }
+
+  /** Calls code that changes no decided state, and throws its errors as {@link #contained} does. */
+  public static <T> T contain(Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (Error e) {
+      if (contained(e) instanceof RuntimeException exception) {
+        throw exception;
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Returns whether the heap has room for a few blocks. Only an allocation can tell, because the
+   * garbage of a failed call still counts as used.
+   */
+  private static boolean hasFreeHeap() {
+    try {
+      Reference.reachabilityFence(new byte[64][1 << 17]);
+      return true;
+    } catch (OutOfMemoryError e) {
+      return false;
+    }
   }
 
   /**
