@@ -60,14 +60,14 @@ final class ProposalDueTime {
   }
 
   /**
-   * Records a proposal whose build began shortly before {@code latestNanos}. Its start is taken to
-   * be a block period after the previous one if that is plausible, so that the delays of messages
-   * do not lengthen the period.
+   * Records a proposal whose leader has sent heartbeats for {@code buildNanos}. Its start is taken
+   * to be a block period after the previous one if that is plausible, so that the delays of
+   * messages do not lengthen the period.
    */
-  void onBuildBegun(long latestNanos) {
-    long planned = begunNanos.isPresent() ? periodEndNanos() : latestNanos;
-    long earliest = latestNanos - rule.overdueNanos() / 2;
-    begunNanos = OptionalLong.of(Math.max(earliest, Math.min(planned, latestNanos)));
+  void onProposal(long buildNanos) {
+    long planned = begunNanos.isPresent() ? periodEndNanos() : state.now - buildNanos;
+    long earliest = state.now - buildNanos - rule.overdueNanos() / 2;
+    begunNanos = OptionalLong.of(Math.min(state.now, Math.max(planned, earliest)));
   }
 
   private long periodEndNanos() {

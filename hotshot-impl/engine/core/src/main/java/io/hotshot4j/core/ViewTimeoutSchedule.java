@@ -171,7 +171,7 @@ final class ViewTimeoutSchedule {
     } else if (!clock.hasProposal()) {
       setClock();
       clock.onProposal(state.now);
-      proposal.onBuildBegun(state.now - heartbeats * ExtendableViewTimer.HEARTBEAT_NANOS);
+      proposal.onProposal(heartbeats * ExtendableViewTimer.HEARTBEAT_NANOS);
       setLeaderActive(true);
       payloadBytes = bytes;
       payloadTimeoutNanos = rule.payloadTimeoutNanos(bytes, state.now);
