@@ -1,6 +1,7 @@
 package io.hotshot4j.examples.accounts;
 
 import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BlockStamp;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
@@ -86,20 +87,31 @@ public final class Accounts implements SnapshotApplication {
 
   // end:objections
 
+  // snippet:build
   @Override
-  public CompletionStage<BlockDraft> build(BuildContext context) {
+  public CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
+    long end = System.nanoTime() + stamp.targetTime().toNanos();
     Book book = book(context.parentState());
     List<Transaction> taken = new ArrayList<>();
     for (Transaction transaction : context.pending()) {
-      Optional<Book> after = Transfer.of(transaction).flatMap(book::after);
-      if (after.isPresent()) {
-        book = after.get();
-        taken.add(transaction);
+      try {
+        Optional<Book> after = book.after(Transfer.of(transaction).orElseThrow());
+        if (after.isPresent()) { // Otherwise it cannot run yet, for example with an early nonce.
+          book = after.get();
+          taken.add(transaction);
+        }
+      } catch (RuntimeException e) {
+        stamp.reportFailure(transaction, e);
+      }
+      if (!taken.isEmpty() && System.nanoTime() - end >= 0) {
+        break;
       }
     }
     return CompletableFuture.completedStage(
         new BlockDraft(Payload.of(taken), book.commitment(), Bytes.EMPTY));
   }
+
+  // end:build
 
   // snippet:validate
   @Override
