@@ -35,6 +35,9 @@ public interface HotShotNode extends AutoCloseable {
    * decided transactions is bounded, is only partly restored at a restart, and omits blocks skipped
    * with a snapshot; a faulty leader can ignore it. The same bytes can therefore be decided more
    * than once, and replay protection is the application's job.
+   *
+   * <p>A {@linkplain PoolLimits full pool} may evict an accepted transaction on which the
+   * application keeps failing.
    */
   CompletionStage<SubmitResult> submit(Transaction transaction);
 
@@ -61,11 +64,12 @@ public interface HotShotNode extends AutoCloseable {
    * does not accept the transaction or knows that it is already decided.
    *
    * <p>The stage fails in the same cases as {@link #submit}. It also fails if the application
-   * rejects the pending transaction later, or if the node stops first; other nodes may then still
-   * decide it. A rejection can also mean that it was decided in a block that this node skipped by
-   * restoring a snapshot, or whose payload it has yet to apply. If payloads are dispersed and
-   * {@linkplain NodeOptions#retrieval retrieval} is off, the stage fails with an {@link
-   * UnsupportedOperationException}.
+   * rejects the pending transaction later, if a {@linkplain PoolLimits full pool} evicts it (both
+   * with a {@link TransactionRefusedException}), or if the node stops first; other nodes may then
+   * still decide it. A rejection can also mean that it was decided in a block that this node
+   * skipped by restoring a snapshot, or whose payload it has yet to apply. If payloads are
+   * dispersed and {@linkplain NodeOptions#retrieval retrieval} is off, the stage fails with an
+   * {@link UnsupportedOperationException}.
    *
    * <p>At most 64 stages can wait for one transaction; further calls get {@link
    * SubmitResult#POOL_FULL}. Cancelling a stage frees its slot and leaves the transaction in the

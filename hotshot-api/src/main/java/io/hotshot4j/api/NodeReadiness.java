@@ -53,8 +53,8 @@ public interface NodeReadiness {
     DIVERGED,
 
     /**
-     * A callback of the application is overdue or fails even for a block without transactions, or
-     * work is pending and is not being decided.
+     * A callback of the application is overdue, fails even for a block without transactions, or has
+     * failed on all new transactions for 30 s; or work is pending and is not being decided.
      */
     STALLED,
 

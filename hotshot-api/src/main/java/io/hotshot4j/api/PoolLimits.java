@@ -3,6 +3,11 @@ package io.hotshot4j.api;
 /**
  * The limits of the pool of pending transactions (the mempool).
  *
+ * <p>A full pool makes room by evicting transactions of this node's clients that are {@linkplain
+ * StepListener#onSkipped skipped}. If nothing waits in it but transactions of failed drafts, it
+ * exceeds its limits by up to a quarter, one transaction at a time, because only a success shows
+ * that they are at fault. An observer does neither.
+ *
  * @param transactions the maximum number of transactions, at least 1
  * @param bytes their maximum total size, at least 1
  * @param transactionBytes the maximum size of one transaction, 1 byte to 1 MiB

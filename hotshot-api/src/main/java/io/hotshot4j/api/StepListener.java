@@ -43,8 +43,9 @@ public interface StepListener {
   default void onVote(PublicKey member) {}
 
   /**
-   * This member has begun to leave a transaction out of its blocks, because the {@linkplain
-   * io.hotshot4j.api.app.Application application fails on it}. Its retries are not reported.
+   * This member skips a transaction, because the {@linkplain io.hotshot4j.api.app.Application
+   * application has failed on it} again after others have succeeded. Its retries are not reported.
+   * An observer never builds a block, and so skips nothing.
    */
   default void onSkipped(Hash transaction) {}
 

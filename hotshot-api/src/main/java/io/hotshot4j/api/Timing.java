@@ -20,7 +20,8 @@ import java.time.Duration;
  * @param minProposeTime how long a leader waits even if it has {@code minTransactions}
  * @param maxProposeTime the longest that a leader waits for {@code minTransactions}
  * @param minTransactions the number of pending transactions that triggers a proposal
- * @param roundStartDelay an additional delay before each proposal
+ * @param roundStartDelay an additional delay before each proposal; if {@code maxProposeTime} is
+ *     zero, the {@linkplain #withBlockPeriod block period}
  */
 public record Timing(
     Duration viewTimeout,
