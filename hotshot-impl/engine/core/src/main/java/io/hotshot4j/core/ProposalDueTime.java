@@ -66,7 +66,7 @@ final class ProposalDueTime {
    */
   void onProposal(long buildNanos) {
     long planned = begunNanos.isPresent() ? periodEndNanos() : state.now - buildNanos;
-    long earliest = state.now - buildNanos - rule.overdueNanos() / 2;
+    long earliest = state.now - buildNanos - rule.overdueNanos() / 4;
     begunNanos = OptionalLong.of(Math.min(state.now, Math.max(planned, earliest)));
   }
 

@@ -168,6 +168,9 @@ final class ViewTimeoutSchedule {
     if (state.view().isAfter(view)) {
       rule.setSilent(state.leaders.leader(view), false);
       changed = true;
+      if (state.view().follows(view)) {
+        proposal.onProposal(0); // Its certificate has overtaken it.
+      }
     } else if (!clock.hasProposal()) {
       setClock();
       clock.onProposal(state.now);
@@ -269,7 +272,7 @@ final class ViewTimeoutSchedule {
     boolean overran = current && isBuilding() && (failed || excess > 0);
     rule.ended(state.leaders.leader(view), overran, excess);
     boolean builtLong =
-        current && 3 * heartbeats * ExtendableViewTimer.HEARTBEAT_NANOS > state.buildNanos();
+        current && isBuilding() && 3 * clock.awaitedNanos(state.now) > state.buildNanos();
     if ((overran || builtLong) && payloadBytes == 0) {
       state.emit(new InternalEffect.Overrun());
     }
@@ -420,8 +423,7 @@ final class ViewTimeoutSchedule {
   /** The timeout of the current view, without extensions. */
   long timeoutNanos() {
     // The backoff does not apply to a rejected block, which no wait can save. After an outage of
-    // the
-    // application, the last such view would otherwise last about as long as the outage.
+    // the application, the last such view would otherwise last about as long as the outage.
     int failedViews = rejected.isPresent() ? 0 : state.pacemaker.failedViews();
     long nanos = rule.timeoutNanos(state.leader(), failedViews);
     if (leaderIsActive && !state.votesGoToEveryone()) {

@@ -18,15 +18,16 @@ final class BuildSizeLimiter {
   /** The least time that members wait for a leader that builds is 500 ms. */
   private static final long MIN_TARGET_NANOS = 400_000_000L;
 
-  /**
-   * A build that outlasts its view lowers the limit to twice the last block, but not below this.
-   */
+  /** The most transactions that are offered after an overrun, unless recent blocks were larger. */
   private static final int AFTER_OVERRUN = 64;
 
   /**
    * The limit grows at most this much with a call, because few transactions say little about many.
    */
   private static final int MAX_GROWTH = 16;
+
+  /** A limit begins at what takes this time, which members wait for, and then grows by quarters. */
+  private static final long QUICK_NANOS = 700_000_000L;
 
   final Limit validations = new Limit();
   private final Limit builds = new Limit();
@@ -51,6 +52,9 @@ final class BuildSizeLimiter {
     private int lastCount;
     long lastNanos;
 
+    /** The number of transactions that would take {@code QUICK_NANOS}, going by the last call. */
+    private long quickCount = AFTER_OVERRUN;
+
     /** The time of a call with at most one transaction, which smaller blocks cannot save. */
     private long fixedNanos;
 
@@ -65,11 +69,13 @@ final class BuildSizeLimiter {
       fixedNanos = count == 1 ? nanos : 2 * nanos < fixedNanos ? 0 : fixedNanos;
       // A cost that seems fixed may not be, so an eighth of the time always counts.
       long variable = Math.max(nanos - fixedNanos, nanos / 8);
-      int fitting = (int) Math.min(fitting(count, variable), (long) MAX_GROWTH * count);
+      quickCount = Math.min(count * QUICK_NANOS / Math.max(1, variable), (long) MAX_GROWTH * count);
       if (variable > allowedNanos) {
-        lower(fitting);
+        lower(quickCount);
+        lastCount = 0;
       } else {
-        max = Math.max(max, fitting);
+        long grown = Math.max(quickCount, count + count / 4 + 1L);
+        max = (int) Math.max(max, Math.min(grown, fitting(count, variable)));
       }
     }
 
@@ -94,7 +100,7 @@ final class BuildSizeLimiter {
   /** Records a draft that has failed. It shows a cost too if it took too long. */
   void onFailed(int count, long nanos) {
     if (nanos > allowedNanos && count > 1) {
-      validations.lower(fitting(count, nanos));
+      validations.lower(count * QUICK_NANOS / nanos);
     }
   }
 
@@ -104,7 +110,8 @@ final class BuildSizeLimiter {
    * otherwise each be blocked by the same backlog.
    */
   void onOverrun() {
-    validations.lower(Math.max(AFTER_OVERRUN, 2L * validations.lastCount));
+    validations.lower(
+        Math.max(Math.min(AFTER_OVERRUN, validations.quickCount), 2L * validations.lastCount));
   }
 
   /** Records this leader's proposal, and lifts the limit if it has been needless for a round. */

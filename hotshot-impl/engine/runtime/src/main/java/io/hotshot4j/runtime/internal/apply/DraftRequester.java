@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +71,9 @@ final class DraftRequester {
    * that fails only in validation would otherwise cost a view for each step of the search.
    */
   private int validatedBlocks;
+
+  /** The number of transactions that the application adds by itself. They prove no success. */
+  private int ownTransactions;
 
   /** When this leader's failures are within their share of the time again. */
   private long shareNanos;
@@ -152,9 +154,7 @@ final class DraftRequester {
 
   void onProposalAccepted(Block block) {
     unaccepted = Math.max(0, unaccepted - 1);
-    if (block.header().transactionCount() > 0) {
-      onSuccess();
-    }
+    onSuccess(block.header().transactionCount());
   }
 
   /** Handles a proposal that the application has rejected or failed on, if it is this leader's. */
@@ -168,12 +168,14 @@ final class DraftRequester {
     }
   }
 
-  /** Records that the application has built or accepted a block with transactions. */
-  private void onSuccess() {
-    suspects.onSuccess();
-    if (outage.onTransactionsPassed()) {
-      suspects.merge();
-      shareNanos = nanoTime.getAsLong();
+  /** Records that the application has built or accepted a block with this many transactions. */
+  private void onSuccess(int count) {
+    if (count > ownTransactions) {
+      suspects.onSuccess();
+      if (outage.onTransactionsPassed()) {
+        suspects.merge();
+        shareNanos = nanoTime.getAsLong();
+      }
     }
   }
 
@@ -229,11 +231,12 @@ final class DraftRequester {
     }
 
     void offer() {
+      long began = nanoTime.getAsLong();
       var offer =
           new BuildTransactionOffer(
               suspects, this::rank, passed, maxCount(), pool.window().wantedBytes());
       offer.addPending(candidates, maxTransactions, maxPayloadBytes);
-      draft(offer, (draft, nanos) -> onDraft(offer, draft, nanos));
+      draft(offer, draft -> onDraft(offer, draft, nanoTime.getAsLong() - began));
     }
 
     /** Records the outcome of a draft, and then asks for another one or proposes. */
@@ -308,10 +311,10 @@ final class DraftRequester {
       best = built;
       passed = without(offer.all(), culprits);
       hasFresh |= offer.group() == Group.FRESH && count > 0;
-      isDisputed = suspects.onPassed(without(offer.added(), culprits));
-      if (count > 0 && !passed.isEmpty()) {
-        onSuccess();
-      }
+      isDisputed = suspects.onPassed(without(offer.added(), culprits), built.payload());
+      ownTransactions = passed.isEmpty() ? count : ownTransactions;
+      onSuccess(count);
+      charge(isDisputed ? targetNanos : 0);
       // Nothing is added to disputed transactions, because only the votes can make them fail.
       return !isDisputed && !offer.isCut() && offer.waiting().stream().anyMatch(it -> rank(it) > 0);
     }
@@ -381,7 +384,16 @@ final class DraftRequester {
       if (best == null && !last.all().isEmpty()) {
         // Finds out whether the application fails or hangs without transactions too.
         var none = new BuildTransactionOffer(suspects, any -> 0, List.of(), 0, 0);
-        later(() -> draft(none, (draft, nanos) -> onEmptyDraft(draft)));
+        later(
+            () ->
+                draft(
+                    none,
+                    draft -> {
+                      if (draft instanceof Built built) {
+                        ownTransactions = built.payload().transactions().size();
+                      }
+                      onEmptyDraft(draft);
+                    }));
       }
     }
 
@@ -392,27 +404,28 @@ final class DraftRequester {
     /** Counts the proposed block as a failed draft. */
     void onUncertified(Failed failure, boolean hasPassed) {
       awaitsCertificate = false;
+      List<Transaction> open = passed.stream().filter(it -> !pool.isDecided(it.hash())).toList();
       if (passed.isEmpty()) {
         outage.begin(failure);
-      } else if (!size.limitsItself) {
+      } else if (!open.isEmpty() && !size.limitsItself) {
         long nanos = hasPassed ? FAILED_VIEW_NANOS : 0;
         charge(nanos);
-        onFailed(passed, Group.FRESH, failure, nanos, hasPassed);
+        onFailed(open, Group.FRESH, failure, nanos, hasPassed);
         pool.setHeldBack(true);
       }
     }
 
-    private void draft(BuildTransactionOffer offer, ObjLongConsumer<BlockBuildOutcome> next) {
+    private void draft(BuildTransactionOffer offer, Consumer<BlockBuildOutcome> next) {
       long began = nanoTime.getAsLong();
       Running call =
           new Running(
               began + effect.budgetNanos() / 3,
               draft -> {
-                long nanos = nanoTime.getAsLong() - began;
                 if (draft instanceof Built built) {
                   outage.onBuilt(built);
                 }
-                next.accept(nanos > effect.budgetNanos() ? Failed.LATE : draft, nanos);
+                next.accept(
+                    nanoTime.getAsLong() - began > effect.budgetNanos() ? Failed.LATE : draft);
               });
       drafts++;
       running.add(call);

@@ -114,7 +114,7 @@ public final class PendingReceipts {
         : unapplied.remove();
   }
 
-  /** Fails the receipts of a transaction that has left the pool because it can never be valid. */
+  /** Fails the receipts of a transaction that has left the pool as invalid or as blamed. */
   public void onObjection(Transaction transaction, String reason) {
     take(transaction.hash())
         .forEach(waiter -> waiter.completeExceptionally(new TransactionRefusedException(reason)));

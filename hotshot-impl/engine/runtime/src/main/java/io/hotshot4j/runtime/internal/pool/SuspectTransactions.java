@@ -1,10 +1,13 @@
 package io.hotshot4j.runtime.internal.pool;
 
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -188,14 +191,15 @@ public final class SuspectTransactions {
   }
 
   /**
-   * Clears the transactions of a successful draft, except the disputed ones, which only a decision
-   * can clear. Returns whether there is such a one.
+   * Clears the transactions that were added to a successful draft, except the disputed ones in its
+   * payload, which only a decision can clear. Returns whether there is such a one.
    */
-  public synchronized boolean onPassed(List<Transaction> passed) {
+  public synchronized boolean onPassed(List<Transaction> passed, Payload built) {
+    Set<Transaction> taken = isEmpty ? Set.of() : new HashSet<>(built.transactions());
     boolean isDisputed = false;
     for (Transaction each : isEmpty ? List.<Transaction>of() : passed) {
       Entry entry = entries.get(each.hash());
-      if (entry != null && entry.isDisputed) {
+      if (entry != null && entry.isDisputed && taken.contains(each)) {
         isDisputed = true;
       } else {
         remove(each.hash(), false);
@@ -226,7 +230,7 @@ public final class SuspectTransactions {
     Entry entry = entries.remove(hash);
     if (entry != null) {
       entry.group.size = Math.max(0, entry.group.size - 1);
-      entry.group.triesFirst = isDecided;
+      entry.group.triesFirst = isDecided && !entry.isDisputed;
       recoveries += entry.hasFailedAlone ? 1 : 0;
       hasRecovered |= entry.hasFailedAlone;
       isEmpty = entries.isEmpty();

@@ -207,15 +207,15 @@ public final class TransactionPool {
       return SubmitResult.TOO_LARGE;
     }
     long sender = senders.applyAsLong(transaction);
-    while (!hasRoomFor(sender, length)) {
-      Optional<Transaction> evicted = evictBlamed();
-      if (evicted.isEmpty()) {
-        return SubmitResult.POOL_FULL;
-      }
-      evictions.accept(evicted.get());
+    boolean hasRoom = hasRoomFor(sender, length);
+    if (!hasRoom && evictableFor(sender, length).isEmpty()) {
+      return SubmitResult.POOL_FULL;
     }
     Optional<String> objection = objections.apply(transaction);
     if (objection.isEmpty()) {
+      if (!hasRoom) {
+        evictFor(transaction, sender, length).forEach(evictions);
+      }
       return submit(transaction, transaction.hash(), sender);
     }
     if (isOwnOrDecided(transaction.hash())) {
@@ -231,7 +231,7 @@ public final class TransactionPool {
   }
 
   /** Whether a transaction was decided lately. */
-  synchronized boolean isDecided(Hash hash) {
+  public synchronized boolean isDecided(Hash hash) {
     return recent.contains(hash);
   }
 
@@ -257,16 +257,33 @@ public final class TransactionPool {
    */
   private synchronized boolean hasRoomFor(long sender, int length) {
     return own.hasRoomFor(sender, length)
-        || waiting() == 0 && !suspects.isEmpty() && own.hasReserve(length);
+        || waiting() == 0 && !suspects.isEmpty() && own.isInReserve(length);
   }
 
-  private synchronized Optional<Transaction> evictBlamed() {
-    Optional<PendingTransaction> oldest =
-        evictable.stream()
+  /**
+   * Returns the oldest blamed transaction, if the pool is full or it counts against this sender.
+   */
+  private synchronized Optional<PendingTransaction> evictableFor(long sender, int length) {
+    return evictable.isEmpty()
+        ? Optional.empty()
+        : evictable.stream()
             .filter(each -> each.inBlocks == 0 && suspects.isBlamed(each.transaction.hash()))
-            .findFirst();
-    oldest.ifPresent(this::remove);
-    return oldest.map(each -> each.transaction);
+            .findFirst()
+            .filter(each -> each.sender == sender || !own.hasRoom(length));
+  }
+
+  /** Evicts blamed transactions until a new one fits, and returns them. */
+  private synchronized List<Transaction> evictFor(Transaction added, long sender, int length) {
+    List<Transaction> evicted = new ArrayList<>();
+    while (!isOwnOrDecided(added.hash()) && !own.hasRoomFor(sender, length)) {
+      Optional<PendingTransaction> oldest = evictableFor(sender, length);
+      if (oldest.isEmpty()) {
+        break;
+      }
+      remove(oldest.get());
+      evicted.add(oldest.get().transaction);
+    }
+    return evicted;
   }
 
   private synchronized SubmitResult submit(Transaction transaction, Hash hash, long sender) {

@@ -41,9 +41,10 @@ final class TransactionPoolPartition {
     return transactions < maxTransactions && bytes + length <= maxBytes;
   }
 
-  /** Returns whether a transaction would exceed the limits by at most a quarter. */
-  boolean hasReserve(int length) {
-    return transactions - maxTransactions <= maxTransactions / 4
+  /** Returns whether a transaction would exceed the limits, but by at most a quarter. */
+  boolean isInReserve(int length) {
+    return !hasRoom(length)
+        && transactions - maxTransactions <= maxTransactions / 4
         && bytes + length - maxBytes <= Math.max(length, maxBytes / 4);
   }
 
