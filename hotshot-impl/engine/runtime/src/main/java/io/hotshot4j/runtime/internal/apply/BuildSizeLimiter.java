@@ -126,7 +126,7 @@ final class BuildSizeLimiter {
         isWholeBacklog && Math.max(builds.lastNanos, validations.lastNanos) <= allowedNanos;
   }
 
-  private static int countUsed(List<Transaction> offered, Payload draft) {
+  static int countUsed(List<Transaction> offered, Payload draft) {
     return offered.equals(draft.transactions())
         ? offered.size()
         : (int) offered.stream().filter(new HashSet<>(draft.transactions())::contains).count();

@@ -312,7 +312,7 @@ final class DraftRequester {
       passed = without(offer.all(), culprits);
       hasFresh |= offer.group() == Group.FRESH && count > 0;
       isDisputed = suspects.onPassed(without(offer.added(), culprits), built.payload());
-      ownTransactions = passed.isEmpty() ? count : ownTransactions;
+      ownTransactions = count - BuildSizeLimiter.countUsed(passed, built.payload());
       onSuccess(count);
       charge(isDisputed ? targetNanos : 0);
       // Nothing is added to disputed transactions, because only the votes can make them fail.
