@@ -2,6 +2,7 @@ package io.hotshot4j.runtime.internal.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.PoolLimits;
@@ -33,6 +34,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pool and the lanes of an application with a {@link Screening}. */
 class ScreeningTest {
@@ -73,6 +76,7 @@ class ScreeningTest {
       if (forwarded.utf8().equals("fail")) {
         throw new IllegalStateException("as asked");
       }
+      failIfAsked(forwarded, "admitted");
       return !refused.contains(forwarded.utf8());
     }
 
@@ -81,11 +85,13 @@ class ScreeningTest {
       if (pending.utf8().equals("deep")) {
         throw new StackOverflowError();
       }
+      failIfAsked(pending, "priority");
       return pending.utf8().startsWith("!") ? Long.MAX_VALUE : pending.bytes().length();
     }
 
     @Override
     public List<Runnable> prepare(Payload payload) {
+      payload.transactions().forEach(each -> failIfAsked(each, "prepare"));
       return payload.transactions().stream()
           .<Runnable>map(each -> () -> done.add(each.utf8() + " " + admits(each)))
           .toList();
@@ -99,6 +105,15 @@ class ScreeningTest {
     @Override
     public CompletionStage<Void> onDecide(DecidedBlock block) {
       throw new AssertionError();
+    }
+  }
+
+  private static void failIfAsked(Transaction transaction, String method) {
+    switch (transaction.utf8().replace(method + " throws ", "?")) {
+      case "?memory" -> throw new OutOfMemoryError();
+      case "?linkage" -> throw new LinkageError();
+      case "?assertion" -> throw new AssertionError();
+      default -> {}
     }
   }
 
@@ -179,6 +194,22 @@ class ScreeningTest {
     pool.prioritize(application, 1, 1 << 20);
 
     assertEquals(List.of("a", "deep"), select(9));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"memory", "linkage", "assertion"})
+  void anErrorAffectsOnlyItsTransaction(String error) {
+    String last = "priority throws " + error;
+    queue.add(ONE, payload(last, "admitted throws " + error, "a"));
+    worker.run();
+
+    pool.prioritize(application, 1, 1 << 20);
+
+    assertEquals(List.of("a", last), select(9));
+    var runner = new PreValidationTaskRunner(application, lane, List.of(worker));
+    assertThrows(
+        RuntimeException.class,
+        () -> runner.prepare(payload("prepare throws " + error), () -> false));
   }
 
   @Test

@@ -1,8 +1,11 @@
 package io.hotshot4j.runtime.internal.health;
 
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
@@ -11,7 +14,10 @@ import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,5 +55,39 @@ class WatchedApplicationTest {
                         .join()));
 
     assertTrue(message.contains("the application's onPayload"), message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"build", "validate", "validateForVote", "objectionTo", "onDecide"})
+  void errorsBecomeExceptionsUnlessTheCallChangesDecidedState(String name) {
+    Method method =
+        List.of(Application.class.getMethods()).stream()
+            .filter(each -> each.getName().equals(name))
+            .findFirst()
+            .orElseThrow();
+    for (Error error : List.of(new OutOfMemoryError(), new LinkageError(), new AssertionError())) {
+      InvocationHandler broken =
+          (proxy, called, arguments) -> {
+            throw error;
+          };
+      Class<?>[] kinds = {Application.class};
+      Application watched =
+          WatchedApplication.of(
+              (Application) Proxy.newProxyInstance(getClass().getClassLoader(), kinds, broken),
+              new CallbackTracker(new VirtualScheduling(), true),
+              new StepTimer("test", () -> 0));
+
+      Throwable thrown =
+          assertThrows(
+                  InvocationTargetException.class,
+                  () -> method.invoke(watched, new Object[method.getParameterCount()]))
+              .getTargetException();
+
+      assertSame(
+          error,
+          name.equals("onDecide")
+              ? thrown
+              : assertInstanceOf(RuntimeException.class, thrown).getCause());
+    }
   }
 }
