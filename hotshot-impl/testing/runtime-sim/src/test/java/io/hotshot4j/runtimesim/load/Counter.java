@@ -44,6 +44,9 @@ final class Counter implements Application, StateMachine<Long> {
   /** Whether the cause of the bad transactions' failure is gone. */
   boolean isRepaired;
 
+  /** Whether this member computes another state for a transaction of the kind "disputed". */
+  boolean dissents;
+
   /** The factor by which this member executes and commits more slowly than the workload says. */
   int slowdown = 1;
 
@@ -83,13 +86,19 @@ final class Counter implements Application, StateMachine<Long> {
     if (transactions.isEmpty() || workload.kind == Kind.STATELESS) {
       return parent.commitment();
     }
-    Hash next = new CanonicalWriter(40).hash(parent.commitment()).i32(transactions.size()).sha256();
+    boolean differs =
+        dissents && transactions.stream().anyMatch(it -> it.utf8().startsWith("disputed"));
+    int count = differs ? -1 : transactions.size();
+    Hash next = new CanonicalWriter(40).hash(parent.commitment()).i32(count).sha256();
     return workload.hasNonces ? Nonces.record(next, parent, transactions) : next;
   }
 
   private <T> CompletionStage<T> fail() {
     return switch (workload.failure) {
       case OVERFLOWS -> throw new StackOverflowError("a bad transaction");
+      case ALLOCATES_TOO_MUCH -> throw new OutOfMemoryError("a bad transaction");
+      case MISSES_A_CLASS -> throw new NoClassDefFoundError("a bad transaction");
+      case ASSERTS -> throw new AssertionError("a bad transaction");
       case HANGS -> new CompletableFuture<>();
       default -> throw new IllegalArgumentException("a bad transaction");
     };
@@ -109,7 +118,9 @@ final class Counter implements Application, StateMachine<Long> {
                   .toList());
     }
     taken = Nonces.inOrder(context.parentState(), taken);
-    taken = taken.subList(0, Math.min(taken.size(), workload.buildLimit));
+    int count = Math.min(taken.size(), workload.buildLimit);
+    int first = workload.prefersNewest ? taken.size() - count : 0;
+    taken = taken.subList(first, first + count);
     if (workload.kind != Kind.CARELESS_BUILD && !run(taken, workload.buildsRejected)) {
       return fail();
     }

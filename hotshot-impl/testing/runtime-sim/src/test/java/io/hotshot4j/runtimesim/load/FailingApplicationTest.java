@@ -1,6 +1,7 @@
 package io.hotshot4j.runtimesim.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeReadiness;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Networks with default settings whose applications fail. */
 @Tag("slow")
@@ -212,5 +214,130 @@ class FailingApplicationTest extends LoadScenario {
     network().pass(hangs ? 150_000 : 11_000);
     requireAllReady();
     assertEquals(List.of(), skipped);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DEFAULT_BUILD", "CUSTOM_BUILD", "OWN_POOL"})
+  void anOutageThatSparesEmptyBlocksSkipsNothingAndAllFollowAtItsEnd(Kind kind) {
+    start(kind, Failure.THROWS);
+    steadyLoad(5, 100);
+    long height = network().height;
+    network().databaseBackMillis = network().beginOutage(40_000);
+    steadyLoad(125, 200);
+    requireAllReady();
+    steadyLoad(75, 200);
+    for (LoadNode each : network().nodes) {
+      String detail = each.engine().readiness().detail();
+      assertFalse(each.isReady(), detail);
+      assertTrue(detail.contains("the database is down"), detail);
+    }
+    assertTrue(network().height - height <= 5 * 40, network().height - height + " blocks");
+
+    steadyLoad(1, 0);
+    requireDecidedWithin(2_000);
+    requireAllReady();
+    assertEquals(List.of(), skipped);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {30, 600})
+  void afterAFullOutageTheChainResumesWithinSecondsAndNoViewFails(int seconds) {
+    workload.callMillis = 200;
+    start(Kind.CUSTOM_BUILD, Failure.THROWS);
+    steadyLoad(25, 200);
+    network().nodes.forEach(each -> each.broken.addAll(List.of("build", "validate")));
+    network().beginOutage(seconds * 1_000L);
+    steadyLoad(100, seconds * 10L);
+    network().nodes.forEach(each -> each.broken.clear());
+
+    requireDecidedWithin(10_000);
+    List<Long> failed = failedViews();
+    steadyLoad(100, 200);
+    requireDecidedWithin(3_000);
+    assertEquals(failed, failedViews());
+    assertEquals(List.of(), skipped);
+  }
+
+  private void submitNonce(int nonce) {
+    Transaction transaction = network().create("good", 0, Nonces.suffix(0, nonce));
+    var unused = network().nodes.get(0).engine().submit(transaction);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void transactionsThatWaitForANonceFollowItTogether(boolean hasOtherTraffic) {
+    workload.hasNonces = true;
+    start(Kind.DEFAULT_BUILD, Failure.THROWS);
+    IntStream.rangeClosed(2, 7).forEach(this::submitNonce);
+    steadyLoad(hasOtherTraffic ? 40 : 0, 500);
+    network().pass(1_000);
+    long filled = network().waits.size();
+    submitNonce(1);
+
+    // Other traffic has got them blamed, so they rest for up to as long as they have failed.
+    while (network().waits.size() < filled + 2) {
+      assertTrue(network().millis() < (hasOtherTraffic ? 66_000 : 7_000), network()::toString);
+      network().pass(100);
+    }
+    requireDecidedWithin(1_000);
+  }
+
+  /** The bad transaction throws after 1 s, or succeeds after a third of the view timeout. */
+  @ParameterizedTest
+  @CsvSource({"bad, 1000, 10000", "slow, 20000, 600000"})
+  void aBadTransactionBehindANonceGapInAnOwnPoolStopsNoOthers(String kind, long cost, long millis) {
+    workload.periodMillis = 500;
+    start(Kind.OWN_POOL, Failure.THROWS);
+    network().submit(0, "waiting", 0);
+    Transaction bad = network().submit(0, kind, cost);
+    steadyLoad(20, 0);
+
+    requireDecidedWithin(millis);
+    System.out.printf("%s: at most %d ms%n", workload, percentile(100));
+    steadyLoad(50, 1_000);
+    boolean isDecided = !network().nodes.get(0).counter.pool.contains(bad);
+    assertEquals(isDecided ? List.of() : List.of(bad.hash()), skipped.stream().distinct().toList());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DEFAULT_BUILD", "CUSTOM_BUILD", "OWN_POOL"})
+  void aTransactionOnWhichTheMembersDisagreeIsFoundAndNamed(Kind kind) {
+    start(kind, Failure.THROWS);
+    network().nodes.subList(0, 2).forEach(each -> each.counter.dissents = true);
+    steadyLoad(5, 100);
+    Transaction disputed = network().submit(0, "disputed", 0);
+    steadyLoad(120, 500);
+
+    requireDecidedWithin(10_000);
+    assertEquals(List.of(disputed.hash()), skipped.stream().distinct().toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DEFAULT_BUILD, ALLOCATES_TOO_MUCH",
+    "STATELESS, MISSES_A_CLASS",
+    "CUSTOM_BUILD, ASSERTS"
+  })
+  void anErrorInOneTransactionEndsNoMember(Kind kind, Failure failure) {
+    start(kind, failure);
+    Transaction bad = network().submit(0, "bad", 0);
+    steadyLoad(20, 200);
+
+    requireDecidedWithin(2_000);
+    assertEquals(List.of(bad.hash()), skipped.stream().distinct().toList());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DEFAULT_BUILD", "CUSTOM_BUILD"})
+  void transactionsThatFailAfterASecondDoNotStarveTheOthers(Kind kind) {
+    start(kind, Failure.THROWS);
+    for (int i = 0; i < 12; i++) {
+      network().submit(i % 4, "bad", 1_000);
+      steadyLoad(50, 200);
+    }
+
+    requireDecidedWithin(30_000);
+    System.out.printf("%s: p50 %d ms, at most %d%n", workload, percentile(50), percentile(100));
+    assertTrue(percentile(100) < 30_000, percentile(100) + " ms");
   }
 }

@@ -103,7 +103,8 @@ final class LoadNode implements InvocationHandler {
         () -> {
           NodeOptions options = NodeOptions.defaults();
           if (workload.periodMillis > 0) {
-            Duration period = Duration.ofMillis(workload.periodMillis);
+            long extra = index == workload.members - 1 ? workload.extraPeriodMillis : 0;
+            Duration period = Duration.ofMillis(workload.periodMillis + extra);
             options = options.withTiming(Timing.defaults().withBlockPeriod(period));
           }
           engine = process.start(network.genesis, suite, timed, options, workload.version);

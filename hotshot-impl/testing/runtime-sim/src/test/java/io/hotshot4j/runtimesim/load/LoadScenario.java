@@ -52,6 +52,10 @@ abstract class LoadScenario {
     assertEquals(height, network().height);
   }
 
+  List<Long> failedViews() {
+    return network().nodes.stream().map(each -> each.engine().status().viewsTimedOut()).toList();
+  }
+
   /** Returns a percentile of the good transactions' waits, in milliseconds. */
   long percentile(int percent) {
     List<Long> sorted = network().waits.stream().sorted().toList();

@@ -1,7 +1,10 @@
 package io.hotshot4j.runtimesim.load;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtimesim.load.Workload.Kind;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -45,8 +48,8 @@ class SlowApplicationTest extends LoadScenario {
     System.out.printf(
         "%s: %d s, %d blocks, %d failed views%n",
         workload, (network().millis() - began) / 1_000, decided, failed);
-    // A leader that has measured nothing may be busy with its first draft for a minute.
-    assertTrue(failed <= (earlierMillis == 10 ? 0 : decided / 3), failed + " failed views");
+    // The first leader is offered the whole backlog, and may be busy with its draft for a minute.
+    assertTrue(failed <= (earlierMillis == 10 ? 2 : decided / 3), failed + " failed views");
   }
 
   @ParameterizedTest
@@ -146,5 +149,85 @@ class SlowApplicationTest extends LoadScenario {
 
     requireDecidedWithin(2_000);
     requireIdle();
+  }
+
+  /** Each call takes 100 to 700 ms, and 100 transactions arrive in a second. */
+  @ParameterizedTest
+  @CsvSource({"CUSTOM_BUILD", "DEFAULT_BUILD"})
+  void unevenCallTimesDoNotShrinkTheBlocks(Kind kind) {
+    workload.kind = kind;
+    workload.readMillis = 400;
+    workload.jitters = true;
+    start();
+    steadyLoad(4_000, 10);
+
+    requireDecidedWithin(6_000);
+    assertTrue(percentile(100) < 8_000, percentile(100) + " ms");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBuilderThatLimitsItsBlocksSeesTheWholeBacklog(boolean hasDeadMember) {
+    workload.kind = Kind.CUSTOM_BUILD;
+    workload.buildLimit = 100;
+    workload.prefersNewest = true;
+    start();
+    if (hasDeadMember) {
+      network().killOne();
+    }
+    IntStream.range(0, 4_000).forEach(any -> network().submit(0, "good", 5));
+    network().pass(12_000);
+    Transaction best = network().submit(0, "good", 5);
+    network().pass(6_000);
+
+    assertFalse(network().open.containsKey(best), network()::toString);
+    assertTrue(network().open.size() > 1_000, "the backlog has ended too early");
+  }
+
+  private void startWithPeriod(long periodMillis, long callMillis) {
+    workload.kind = Kind.CUSTOM_BUILD;
+    workload.periodMillis = periodMillis;
+    workload.callMillis = callMillis;
+    start();
+    network().pass(8 * periodMillis);
+  }
+
+  @Test
+  void aBlockPeriodIncludesTheWork() {
+    startWithPeriod(1_000, 300);
+    long height = network().height;
+    steadyLoad(400, 100);
+
+    double meanGap = 40_000.0 / (network().height - height);
+    assertEquals(1_000, meanGap, 60);
+  }
+
+  /** Building and validating take three quarters of the time, and a burst takes five periods. */
+  @Test
+  void noBacklogBuildsUpWithABlockPeriod() {
+    startWithPeriod(2_000, 0);
+    IntStream.range(0, 500).forEach(any -> network().submit(0, "good", 10));
+    long height = 0;
+    for (int i = 0; i < 3_000; i++) {
+      height = i == 2_250 ? network().height : height;
+      network().submit(i % 4, "good", 15);
+      network().pass(40);
+    }
+
+    assertEquals(15, (double) (network().height - height), 1, "blocks in the last 30 s");
+    assertTrue(network().open.size() < 4 * 50, network()::toString);
+  }
+
+  /** The last member's period exceeds the others' by the work, so it waits as long as that. */
+  @Test
+  void votersAcceptALeaderThatWaitsAWholePeriodFromEnteringItsView() {
+    workload.extraPeriodMillis = 2 * 1_000;
+    startWithPeriod(10_000, 1_000);
+    long blocks = network().blocksOfLast;
+    List<Long> failed = failedViews();
+    steadyLoad(100, 5_000);
+
+    assertTrue(network().blocksOfLast - blocks >= 10, network()::toString);
+    assertEquals(failed, failedViews());
   }
 }

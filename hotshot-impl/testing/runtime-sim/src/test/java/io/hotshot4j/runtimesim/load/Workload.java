@@ -26,6 +26,9 @@ final class Workload {
   enum Failure {
     THROWS,
     OVERFLOWS,
+    ALLOCATES_TOO_MUCH,
+    MISSES_A_CLASS,
+    ASSERTS,
     /** Makes {@code validate} reject the block, and {@code build} throw. */
     REJECTED,
     /** The stage never completes. */
@@ -69,6 +72,12 @@ final class Workload {
 
   /** The most transactions that a custom {@code build} takes. */
   int buildLimit = Integer.MAX_VALUE;
+
+  /** Whether such a {@code build} prefers the newest transactions, as if they paid most. */
+  boolean prefersNewest;
+
+  /** How much longer the last member's block period is than the others'. */
+  long extraPeriodMillis;
 
   long spacingMillis;
   long periodMillis;
