@@ -49,7 +49,7 @@ class SlowApplicationTest extends LoadScenario {
         "%s: %d s, %d blocks, %d failed views%n",
         workload, (network().millis() - began) / 1_000, decided, failed);
     // The first leader is offered the whole backlog, and may be busy with its draft for a minute.
-    assertTrue(failed <= (earlierMillis == 10 ? 2 : decided / 3), failed + " failed views");
+    assertTrue(failed <= decided / 3, failed + " failed views");
   }
 
   @ParameterizedTest

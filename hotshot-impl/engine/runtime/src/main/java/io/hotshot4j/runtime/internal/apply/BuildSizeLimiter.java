@@ -69,7 +69,7 @@ final class BuildSizeLimiter {
       fixedNanos = count == 1 ? nanos : 2 * nanos < fixedNanos ? 0 : fixedNanos;
       // A cost that seems fixed may not be, so an eighth of the time always counts.
       long variable = Math.max(nanos - fixedNanos, nanos / 8);
-      quickCount = Math.min(count * QUICK_NANOS / Math.max(1, variable), (long) MAX_GROWTH * count);
+      quickCount = Math.min(quick(count, variable), (long) MAX_GROWTH * count);
       if (variable > allowedNanos) {
         lower(quickCount);
         lastCount = 0;
@@ -93,6 +93,10 @@ final class BuildSizeLimiter {
     return (int) ((double) count * allowedNanos / Math.max(1, nanos));
   }
 
+  private long quick(int count, long nanos) {
+    return count * Math.min(QUICK_NANOS, allowedNanos) / Math.max(1, nanos);
+  }
+
   void onBuilt(List<Transaction> offered, Payload draft, long nanos) {
     builds.add(countUsed(offered, draft), nanos);
   }
@@ -100,7 +104,7 @@ final class BuildSizeLimiter {
   /** Records a draft that has failed. It shows a cost too if it took too long. */
   void onFailed(int count, long nanos) {
     if (nanos > allowedNanos && count > 1) {
-      validations.lower(count * QUICK_NANOS / nanos);
+      validations.lower(quick(count, nanos));
     }
   }
 

@@ -35,8 +35,10 @@ class BuildSizeLimiterTest extends BlockBuilderScenario {
   @Test
   void onlyASlowCallLowersTheLimitAndQuickOnesRaiseItInSteps() {
     assertEquals(ALL, limitAfter(10, 1_000));
-    assertEquals(50, limitAfter(100, 2_000));
-    assertEquals(100, limitAfter(50, 500));
+    assertEquals(35, limitAfter(100, 2_000));
+    assertEquals(70, limitAfter(35, 350));
+    assertEquals(88, limitAfter(70, 700), "a full block raises it by a quarter");
+    assertEquals(100, limitAfter(88, 880), "but not beyond the time for a call");
     assertEquals(1_600, limitAfter(100, 1));
   }
 
@@ -44,8 +46,8 @@ class BuildSizeLimiterTest extends BlockBuilderScenario {
   void aCostThatEveryCallHasCountsOnlyToAnEighthAndUntilACallIsQuick() {
     assertEquals(ALL, limitAfter(0, 16_000));
     assertEquals(ALL, limitAfter(100, 8_000));
-    assertEquals(50, limitAfter(100, 16_000));
-    assertEquals(25, limitAfter(50, 2_000));
+    assertEquals(35, limitAfter(100, 16_000));
+    assertEquals(17, limitAfter(50, 2_000));
   }
 
   @Test
@@ -54,7 +56,7 @@ class BuildSizeLimiterTest extends BlockBuilderScenario {
     size.onFailed(100, 1_000_000_000L);
     assertEquals(ALL, limit());
     size.onFailed(100, 4_000_000_000L);
-    assertEquals(25, limit());
+    assertEquals(17, limit());
   }
 
   @Test
@@ -65,10 +67,17 @@ class BuildSizeLimiterTest extends BlockBuilderScenario {
   }
 
   @Test
+  void orWhatTakes700MillisecondsUpTo64() {
+    limitAfter(5, 100);
+    size.onOverrun();
+    assertEquals(35, limit());
+  }
+
+  @Test
   void theLimitEndsAfterTwoQuickProposalsOfTheWholeBacklog() {
     limitAfter(100, 2_000);
     limitAfterProposing(1, 1, true);
-    assertEquals(50, limitAfterProposing(1, 1, true), "the last call was slow");
+    assertEquals(35, limitAfterProposing(1, 1, true), "the last call was slow");
     limitAfter(50, 1_000);
     assertEquals(50, limitAfterProposing(1, 1, true));
     assertEquals(ALL, limitAfterProposing(1, 1, true));
@@ -77,7 +86,7 @@ class BuildSizeLimiterTest extends BlockBuilderScenario {
   @Test
   void transactionsThatTheBuilderLeavesOutDoNotCount() {
     limitAfter(100, 2_000);
-    assertEquals(60, limitAfterProposing(50, 40, false));
-    assertEquals(150, limitAfterProposing(50, 0, false));
+    assertEquals(45, limitAfterProposing(50, 40, false));
+    assertEquals(135, limitAfterProposing(50, 0, false));
   }
 }
