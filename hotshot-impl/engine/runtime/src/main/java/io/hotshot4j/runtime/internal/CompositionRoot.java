@@ -237,8 +237,7 @@ final class CompositionRoot {
               receipts,
               node.reporter()::trouble,
               base::onPoolChanged,
-              node.steps()::onSkipped,
-              node.steps().delays()::takeProbe);
+              node.steps()::onSkipped);
       votes = new VoteBackpressure(base.loop, node::nanoTime, timing.viewTimeout(), height);
       Membership epoch = node.epochs().current().membership();
       application =

@@ -179,6 +179,17 @@ final class EngineCoordinator implements ReplicaLoop.Handler {
             || consensus.recovery.filter(it -> it.takes(message)).isPresent());
   }
 
+  /**
+   * Returns how many blocks a member that is far behind lets pass before it asks for a wait again:
+   * none while commit votes decide the blocks, and otherwise ten rounds, which costs as much as the
+   * wait for a silent leader in each.
+   */
+  private int farBlocks() {
+    return loop.status().certifiedHeight().isAfter(loop.status().decided().height())
+        ? 10 * node.epochs().current().membership().committee().size()
+        : 0;
+  }
+
   @Override
   public void afterTurn() {
     base.forwarder.onDecided(loop.status().decided().height());
@@ -187,7 +198,10 @@ final class EngineCoordinator implements ReplicaLoop.Handler {
     loop.setOwnDelay(
         node.steps().delays().longest().nanos(),
         !isStuck && !lacksState,
-        !isStuck && base.slowMember.needsTurn(!lacksState, applying.applied.get()));
+        !isStuck
+            && (lacksState
+                ? applying.votes.asksForWait(farBlocks())
+                : base.slowMember.needsTurn()));
     node.net()
         .roundTrips()
         .flush(

@@ -26,8 +26,7 @@ class SlowMemberTest extends LoadScenario {
   /** A part of a member that is slow. */
   enum Part {
     DISK("its disk needs"),
-    SIGNER("its signer needs"),
-    APPLICATION("its application needs");
+    SIGNER("its signer needs");
 
     final String reason;
 
@@ -38,7 +37,6 @@ class SlowMemberTest extends LoadScenario {
     void set(LoadNode node, boolean isSlow) {
       node.syncMillis = isSlow && this == DISK ? 100 : 0;
       node.signMillis = isSlow && this == SIGNER ? 100 : 0;
-      node.callMillis = isSlow && this == APPLICATION ? 300 : 0;
     }
   }
 
@@ -72,7 +70,7 @@ class SlowMemberTest extends LoadScenario {
   }
 
   @ParameterizedTest
-  @CsvSource({"DISK,1", "DISK,2", "SIGNER,1", "APPLICATION,1", "APPLICATION,2"})
+  @CsvSource({"DISK,1", "DISK,2", "SIGNER,1"})
   void theOthersKeepTheirLatencyAndRate(Part part, int version) {
     workload.version = version;
     start();
@@ -113,7 +111,7 @@ class SlowMemberTest extends LoadScenario {
 
     NodeReadiness readiness = last().engine().readiness();
     assertTrue(readiness.isReady() && readiness.detail().contains(part.reason), readiness::detail);
-    Step cause = List.of(Step.SYNC, Step.SIGN, Step.VALIDATE).get(part.ordinal());
+    Step cause = List.of(Step.SYNC, Step.SIGN).get(part.ordinal());
     assertEquals(Set.of(cause), Set.copyOf(causes));
 
     part.set(last(), false);
@@ -175,18 +173,58 @@ class SlowMemberTest extends LoadScenario {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void theOthersWaitForAnApplicationThatHasFallenBehindIfItsOwnPoolNeedsThat(int version) {
+  void aSlowApplicationKeepsUpAndLeadsForItsOwnPool(int version) {
     workload.kind = Workload.Kind.OWN_POOL;
     workload.version = version;
     start();
     last().callMillis = 130;
     requestBlocksAtFirstMember(100);
-    assertTrue(last().lag() > 8);
+    assertFalse(last().standsBack());
 
     last().addToOwnPool(Transaction.ofUtf8("good 0 private"));
     requestBlocksAtFirstMember(250);
 
     assertEquals(Set.of(), last().counter.pool);
+    assertTrue(last().isReady(), network()::toString);
+  }
+
+  private void restartLastAfter(int transactions, long pauseMillis) {
+    steadyLoad(50, pauseMillis);
+    last().kill();
+    steadyLoad(transactions, pauseMillis);
+    last().restart();
+    while (!last().isUp()) {
+      network().runUntil(network().millis() + 100);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "1, false", "2, true", "2, false"})
+  void aRestartedMemberCatchesUpUnderLoad(int version, boolean commitBlocks) {
+    workload.version = version;
+    workload.commitMillis = 100;
+    workload.commitBlocks = commitBlocks;
+    start();
+    restartLastAfter(400, 50);
+
+    steadyLoad(900, 50);
+
+    assertTrue(last().isReady() && last().lag() <= LoadRun.MAX_LAG, network()::toString);
+  }
+
+  @Test
+  void oneThatIsFarBehindIsWaitedForOnlyOnceInTenRounds() {
+    start();
+    restartLastAfter(1_500, 10);
+    last().callMillis = 100;
+    steadyLoad(500, 10);
+    long height = network().height;
+
+    steadyLoad(1_000, 10);
+
+    // Each wait takes a second, and is followed by 40 blocks.
+    long blocks = network().height - height;
+    assertTrue(last().lag() > 1_000 && blocks > 250 && blocks < 450, blocks + " blocks");
   }
 
   @Test

@@ -5,7 +5,6 @@ import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -19,7 +18,6 @@ import java.util.function.Consumer;
  * @param poolChanged called when transactions have left the pool or are proposable again
  * @param onSkipped receives each transaction that is skipped because the application fails on a
  *     block with only that transaction
- * @param takeProbe returns whether the validation of an empty block should be timed now
  */
 public record ApplicationCallDependencies(
     Application application,
@@ -28,5 +26,4 @@ public record ApplicationCallDependencies(
     PendingReceipts receipts,
     Consumer<String> trouble,
     Runnable poolChanged,
-    Consumer<Hash> onSkipped,
-    BooleanSupplier takeProbe) {}
+    Consumer<Hash> onSkipped) {}

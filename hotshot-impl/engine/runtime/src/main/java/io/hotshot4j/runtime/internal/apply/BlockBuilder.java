@@ -358,9 +358,6 @@ final class BlockBuilder {
               draft.payload().transactions().isEmpty()
                   && drafts.outage.failsOnTransactions(1_000_000_000L);
           draft.propose().run();
-          if (isCurrent() && context.takeProbe().getAsBoolean()) {
-            validate(empty, Payload.EMPTY, parent, right -> {}, failure -> {}, () -> {});
-          }
         } else if (!isLate) {
           replaceDraft(Job.this::answerEmpty);
         }

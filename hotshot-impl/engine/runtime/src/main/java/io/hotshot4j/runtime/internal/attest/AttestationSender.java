@@ -62,7 +62,7 @@ public final class AttestationSender implements PersistThenSignQueue.Outcome {
         new ForwardingStorage(own.storage()) {
           @Override
           public CompletionStage<Void> append(WriteBatch batch, Durability durability) {
-            return node.steps().beginDelay(Step.SYNC, false).until(super.append(batch, durability));
+            return node.steps().beginDelay(Step.SYNC).until(super.append(batch, durability));
           }
         };
     return new PersistThenSignQueue(
@@ -78,7 +78,7 @@ public final class AttestationSender implements PersistThenSignQueue.Outcome {
     @Override
     public CompletionStage<Signature> sign(Statement statement) {
       return steps
-          .beginDelay(Step.SIGN, false)
+          .beginDelay(Step.SIGN)
           .until(CompletionStages.called(() -> signer.sign(statement)));
     }
   }

@@ -61,11 +61,11 @@ public final class StepTimer {
   }
 
   /**
-   * Starts timing a disk sync, a signature or a validation. The duration also goes to {@link
-   * #delays}, which detects that this member is slow.
+   * Starts timing a disk sync or a signature. The duration also goes to {@link #delays}, which
+   * detects that this member is slow.
    */
-  public Span beginDelay(Step step, boolean hasTransactions) {
-    Span delay = delays.begin(step, hasTransactions);
+  public Span beginDelay(Step step) {
+    Span delay = delays.begin(step);
     Span span = begin(step);
     return () -> {
       delay.end();

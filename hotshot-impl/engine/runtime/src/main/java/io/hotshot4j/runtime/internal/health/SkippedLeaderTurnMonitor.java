@@ -1,7 +1,7 @@
 package io.hotshot4j.runtime.internal.health;
 
 import io.hotshot4j.api.NodeReadiness;
-import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.StepListener.Step;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.event.LocalDelayTracker;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
@@ -24,13 +24,6 @@ public final class SkippedLeaderTurnMonitor {
   private final NodeContext node;
   private final TransactionPool pool;
   private final AtomicBoolean isRequested = new AtomicBoolean();
-  private BlockHeight lastApplied = BlockHeight.GENESIS;
-
-  /**
-   * The delay of the disk, signer or application because of which this member last declined to lead
-   * a view.
-   */
-  private long stoodBackNanos = Long.MAX_VALUE;
 
   private long nextLogNanos = Long.MIN_VALUE;
   private long nextCheckNanos = Long.MIN_VALUE;
@@ -49,17 +42,14 @@ public final class SkippedLeaderTurnMonitor {
   public void onStoodBack() {
     LocalDelayTracker.Delay delay = node.steps().delays().longest();
     String cause =
-        switch (delay.step()) {
-          case SYNC -> "its disk needs %d ms for a sync";
-          case SIGN -> "its signer needs %d ms for a signature";
-          default -> "its application needs %d ms to validate even an empty block";
-        };
+        delay.step() == Step.SYNC
+            ? "its disk needs %d ms for a sync"
+            : "its signer needs %d ms for a signature";
     String why =
         "stands back as leader because "
             + cause.formatted(delay.nanos() / 1_000_000)
             + ", far longer than a quorum needs to vote";
     reason = Optional.of(why);
-    stoodBackNanos = delay.nanos();
     node.steps().onStoodBack(delay.step());
     if (node.nanoTime() >= nextLogNanos) {
       nextLogNanos = node.nanoTime() + LOG_NANOS;
@@ -84,20 +74,8 @@ public final class SkippedLeaderTurnMonitor {
     isRequested.set(true);
   }
 
-  /**
-   * Returns whether this member must take its turn as leader although it may be slow. If its
-   * application has fallen behind while turns were skipped, the other members then have to wait
-   * until it has caught up. In that case this returns true only while the application makes
-   * progress and keeps requesting blocks.
-   */
-  public boolean needsTurn(boolean canBuild, BlockHeight applied) {
-    if (!canBuild) {
-      boolean hasAdvanced = applied.isAfter(lastApplied);
-      lastApplied = applied;
-      return hasAdvanced
-          && node.steps().delays().longest().nanos() > stoodBackNanos / 2
-          && isRequested.getAndSet(false);
-    }
+  /** Returns whether this member must take its turn as leader although it may be slow. */
+  public boolean needsTurn() {
     if (reason.isPresent() && node.nanoTime() >= nextCheckNanos) {
       nextCheckNanos = node.nanoTime() + INCLUSION_TIMEOUT_NANOS;
       isRequested.compareAndSet(false, pool.stillHasOwnWaiting());

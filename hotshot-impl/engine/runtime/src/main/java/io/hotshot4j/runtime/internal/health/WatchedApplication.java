@@ -4,12 +4,10 @@ import io.hotshot4j.api.StepListener.Step;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.DurableApplication;
-import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.app.SnapshotVerifier;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
-import io.hotshot4j.api.types.Block;
 import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.support.internal.chain.SnapshotWithAttachment;
 import io.hotshot4j.support.internal.text.CallbackFailureTagger;
@@ -88,7 +86,7 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
   public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
       throws Throwable {
     CallbackTracker.Call call = callbacks.begin(name(method));
-    StepTimer.Span span = begin(method, arguments == null ? null : arguments[0]);
+    StepTimer.Span span = begin(method);
     Object result = null;
     try {
       if (arguments != null && arguments[arguments.length - 1] instanceof SnapshotChunks chunks) {
@@ -128,18 +126,13 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
         : result;
   }
 
-  private StepTimer.Span begin(Method method, @Nullable Object argument) {
+  private StepTimer.Span begin(Method method) {
     return switch (name(method)) {
       case "build" -> steps.begin(Step.BUILD);
-      case "validate", "validateHeader" -> steps.beginDelay(Step.VALIDATE, !isEmptyBlock(argument));
+      case "validate", "validateHeader" -> steps.begin(Step.VALIDATE);
       case "onDecide", "onDecideHeader", "onPayload" -> steps.begin(Step.DECIDE);
       default -> StepTimer.Span.NONE;
     };
-  }
-
-  private static boolean isEmptyBlock(@Nullable Object argument) {
-    Object block = argument instanceof ProposedBlock proposed ? proposed.block() : argument;
-    return block instanceof Block it && it.header().transactionCount() == 0;
   }
 
   private static CompletionStage<?> blaming(Method method, CompletionStage<?> stage) {

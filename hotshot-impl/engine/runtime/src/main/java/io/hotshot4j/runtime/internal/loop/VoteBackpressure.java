@@ -23,11 +23,22 @@ public final class VoteBackpressure {
    */
   private static final int MAX_AWAITED = 2;
 
+  /** An application is catching up once blocks have waited for it without a pause for this long. */
+  private static final long BEHIND_NANOS = 1_000_000_000L;
+
+  /** An application that is more blocks behind than this is far behind. */
+  private static final int NEAR_BLOCKS = 1_000;
+
   private final ReplicaLoop loop;
   private final LongSupplier nanoTime;
   private final long patienceNanos;
   private volatile long stored;
   private volatile long applied;
+
+  /** The applied and the stored height when this member last asked the others to wait. */
+  private long askedHeight;
+
+  private long askedStored;
 
   private volatile long behindSinceNanos;
 
@@ -51,6 +62,7 @@ public final class VoteBackpressure {
     this.nanoTime = nanoTime;
     this.patienceNanos = viewTimeout.toNanos() / 4;
     this.applied = applied.value();
+    askedHeight = applied.value();
   }
 
   /** The blocks up to this height can be applied. On the application lane. */
@@ -88,6 +100,26 @@ public final class VoteBackpressure {
   /** Returns whether the application has not caught up for a quarter of the view timeout. */
   public boolean staysBehind() {
     return stored > applied && nanoTime.getAsLong() - behindSinceNanos >= patienceNanos;
+  }
+
+  /**
+   * Returns whether the other members should wait for this one's next turn as leader, so that its
+   * application catches up: it has been behind for a while, and has advanced since this method last
+   * returned true. Without that wait, they make blocks as fast as it applies them.
+   *
+   * @param farBlocks the number of blocks between two requests of an application that is far
+   *     behind, because the waits slow the network for as long as it replays
+   */
+  public boolean asksForWait(int farBlocks) {
+    long height = applied;
+    boolean asks =
+        height > askedHeight
+            && stored > height
+            && nanoTime.getAsLong() - behindSinceNanos >= BEHIND_NANOS
+            && (stored - height <= NEAR_BLOCKS || stored - askedStored >= farBlocks);
+    askedHeight = asks ? height : askedHeight;
+    askedStored = asks ? stored : askedStored;
+    return asks;
   }
 
   /**

@@ -125,14 +125,7 @@ class ApplicationLaneTest {
   private final ApplicationLane lane =
       new ApplicationLane(
           new ApplicationCallDependencies(
-              application,
-              tasks,
-              pool,
-              new PendingReceipts(),
-              troubles::add,
-              () -> {},
-              any -> {},
-              () -> false),
+              application, tasks, pool, new PendingReceipts(), troubles::add, () -> {}, any -> {}),
           new ApplicationDivergenceCheck(
               new FullReplicationBlockExecution(
                   application,

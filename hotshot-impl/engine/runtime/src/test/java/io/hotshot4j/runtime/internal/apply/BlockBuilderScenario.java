@@ -101,14 +101,7 @@ abstract class BlockBuilderScenario {
   final BlockBuilder builder =
       new BlockBuilder(
           new ApplicationCallDependencies(
-              application,
-              lane,
-              pool,
-              receipts,
-              troubles::add,
-              () -> {},
-              skipped::add,
-              () -> false),
+              application, lane, pool, receipts, troubles::add, () -> {}, skipped::add),
           (block, payload, parent) ->
               application.validate(new ProposedBlock(block, payload, parent)),
           GENESIS,

@@ -75,8 +75,7 @@ class PoolRecheckTest {
               new PendingReceipts(),
               troubles::add,
               () -> changes++,
-              any -> {},
-              () -> false));
+              any -> {}));
 
   /** In the pool, and a leader has had them. */
   private static List<Transaction> numbered(int from, int to) {

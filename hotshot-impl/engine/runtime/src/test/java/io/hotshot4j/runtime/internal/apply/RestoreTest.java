@@ -109,14 +109,7 @@ class RestoreTest {
   private final ApplicationLane lane =
       new ApplicationLane(
           new ApplicationCallDependencies(
-              application,
-              tasks,
-              pool,
-              new PendingReceipts(),
-              text -> {},
-              () -> {},
-              any -> {},
-              () -> false),
+              application, tasks, pool, new PendingReceipts(), text -> {}, () -> {}, any -> {}),
           new FullReplicationBlockExecution(
               application, snapshots, states, tasks, Optional.empty()),
           Membership.of(genesis),

@@ -159,14 +159,7 @@ class ScreeningTest {
   void aCopyIsDroppedOnceItHasBeenSkippedOften() {
     var context =
         new ApplicationCallDependencies(
-            application,
-            lane,
-            pool,
-            new PendingReceipts(),
-            done::add,
-            () -> {},
-            any -> {},
-            () -> false);
+            application, lane, pool, new PendingReceipts(), done::add, () -> {}, any -> {});
     PoolRecheck recheck = new PoolRecheck(context);
     pool.submit(Transaction.ofUtf8("own"));
     pool.addForwarded(ONE, payload("copy").transactions());

@@ -1,8 +1,6 @@
 package io.hotshot4j.runtime.internal.event;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.StepListener.Step;
 import java.util.stream.Stream;
@@ -14,9 +12,9 @@ class LocalDelayTrackerTest {
   private long now;
   private final LocalDelayTracker delays = new LocalDelayTracker(() -> now);
 
-  private void call(Step step, boolean hasTransactions, long... millis) {
+  private void call(Step step, long... millis) {
     for (long each : millis) {
-      StepTimer.Span span = delays.begin(step, hasTransactions);
+      StepTimer.Span span = delays.begin(step);
       now += each * MILLI;
       span.end();
     }
@@ -28,17 +26,17 @@ class LocalDelayTrackerTest {
 
   @Test
   void aDelayNeedsThreeCallsAndEndsWithOne() {
-    call(Step.SIGN, false, 100, 90);
+    call(Step.SIGN, 100, 90);
     assertEquals(0, delayMillis());
-    call(Step.SIGN, false, 120);
+    call(Step.SIGN, 120);
     assertEquals(new LocalDelayTracker.Delay(Step.SIGN, 90 * MILLI), delays.longest());
-    call(Step.SIGN, false, 2);
+    call(Step.SIGN, 2);
     assertEquals(2, delayMillis());
   }
 
   @Test
   void oneStallCountsOnceHoweverManySyncsItHolds() {
-    var held = Stream.generate(() -> delays.begin(Step.SYNC, false)).limit(20).toList();
+    var held = Stream.generate(() -> delays.begin(Step.SYNC)).limit(20).toList();
     now += 500 * MILLI;
     held.forEach(StepTimer.Span::end);
 
@@ -49,33 +47,11 @@ class LocalDelayTrackerTest {
   void payloadsExplainALongSync() {
     for (int i = 0; i < 5; i++) {
       delays.onStored(1_000_000);
-      call(Step.SYNC, false, 100);
+      call(Step.SYNC, 100);
     }
     assertEquals(0, delayMillis());
 
-    call(Step.SYNC, false, 100, 100, 100);
+    call(Step.SYNC, 100, 100, 100);
     assertEquals(100, delayMillis());
-  }
-
-  @Test
-  void expensiveBlocksOnlyCauseAnOccasionalProbe() {
-    call(Step.VALIDATE, true, 300, 300);
-    assertFalse(delays.takeProbe());
-    call(Step.VALIDATE, true, 300);
-    assertTrue(delays.takeProbe());
-    call(Step.VALIDATE, false, 1);
-    call(Step.VALIDATE, true, 300, 300, 300);
-
-    assertEquals(1, delayMillis());
-    assertFalse(delays.takeProbe());
-  }
-
-  @Test
-  void aSlowEmptyBlockShowsASlowApplication() {
-    call(Step.VALIDATE, true, 300, 300, 300);
-    call(Step.VALIDATE, false, 280);
-
-    assertEquals(new LocalDelayTracker.Delay(Step.VALIDATE, 280 * MILLI), delays.longest());
-    assertFalse(delays.takeProbe());
   }
 }
