@@ -24,12 +24,14 @@ groups:
           summary: "{{ $labels.instance }} is not ready"
           description: "GET /readyz on that node reports the reason."
       - alert: HotShotNothingDecided
-        expr: max without (instance, pod) (hotshot_pool_waiting) > 0 and max without (instance, pod) (hotshot_height_decided) <= max without (instance, pod) (hotshot_height_decided offset 2m)
+        # Two minutes without a block are normal with a long block period or idle time, so the nodes must
+        # confirm the halt: one is stalled, or none is ready. For nodes without hotshot_stalled, the pool counts.
+        expr: (max without (instance, pod) (hotshot_stalled == 1 or (hotshot_pool_waiting > 0 unless (hotshot_ready == 1 or hotshot_stalled))) or max without (instance, pod) (hotshot_ready) == 0) and max without (instance, pod) (hotshot_height_decided) <= max without (instance, pod) (hotshot_height_decided offset 2m)
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "transactions are pending, but no block has been decided for two minutes"
-          description: "A third or more of the stake is offline. Check /readyz on the members."
+          summary: "a block is overdue, and none has been decided for at least two minutes"
+          description: "A third or more of the stake is offline or does not vote. Check /readyz on the members."
       - alert: HotShotMemberGone
         # An observer may lose its path to members that are well, so the members' view counts first.
         expr: (min without (instance, pod) (hotshot_members_present and hotshot_member == 1) or max without (instance, pod) (hotshot_members_present)) < max without (instance, pod) (hotshot_members)

@@ -110,10 +110,10 @@ public interface HotShotNode extends AutoCloseable {
    * not be called regularly.
    *
    * <p>It is {@linkplain NodeReadiness.Reason#STALLED stalled} while a callback of the application
-   * has taken longer than half of the view timeout, or 10 s if that is more, and while pending work
-   * has not been decided for somewhat longer than that. An idle network is ready. The application
-   * can {@linkplain io.hotshot4j.api.app.Application#unreadyReason add a reason}. The default
-   * implementation estimates the answer from {@link #status}.
+   * has taken longer than half of the view timeout, or 10 s if that is more, and while a block has
+   * been due for somewhat longer than that. An idle network is ready while it decides its idle
+   * blocks. The application can {@linkplain io.hotshot4j.api.app.Application#unreadyReason add a
+   * reason}. The default implementation estimates the answer from {@link #status}.
    */
   default NodeReadiness readiness() {
     return DefaultNodeReadiness.estimated(status());

@@ -13,11 +13,13 @@ package io.hotshot4j.api;
  * that blocks, or whose stage is incomplete while no later one completes. For a streamed restore,
  * it counts from the last chunk.
  *
- * <p>If nothing is decided despite a transaction, a requested block or an epoch change for which
- * the members are ready, or the DA committee has no quorum, the limit grows by 3 s per tolerated
- * fault, and by three times the propose delay and the last build and validation. While an epoch
- * change waits, the limit grows by another 3 view timeouts, and one per tolerated fault. Skipped
- * transactions and a shrinking backlog do not count as a stall.
+ * <p>If nothing is decided despite a block period, a transaction, a requested block or an epoch
+ * change for which the members are ready, or the DA committee has no quorum, the limit grows by 3 s
+ * and two block periods per tolerated fault, and by three times the propose delay and the last
+ * build and validation. While the network is idle or an epoch change waits, the limit grows by
+ * another 3 view timeouts, and one per tolerated fault. An idle observer takes the view timeout to
+ * be 1 h until more views have failed than faults are tolerated. Skipped transactions and a
+ * shrinking backlog do not count as a stall.
  */
 public interface NodeReadiness {
 
@@ -54,7 +56,7 @@ public interface NodeReadiness {
 
     /**
      * A callback of the application is overdue, fails even for a block without transactions, or has
-     * failed on all new transactions for 30 s; or work is pending and is not being decided.
+     * failed on all new transactions for 30 s; or a block is overdue.
      */
     STALLED,
 

@@ -3,6 +3,7 @@ package io.hotshot4j.micrometer;
 import io.hotshot4j.api.EpochStatus;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
+import io.hotshot4j.api.NodeReadiness.Reason;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.Role;
@@ -46,6 +47,9 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
    * called directly.
    */
   private volatile Optional<Supplier<HotShotNode>> engine = Optional.empty();
+
+  /** The latest node that was passed to {@link #measure}. */
+  private volatile Optional<HotShotNode> measured = Optional.empty();
 
   // The current view and its leader. Used only by onNext, whose calls never overlap.
   private View view = View.GENESIS;
@@ -146,10 +150,11 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
 
   /**
    * Records the durations of a node's steps (such as building and validating), the members' votes,
-   * and the transactions that it skips because the application fails on them. Call it for each new
-   * node if you have used a constructor.
+   * the transactions that it skips because the application fails on them, and whether it is
+   * stalled. Call it for each new node if you have used a constructor.
    */
   public void measure(HotShotNode node) {
+    measured = Optional.of(node);
     node.addStepListener(
         new StepListener() {
           @Override
@@ -231,6 +236,11 @@ public final class HotShotMeters implements MeterBinder, Flow.Subscriber<NodeEve
                 .description("1 if the node is ready to serve clients, otherwise 0.")
                 .strongReference(true)
                 .register(target));
+    gauge(
+        target,
+        "stalled",
+        "1 while a block or a call of the application is overdue.",
+        s -> flag(measured.filter(it -> it.readiness().reason() == Reason.STALLED).isPresent()));
     gauge(target, "peers", "Number of reachable peers.", NodeStatus::peersPresent);
     gauge(target, "pool.transactions", "Transactions in the pool.", NodeStatus::poolTransactions);
     gauge(

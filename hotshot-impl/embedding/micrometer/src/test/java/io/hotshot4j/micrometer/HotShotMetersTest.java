@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeEvent;
+import io.hotshot4j.api.NodeReadiness;
+import io.hotshot4j.api.NodeReadiness.Reason;
 import io.hotshot4j.api.NodeState;
 import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.Role;
@@ -36,6 +38,7 @@ class HotShotMetersTest {
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final List<StepListener> listeners = new ArrayList<>();
   private @Nullable NodeStatus status;
+  private Reason reason = Reason.READY;
   private final HotShotMeters meters = new HotShotMeters(() -> Optional.ofNullable(status));
 
   private double gauge(String name) {
@@ -98,6 +101,15 @@ class HotShotMetersTest {
     assertEquals(List.of(1L, 2L), subscribed);
   }
 
+  @Test
+  void onlyAStallSetsItsGauge() {
+    HotShotMeters.of(engine(1, new ArrayList<>())).bindTo(registry);
+    for (Reason each : Reason.values()) {
+      reason = each;
+      assertEquals(each == Reason.STALLED ? 1 : 0, gauge("hotshot.stalled"), each.name());
+    }
+  }
+
   private HotShotNode engine(long height, List<Long> subscribed) {
     Flow.Publisher<NodeEvent> events = subscriber -> subscribed.add(height);
     return (HotShotNode)
@@ -108,6 +120,7 @@ class HotShotMetersTest {
                 switch (method.getName()) {
                   case "status" -> at(height);
                   case "events" -> events;
+                  case "readiness" -> NodeReadiness.of(reason, "");
                   case "addStepListener" -> listeners.add((StepListener) arguments[0]);
                   default -> throw new UnsupportedOperationException();
                 });

@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The dashboard and the alert rules work at Prometheus' default of one sample a minute. */
 @Tag("slow")
@@ -32,6 +34,7 @@ class ScrapeIntervalTest {
       """
       up{job="sequencer"}             | 1x40      | 0x40
       hotshot_ready                   | 1x40      | 0x40
+      hotshot_stalled                 | 0x40      | 1x40
       hotshot_height_decided          | 0+60x40   | 7x40
       hotshot_height_applied          | 0+60x40   | 7x40
       hotshot_height_certified        | 1+60x40   | 500x40
@@ -139,6 +142,35 @@ class ScrapeIntervalTest {
     String timeouts = panel("View timeouts per minute, by leader");
     checks.add(check("round(sum(%s))".formatted(timeouts), 1));
     promtool(series, 1, checks);
+  }
+
+  /**
+   * Two nodes whose height stands still, each with its values of ready, stalled and waiting. A node
+   * of an earlier release has no value for stalled.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "1 0 0, 1 _ 0, 0", // A long idle time.
+    "1 0 5, 1 _ 5, 0", // A long block period.
+    "1 0 5, 0 0 5, 0", // The same, while a node rejoins.
+    "0 1 0, 1 0 0, 1",
+    "0 1 0, 1 _ 0, 1",
+    "0 0 0, 0 _ 0, 1", // No quorum is reachable.
+    "0 _ 5, 1 _ 0, 1"
+  })
+  void aHaltIsToldFromALongGapWithAnyPool(String first, String second, int alerts)
+      throws Exception {
+    List<String> names = List.of("ready", "stalled", "pool_waiting", "height_decided");
+    StringBuilder series = new StringBuilder();
+    for (int node = 0; node < 2; node++) {
+      String[] values = ((node == 0 ? first : second) + " 7").split(" ", -1);
+      for (int i = 0; i < values.length; i++) {
+        series.append(
+            "hotshot_%s{instance=\"%d\"} | %sx40\n".formatted(names.get(i), node, values[i]));
+      }
+    }
+    String firing = FIRING.formatted(",alertname='HotShotNothingDecided'");
+    promtool(series.toString(), 1, List.of(check(firing, alerts)));
   }
 
   private static String ofNode(String network, String node, int column) {

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Detects that work is pending and is not decided. It must be checked regularly. Any thread. */
+/** Detects that a block is overdue. It must be checked regularly. Any thread. */
 public final class StallDetector {
   /**
    * The time added to the stall limit for each member that may be faulty, because faulty members
@@ -30,6 +30,9 @@ public final class StallDetector {
    * and its block is decided only by the proposal that follows that block.
    */
   private static final int VIEWS = 3;
+
+  /** The longest view timeout that {@link Timing} allows. */
+  private static final Duration LONGEST_VIEW = Duration.ofHours(1);
 
   private static final String CHANGE_IS_DUE = "a change of members or version is due";
 
@@ -94,8 +97,8 @@ public final class StallDetector {
   }
 
   /**
-   * Returns the cause and the remedy of a stall: the application fails to build blocks, or pending
-   * work has stayed undecided for {@code limitNanos} plus a few views.
+   * Returns the cause and the remedy of a stall: the application fails to build blocks, or a block
+   * has been due for {@code limitNanos} plus a few views.
    */
   synchronized Optional<String> check(NodeStatus status, long limitNanos, long viewNanos) {
     long now = node.nanoTime();
@@ -103,18 +106,24 @@ public final class StallDetector {
     Membership membership = node.epochs().current().membership();
     int faulty = (membership.committee().size() - 1) / 3;
     long pause = pause(timing, status) + node.components().pacing().spacing().toNanos();
-    long limit = limitNanos + faulty * FAULTY_LEADER_NANOS + VIEWS * (viewNanos + pause);
+    // A faulty leader's view and the one before it decide nothing, and each takes a block period.
+    long perFault = FAULTY_LEADER_NANOS + 2 * timing.roundStartDelay().toNanos();
+    long limit = limitNanos + faulty * perFault + VIEWS * (viewNanos + pause);
     long height = status.decidedHeight().value();
     Optional<EpochStatus.Change> due = dueChange.get();
     boolean areSkipped = areSkipped(status);
-    Optional<String> pending = pending(status, areSkipped, due);
+    Optional<String> pending =
+        pending(status, areSkipped, due)
+            .or(
+                () ->
+                    Optional.of("a block is due").filter(any -> timing.maxProposeTime().isZero()));
     Optional<String> unhurried =
         due.map(any -> CHANGE_IS_DUE)
             .or(() -> Optional.of(count(waiting)).filter(any -> areSkipped));
 
     boolean connected = status.connected();
     long workNanos = work.nanos(connected && pending.isPresent(), height, now);
-    long idleNanos = idle.nanos(connected && unhurried.isPresent(), height, now);
+    long idleNanos = idle.nanos(connected, height, now);
     Optional<String> leftOut = leftOut(status, membership, limit, now);
     Optional<String> failure = outage.reason(workNanos >= limit);
     if (failure.isPresent()) {
@@ -127,11 +136,16 @@ public final class StallDetector {
     if (workNanos >= limit) {
       return pending.map(what -> undecided(status, workNanos, what));
     }
-    // Use a longer limit for skipped transactions and for a change that waits for members,
-    // because views then advance only at the idle pace.
-    return unhurried
-        .filter(any -> idleNanos >= limit + (VIEWS + faulty) * timing.viewTimeout().toNanos())
-        .map(what -> undecided(status, idleNanos, what));
+    // Use a longer limit while views advance at the idle pace. An observer's timing need not be the
+    // members', so it assumes the slowest until more views have failed than members may be faulty.
+    boolean knowsPace =
+        status.role() == Role.MEMBER
+            || unhurried.isPresent()
+            || status.consecutiveTimeouts() > faulty;
+    Duration idleView = knowsPace ? timing.viewTimeout() : LONGEST_VIEW;
+    return idleNanos < limit + (VIEWS + faulty) * idleView.toNanos()
+        ? Optional.empty()
+        : Optional.of(undecided(status, idleNanos, unhurried.orElse("an idle block is due")));
   }
 
   /**
