@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness.Reason;
+import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DispersedApplication;
@@ -30,12 +31,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Readiness of whole nodes that stop making progress, and of those that only seem to. */
@@ -54,6 +57,10 @@ class StalledTest {
   }
 
   private void start(int count) {
+    start(count, index -> network.options.timing());
+  }
+
+  private void start(int count, IntFunction<Timing> timing) {
     System.out.println("seed " + SEED);
     for (int index = 0; index < count; index++) {
       App app = new App();
@@ -70,11 +77,11 @@ class StalledTest {
       var signer = new FakeSigner(network.crypto, network.key(index));
       var suite = new CryptoSuite(signer, network.crypto, network.crypto);
       var machine = network.machine(index);
+      var options = network.options.withTiming(timing.apply(index));
       apps.add(app);
       processes.add(process);
       process.scheduling.onHostThread(
-          "start",
-          () -> machine.node = process.start(network.genesis, suite, app, network.options, 1));
+          "start", () -> machine.node = process.start(network.genesis, suite, app, options, 1));
     }
     network.require(
         "readiness",
@@ -167,6 +174,77 @@ class StalledTest {
     await(0, Reason.READY, "", Duration.ofMinutes(5));
   }
 
+  private static Timing period(long seconds) {
+    return Timing.defaults().withBlockPeriod(Duration.ofSeconds(seconds));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 45, a block is due", "120, 750, a block is due", "0, 300, an idle block is due"})
+  @Tag("slow")
+  void aHaltWithEmptyPoolsStallsMembersAndObservers(int period, int seconds, String why) {
+    start(5, index -> period == 0 ? Timing.defaults() : period(period));
+    staysReady(MINUTE, 0, 4);
+    apps.get(2).rejects = true;
+    apps.get(3).rejects = true;
+    await(0, Reason.STALLED, why, Duration.ofSeconds(seconds + period));
+    await(4, Reason.STALLED, why, Duration.ofSeconds(5));
+
+    apps.forEach(app -> app.rejects = false);
+    await(0, Reason.READY, "", Duration.ofMinutes(20));
+  }
+
+  /** The observer has the default timing. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("slow")
+  void longGapsBetweenBlocksAreNoStallEvenWithAHungMember(boolean hasPeriod) {
+    Duration gap = Duration.ofMinutes(6);
+    Timing idle =
+        Timing.defaults().withViewTimeout(gap.multipliedBy(2)).withProposeTimes(Duration.ZERO, gap);
+    start(5, index -> index == 4 ? Timing.defaults() : hasPeriod ? period(gap.toSeconds()) : idle);
+    staysReady(gap.multipliedBy(3), 0, 4);
+    freeze(3);
+    staysReady(gap.multipliedBy(9), 0, 4);
+  }
+
+  @Test
+  @Tag("slow")
+  void slowBuildsAreNotTakenForAWrongClock() {
+    start(4, index -> period(1));
+    var troubles = IntStream.range(0, 4).mapToObj(network::troublesOf).toList();
+    apps.forEach(app -> app.buildTime = Duration.ofSeconds(15));
+    long before = network.node(0).status().decidedHeight().value();
+    network.require("blocks", () -> network.node(0).status().decidedHeight().value() > before + 6);
+    var all = troubles.stream().flatMap(List::stream);
+    assertEquals(List.of(), all.filter(it -> it.contains("clock")).toList());
+  }
+
+  @Test
+  @Tag("slow")
+  void aMemberWhosePeriodIsTooLongSaysSo() {
+    start(4, index -> period(index == 3 ? 5 : 1));
+    List<String> troubles = network.troublesOf(3);
+    List<String> others = network.troublesOf(0);
+    String cause = "its block period is 5000 ms, while the others propose about every ";
+    network.run(Duration.ofSeconds(50));
+    await(3, Reason.READY, cause, Duration.ZERO);
+    String detail = network.node(3).readiness().detail();
+    assertTrue(detail.matches(".* every (9|10)\\d\\d ms; give all members the same.*"), detail);
+    assertEquals(1, troubles.stream().filter(it -> it.contains(cause)).count());
+    assertEquals(List.of(), others);
+  }
+
+  @Test
+  @Tag("slow")
+  void turnsThatAreLostForAnotherReasonAreNotBlamedOnThePeriod() {
+    start(4, index -> period(1));
+    List<String> troubles = network.troublesOf(3);
+    network.net.tap = (from, to, frame) -> from == 3 ? Optional.empty() : Optional.of(frame);
+    network.run(MINUTE);
+    assertTrue(network.node(0).status().viewsTimedOut() > 5);
+    assertEquals(List.of(), troubles.stream().filter(it -> it.contains("period")).toList());
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @Tag("slow")
@@ -246,6 +324,7 @@ class StalledTest {
     final List<Runnable> held = new ArrayList<>();
     String hanging = "";
     boolean failing;
+    boolean rejects;
     Duration buildTime = Duration.ZERO;
     Optional<Committee> named = Optional.empty();
     Optional<Committee> haltsWith = Optional.empty();
@@ -282,6 +361,9 @@ class StalledTest {
 
     @Override
     public CompletionStage<Verdict> validateHeader(Block block, StateRef parentState) {
+      if (rejects) {
+        return CompletableFuture.completedStage(Verdict.reject("other rules"));
+      }
       return failing
           ? CompletableFuture.failedStage(new IllegalStateException("out of order"))
           : answer("validateHeader", CompletableFuture.completedStage(Verdict.accept(parentState)));

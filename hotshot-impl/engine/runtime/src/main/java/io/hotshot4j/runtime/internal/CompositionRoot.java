@@ -40,6 +40,7 @@ import io.hotshot4j.runtime.internal.custody.RetrievalSink;
 import io.hotshot4j.runtime.internal.epoch.EpochEndVotingPolicy;
 import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.epoch.NextCommitteeQuery;
+import io.hotshot4j.runtime.internal.health.BlockPeriodMismatchMonitor;
 import io.hotshot4j.runtime.internal.health.SkippedLeaderTurnMonitor;
 import io.hotshot4j.runtime.internal.health.StallDetector;
 import io.hotshot4j.runtime.internal.history.HistoryBackfill;
@@ -101,6 +102,7 @@ final class CompositionRoot {
     final TransactionPool pool;
     final RecentTransactionLoader recentDecisions;
     final RemovedMemberPoolDrainer handover;
+    final BlockPeriodMismatchMonitor period;
     final TransactionForwarder forwarder;
     final SkippedLeaderTurnMonitor slowMember;
 
@@ -143,6 +145,7 @@ final class CompositionRoot {
       recentDecisions.read(log, node.reporter());
       slowMember = new SkippedLeaderTurnMonitor(node, pool);
       handover = new RemovedMemberPoolDrainer(node, loop, pool, receipts);
+      period = new BlockPeriodMismatchMonitor(node);
       forwarder =
           new TransactionForwarder(
               epoch.membership(),

@@ -312,8 +312,8 @@ public final class DefaultHotShotNode implements HotShotNode {
       return NodeReadiness.of(
           NodeReadiness.Reason.NOT_CONNECTED, "this node cannot become a member: " + barred.get());
     }
-    return base.slowMember.explain(
-        base.handover.explain(watchdog.readiness(applying.readiness.readiness(status()))));
+    NodeReadiness readiness = watchdog.readiness(applying.readiness.readiness(status()));
+    return base.period.explain(base.slowMember.explain(base.handover.explain(readiness)));
   }
 
   private static Rejoining rejoining(Homecoming progress, Committee committee) {

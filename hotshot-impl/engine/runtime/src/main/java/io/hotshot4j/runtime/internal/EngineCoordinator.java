@@ -2,9 +2,12 @@ package io.hotshot4j.runtime.internal;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.ReplicaStatus;
+import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
+import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.commit.BlockLogWriter;
 import io.hotshot4j.runtime.internal.context.NodeContext;
@@ -157,7 +160,20 @@ final class EngineCoordinator implements ReplicaLoop.Handler {
 
   @Override
   public boolean intercepts(Input input) {
-    return input instanceof Input.Received received && isForRecovery(received.message().message());
+    if (!(input instanceof Input.Received received)) {
+      return false;
+    }
+    Message message = received.message().message();
+    if (message instanceof Proposal proposal) {
+      base.period.onProposal(proposal);
+    } else if (message instanceof Certificates) {
+      View view = loop.status().view();
+      Membership epoch = node.epochs().current().membership();
+      if (epoch.leader(view).key().toPeerId().equals(received.message().from())) {
+        applying.application.onHeartbeat(view);
+      }
+    }
+    return isForRecovery(message);
   }
 
   private boolean isForRecovery(Message message) {

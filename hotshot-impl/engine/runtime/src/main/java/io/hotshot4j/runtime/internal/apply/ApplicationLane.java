@@ -183,13 +183,14 @@ public final class ApplicationLane {
   public void validate(
       Effect.Validate effect, Payload payload, BooleanSupplier abandoned, Runnable failed) {
     long cameMillis = scheduling.wallMillis();
+    long buildMillis = time.buildMillis(effect.block().view());
     lane.execute(
         () ->
             states.whenKnown(
                 effect.block().leaf().parent(),
                 parent -> {
                   if (effect.checkClock()) {
-                    onProposal(effect.block(), parent.block(), cameMillis);
+                    onProposal(effect.block(), parent.block(), cameMillis, buildMillis);
                   }
                   if (abandoned.getAsBoolean()) {
                     failed.run();
@@ -199,9 +200,15 @@ public final class ApplicationLane {
                 }));
   }
 
-  private void onProposal(Block block, Block parent, long cameMillis) {
+  /** Records a heartbeat of the leader of the current view. Any thread. */
+  public void onHeartbeat(View view) {
+    time.onHeartbeat(view);
+  }
+
+  private void onProposal(Block block, Block parent, long cameMillis, long buildMillis) {
     long parentMillis = parent.header().timestampMillis();
-    time.onProposal(block.view(), block.header().timestampMillis(), parentMillis, cameMillis)
+    time.onProposal(
+            block.view(), block.header().timestampMillis(), parentMillis, cameMillis, buildMillis)
         .ifPresent(trouble);
   }
 

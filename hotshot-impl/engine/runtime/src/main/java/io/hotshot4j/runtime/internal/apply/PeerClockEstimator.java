@@ -38,6 +38,9 @@ final class PeerClockEstimator {
    */
   private static final long UNKNOWN = Long.MAX_VALUE / 4;
 
+  /** The interval between the heartbeats of a leader that is building a block. */
+  private static final long HEARTBEAT_MILLIS = 100;
+
   private final Committee committee;
   private final LeaderSchedule leaders;
   private final int self;
@@ -57,6 +60,11 @@ final class PeerClockEstimator {
   private Optional<View> resumed = Optional.empty();
 
   private boolean wrong;
+
+  /** The latest view whose leader has sent heartbeats, and their number. */
+  private View building = View.GENESIS;
+
+  private long heartbeats;
 
   /**
    * Starts without estimates.
@@ -122,15 +130,27 @@ final class PeerClockEstimator {
     return isLongAfter(view, decided) || resumed.filter(it -> !isLongAfter(view, it)).isPresent();
   }
 
+  /** Records a heartbeat of the leader of the current view. */
+  synchronized void onHeartbeat(View view) {
+    heartbeats = view.equals(building) ? heartbeats + 1 : 1;
+    building = view;
+  }
+
+  /** Returns how long the leader of the current view has shown that it is building its block. */
+  synchronized long buildMillis(View view) {
+    return view.equals(building) ? heartbeats * HEARTBEAT_MILLIS : 0;
+  }
+
   /**
    * Updates the estimate of a leader's clock from its proposal, whether or not the block is
    * accepted.
    *
    * @param nowMillis the local time at which the proposal arrived
+   * @param buildMillis how much earlier the leader may have fixed the timestamp
    * @return a message for the operator, if this shows that the local clock is wrong, or right again
    */
   synchronized Optional<String> onProposal(
-      View view, long timestampMillis, long parentMillis, long nowMillis) {
+      View view, long timestampMillis, long parentMillis, long nowMillis, long buildMillis) {
     int leader = leaders.leader(view);
     if (leader == self
         || timestampMillis < parentMillis
@@ -138,15 +158,16 @@ final class PeerClockEstimator {
       return Optional.empty();
     }
     long ahead = Math.min(timestampMillis - nowMillis, UNKNOWN - 1);
+    long mostAhead = Math.min(ahead + buildMillis, UNKNOWN - 1);
     if (timestampMillis > parentMillis) {
       atLeast[leader] = ahead;
-      atMost[leader] = timestampMillis % BORROWED_MILLIS == 0 ? UNKNOWN : ahead;
+      atMost[leader] = timestampMillis % BORROWED_MILLIS == 0 ? UNKNOWN : mostAhead;
     } else {
       // The leader has reused the parent's timestamp, so its clock is either behind that timestamp,
       // or so far ahead that it used the other members' time. Assume the former unless more is
       // known.
       if (atLeast[leader] == -UNKNOWN && atMost[leader] == UNKNOWN) {
-        atMost[leader] = ahead;
+        atMost[leader] = mostAhead;
       }
       atLeast[leader] = Math.min(atLeast[leader], ahead);
     }

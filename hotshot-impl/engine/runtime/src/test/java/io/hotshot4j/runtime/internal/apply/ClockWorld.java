@@ -118,7 +118,7 @@ final class ClockWorld {
 
   private boolean accepts(int member, long timestamp) {
     long came = now + dice.nextInt(LATENCY) + clocks[member];
-    known[member].onProposal(new View(view), timestamp, timestamp(), came);
+    known[member].onProposal(new View(view), timestamp, timestamp(), came, 0);
     long present = known[member].present(timestamp(), came);
     Block block = block(timestamp);
     return validator.objection(block, parent, Payload.EMPTY).isEmpty()

@@ -179,13 +179,34 @@ class PeerClockEstimatorTest {
     for (int view = 1; view < 40; view++) {
       long clock = view * SECOND - (view < 20 ? 5 * MINUTE : 0) + 10 * MINUTE;
       long timestamp = view * SECOND + 10 * MINUTE + 7;
-      time.onProposal(new View(view), timestamp, timestamp - SECOND, clock).ifPresent(news::add);
+      time.onProposal(new View(view), timestamp, timestamp - SECOND, clock, 0).ifPresent(news::add);
     }
     assertEquals(
         List.of(
             "this node's clock is 300 s behind the other members' clocks; correct it",
             "this node's clock agrees with the other members' clocks again"),
         news);
+  }
+
+  @Test
+  void aWrongClockIsReportedAlthoughBuildsAreSlow() {
+    Genesis genesis =
+        Genesis.of(
+            Committee.ofEqualStake(
+                Stream.of("a", "b", "c", "d").map(Bytes::ofUtf8).map(PublicKey::new).toList()));
+    PeerClockEstimator time = new PeerClockEstimator(Membership.of(genesis), 0, View.GENESIS);
+    List<String> news = new ArrayList<>();
+    for (View view = new View(1); view.value() < 9; view = view.next()) {
+      for (int beat = 0; beat < 200; beat++) {
+        time.onHeartbeat(view);
+      }
+      long timestamp = view.value() * MINUTE + 7;
+      long clock = timestamp + 20 * SECOND + 15 * SECOND;
+      time.onProposal(view, timestamp, 0, clock, time.buildMillis(view)).ifPresent(news::add);
+    }
+    assertEquals(
+        List.of("this node's clock is 15 s ahead of the other members' clocks; correct it"), news);
+    assertEquals(0, time.buildMillis(new View(9)));
   }
 
   /** As after a forced rejoin or an outage. The leaders may decide a few views after this node. */
@@ -201,7 +222,7 @@ class PeerClockEstimatorTest {
       if (view >= 1003) {
         time.decided(new View(view - 2));
       }
-      assertEquals(Optional.empty(), time.onProposal(new View(view), MINUTE, MINUTE, now));
+      assertEquals(Optional.empty(), time.onProposal(new View(view), MINUTE, MINUTE, now, 0));
     }
     assertEquals(now, time.timestamp(new View(1006), MINUTE, now));
   }
@@ -229,7 +250,7 @@ class PeerClockEstimatorTest {
     PeerClockEstimator time = new PeerClockEstimator(Membership.of(genesis), 0, View.GENESIS);
     LeaderSchedule leaders = LeaderSchedule.of(genesis);
     for (View view = new View(1); view.value() < VIEWS; view = view.next()) {
-      time.onProposal(view, now + minutes[leaders.leader(view)] * MINUTE, 0, now);
+      time.onProposal(view, now + minutes[leaders.leader(view)] * MINUTE, 0, now, 0);
     }
     return time;
   }
