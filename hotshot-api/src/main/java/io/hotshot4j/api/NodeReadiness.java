@@ -18,8 +18,8 @@ package io.hotshot4j.api;
  * and two block periods per tolerated fault, and by three times the propose delay and the last
  * build and validation. While the network is idle or an epoch change waits, the limit grows by
  * another 3 view timeouts, and one per tolerated fault. An idle observer takes the view timeout to
- * be 1 h until more views have failed than faults are tolerated. Skipped transactions and a
- * shrinking backlog do not count as a stall.
+ * be 1 h until more views have failed than faults are tolerated. Skipped transactions, a shrinking
+ * backlog and an idle application that rejects empty blocks do not count as a stall.
  */
 public interface NodeReadiness {
 

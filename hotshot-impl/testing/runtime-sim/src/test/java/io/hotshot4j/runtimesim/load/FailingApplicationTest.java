@@ -102,6 +102,16 @@ class FailingApplicationTest extends LoadScenario {
   }
 
   @Test
+  void anIdleApplicationThatRejectsEmptyBlocksStaysReady() {
+    workload.rejectsEmpty = true;
+    start(Kind.CUSTOM_BUILD, Failure.THROWS);
+
+    network().pass(900_000);
+
+    requireAllReady();
+  }
+
+  @Test
   void anApplicationThatRejectsEmptyBlocksSkipsABadTransactionToo() {
     workload.rejectsEmpty = true;
     start(Kind.CUSTOM_BUILD, Failure.THROWS);

@@ -117,6 +117,9 @@ final class BlockBuilder {
             drafts.size.validations.add(header.transactionCount(), nanos);
             drafts.outage.onAccepted(header.transactionCount() > 0);
           }
+          if (verdict != null && header.transactionCount() == 0) {
+            drafts.outage.onEmptyBlock(parent.block().height().value(), verdict);
+          }
           onVerdict(header, parent, verdict);
           next.accept(verdict, failure);
         },

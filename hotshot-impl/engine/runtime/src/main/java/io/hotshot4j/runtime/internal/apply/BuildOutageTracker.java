@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.apply;
 
+import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.View;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -32,6 +33,11 @@ public final class BuildOutageTracker {
   private BlockBuildOutcome.@Nullable Failed failure;
   private long failedNanos;
   private boolean othersProceed;
+
+  /** The highest blocks on which the application has accepted and rejected an empty one. */
+  private long acceptedEmpty = -1;
+
+  private long rejectedEmpty = -1;
 
   /** The failures of new transactions since transactions last succeeded. */
   private @Nullable Streak streak;
@@ -104,6 +110,20 @@ public final class BuildOutageTracker {
   synchronized void onAccepted(boolean hasTransactions) {
     failure = isOfValidation() ? null : failure;
     othersProceed |= hasTransactions;
+  }
+
+  /** Records the application's verdict on a block without transactions. */
+  synchronized void onEmptyBlock(long parentHeight, Verdict verdict) {
+    if (verdict instanceof Verdict.Accepted) {
+      acceptedEmpty = Math.max(acceptedEmpty, parentHeight);
+    } else {
+      rejectedEmpty = Math.max(rejectedEmpty, parentHeight);
+    }
+  }
+
+  /** Returns whether the application wants no empty block now, so that none is due. */
+  public synchronized boolean rejectsEmpty() {
+    return rejectedEmpty > acceptedEmpty;
   }
 
   private boolean isOfValidation() {

@@ -112,18 +112,18 @@ public final class StallDetector {
     long height = status.decidedHeight().value();
     Optional<EpochStatus.Change> due = dueChange.get();
     boolean areSkipped = areSkipped(status);
+    boolean hasIdleBlocks = !outage.rejectsEmpty();
+    boolean isAlwaysDue = hasIdleBlocks && timing.maxProposeTime().isZero();
     Optional<String> pending =
         pending(status, areSkipped, due)
-            .or(
-                () ->
-                    Optional.of("a block is due").filter(any -> timing.maxProposeTime().isZero()));
+            .or(() -> Optional.of("a block is due").filter(any -> isAlwaysDue));
     Optional<String> unhurried =
         due.map(any -> CHANGE_IS_DUE)
             .or(() -> Optional.of(count(waiting)).filter(any -> areSkipped));
 
     boolean connected = status.connected();
     long workNanos = work.nanos(connected && pending.isPresent(), height, now);
-    long idleNanos = idle.nanos(connected, height, now);
+    long idleNanos = idle.nanos(connected && (hasIdleBlocks || unhurried.isPresent()), height, now);
     Optional<String> leftOut = leftOut(status, membership, limit, now);
     Optional<String> failure = outage.reason(workNanos >= limit);
     if (failure.isPresent()) {
