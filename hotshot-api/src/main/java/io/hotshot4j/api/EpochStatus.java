@@ -18,7 +18,8 @@ public interface EpochStatus {
 
   /**
    * Returns the pending change of members or protocol version, if any, according to the application
-   * state that this node has applied.
+   * state that this node has applied. A member without a pending change of its own returns a rise
+   * of the protocol version that only other members allow, if there is one.
    */
   Optional<Change> change();
 
@@ -68,7 +69,10 @@ public interface EpochStatus {
      */
     Committee committee();
 
-    /** Returns the highest protocol version that this node's operator allows. */
+    /**
+     * Returns the highest protocol version that this node's operator allows, or that other members
+     * allow if the change is pending only on them.
+     */
     int protocolVersion();
 
     /**
@@ -82,7 +86,7 @@ public interface EpochStatus {
      * the epoch change, by its own clock. From then on, quorums of the current and of the next
      * committee are enough. Each member measures this waiting time by itself, and starts again
      * after a restart. The time may have passed. The result is empty if all members of the next
-     * committee are ready.
+     * committee are ready, or if the change is pending only on other members.
      */
     default Optional<Instant> patienceEnds() {
       return Optional.empty();

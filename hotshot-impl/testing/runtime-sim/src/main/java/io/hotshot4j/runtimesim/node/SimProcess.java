@@ -63,6 +63,7 @@ public final class SimProcess {
   private Optional<JointRecoveryConsent> recovery = Optional.empty();
   private Optional<BiPredicate<Block, Block>> history = Optional.empty();
   private UnaryOperator<ConsensusStorage> storageWrapper = UnaryOperator.identity();
+  private Duration changeTimeout = EpochSettings.DEFAULT_CHANGE_TIMEOUT;
   private Duration blockSpacing = Duration.ZERO;
   private long segmentBytes = SEGMENT_BYTES;
 
@@ -109,6 +110,11 @@ public final class SimProcess {
     blockSpacing = spacing;
   }
 
+  /** Sets how long a change waits for members that are not ready. */
+  public void setChangeTimeout(Duration timeout) {
+    changeTimeout = timeout;
+  }
+
   /** Sets the size of the log's files. Larger ones make a run with much data faster. */
   public void setSegmentBytes(long bytes) {
     segmentBytes = bytes;
@@ -134,10 +140,7 @@ public final class SimProcess {
     var storage = DiskStorage.open(disk, segmentBytes, () -> (int) dice.number(), () -> writing);
     var epochs =
         new EpochSettings(
-            SigningDomain.highestVersion(),
-            allowedVersion,
-            EpochSettings.DEFAULT_CHANGE_TIMEOUT,
-            Optional.empty());
+            SigningDomain.highestVersion(), allowedVersion, changeTimeout, Optional.empty());
     return DefaultHotShotNode.start(
         new NodeComponents(
                 genesis,

@@ -226,7 +226,15 @@ public final class ApplicationLane {
       objection = validator.clockObjection(block, parent.block(), present);
     }
     if (objection.isEmpty() && effect.checkClock() && block.header().end().isPresent()) {
-      objection = epochs.objectionToEnd(block, parent.reference());
+      var end = epochs.objectionToEnd(block, parent.reference());
+      if (end.isPresent() && !end.get().isInvalid()) {
+        reject(
+            block,
+            end.get().reason(),
+            "This node is not ready to end the epoch yet. If the others end it, this node follows");
+        return;
+      }
+      objection = end.map(EpochEndEligibility.Objection::reason);
     }
     if (objection.isPresent()) {
       reject(block, objection.get());
@@ -311,12 +319,15 @@ public final class ApplicationLane {
   }
 
   private void reject(Block block, String reason) {
-    trouble.accept(
-        block
-            + " was rejected: "
-            + reason
-            + ". If this repeats, check that all members have correct clocks and the same version"
+    reject(
+        block,
+        reason,
+        "If this repeats, check that all members have correct clocks and the same version"
             + " of the application. If they do, the leader may be faulty");
+  }
+
+  private void reject(Block block, String reason, String advice) {
+    trouble.accept(block + " was rejected: " + reason + ". " + advice);
     replica.accept(new Input.Validated(block.commitment(), false));
   }
 

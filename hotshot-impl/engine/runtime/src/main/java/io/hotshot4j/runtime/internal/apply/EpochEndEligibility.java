@@ -24,5 +24,8 @@ public interface EpochEndEligibility {
    * block must name the committee that the application names (rule V5), and the members must be
    * ready for the change (V7).
    */
-  Optional<String> objectionToEnd(Block ending, StateRef parentState);
+  Optional<Objection> objectionToEnd(Block ending, StateRef parentState);
+
+  /** A reason not to vote. Unless the block is invalid, honest members may differ on it. */
+  record Objection(String reason, boolean isInvalid) {}
 }

@@ -67,6 +67,12 @@ public final class PendingEpochChangeTracker {
 
   private volatile EpochChangeReadiness book;
   private volatile @Nullable Due due;
+
+  /**
+   * The latest rise of the version that other members have announced and this one does not allow.
+   */
+  private volatile @Nullable Due dueOnOthers;
+
   private @Nullable Named named;
   private volatile long appliedHeight;
 
@@ -98,6 +104,7 @@ public final class PendingEpochChangeTracker {
     final Instant since;
     final Set<PeerId> peers = new LinkedHashSet<>();
     @Nullable Ready own;
+    boolean isDoneWaiting;
     volatile long transportFitNanos;
     final Backoff repeats = new Backoff(FIRST_REPEAT_NANOS, MAX_REPEAT_NANOS);
 
@@ -191,6 +198,7 @@ public final class PendingEpochChangeTracker {
    */
   void onEpochBegun() {
     book = newBook();
+    dueOnOthers = null;
     nextSigningNanos = 0;
     if (due != null) {
       setDue(Optional.empty());
@@ -264,6 +272,10 @@ public final class PendingEpochChangeTracker {
         && isConcerned(change)
         && obstacle(change).isEmpty()) {
       announce(change);
+    }
+    if (book.isDoneWaiting(change.next) != change.isDoneWaiting) {
+      change.isDoneWaiting = !change.isDoneWaiting;
+      sendOwn(change, Recipients.EVERYONE);
     }
     if (book.proposal(change.next.committee()).isPresent()) {
       requestBlocks(1);
@@ -362,8 +374,7 @@ public final class PendingEpochChangeTracker {
     }
     Ready own = change.own;
     if (own != null) {
-      book.add(node.components().self().toPeerId(), own);
-      node.net().outbound().send(to, own);
+      node.net().outbound().send(to, book.addOwn(own, change.isDoneWaiting));
     }
   }
 
@@ -391,9 +402,40 @@ public final class PendingEpochChangeTracker {
    * Verifies and records announcements, sent by a peer, that members are ready for the next epoch.
    */
   void onReady(PeerId from, Ready ready) {
+    Optional<NextEpoch> shown = shown().map(change -> change.next);
     if (ready.next().equals(node.epochs().current().epoch().next()) && !book.add(from, ready)) {
       node.net().rejections().add(from, "an announcement of readiness failed verification");
     }
+    if (due == null && node.isMember()) {
+      noteVersionOfOthers(shown);
+    }
+  }
+
+  /** Reports the highest version that only other members allow, unless it is already shown. */
+  private void noteVersionOfOthers(Optional<NextEpoch> shown) {
+    Membership current = node.epochs().current().membership();
+    var settings = node.components().epochSettings();
+    int allowed = Math.max(current.protocolVersion(), settings.allowedVersion());
+    for (int version = settings.highestVersion(); version > allowed; version--) {
+      NextEpoch next = NextEpoch.of(version, current.committee());
+      if (!book.ready(next, true).isEmpty()) {
+        if (!shown.equals(Optional.of(next))) {
+          dueOnOthers = new Due(next, Instant.ofEpochMilli(node.scheduling().wallMillis()));
+          node.reporter()
+              .info("a change is due: " + next + "; only other members allow that version so far");
+        }
+        return;
+      }
+    }
+  }
+
+  /** Returns this node's pending change, or else one that other members still announce. */
+  private Optional<Due> shown() {
+    return Optional.ofNullable(due)
+        .or(
+            () ->
+                Optional.ofNullable(dueOnOthers)
+                    .filter(it -> !book.ready(it.next, true).isEmpty()));
   }
 
   public void onPeer(PeerId peer, boolean present) {
@@ -428,7 +470,7 @@ public final class PendingEpochChangeTracker {
 
   /** Returns the state of the change that is due, if any. Any thread. */
   public Optional<EpochStatus.Change> status() {
-    return Optional.ofNullable(due).map(this::status);
+    return shown().map(this::status);
   }
 
   private EpochStatus.Change status(Due change) {
@@ -447,7 +489,7 @@ public final class PendingEpochChangeTracker {
         next.protocolVersion(),
         change.since,
         book.timeLeft(missing).map(now::plus),
-        book.heldBack(next),
+        book.heldBack(next).filter(any -> change.equals(due)),
         byReadiness.getOrDefault(true, List.of()),
         missing);
   }

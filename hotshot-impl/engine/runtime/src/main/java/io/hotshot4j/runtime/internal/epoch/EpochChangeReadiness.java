@@ -14,6 +14,7 @@ import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Announcement;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage.Ready;
 import io.hotshot4j.transport.PeerId;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,6 +37,10 @@ import org.jspecify.annotations.Nullable;
  * member's readiness depends only on the size of the committee, so its latest announcement also
  * counts for any committee that is no larger. That holds only while the announcement is fresh and
  * came from the member itself, so that nobody can replay it for an unrelated change.
+ *
+ * <p>Each member has its own timeout for missing members, which a restart resets. A member shows
+ * that its timeout has passed by relaying another member's announcement, as a leader does before it
+ * proposes the end. Leaders wait for a quorum of such members, because the others would not vote.
  */
 public final class EpochChangeReadiness {
   /**
@@ -66,6 +71,7 @@ public final class EpochChangeReadiness {
   private final Map<PublicKey, Map<Hash, TimedAnnouncement>> heard = new LinkedHashMap<>();
   private final Map<PublicKey, LatestAnnouncement> latestAnnouncement = new HashMap<>();
   private final Map<Hash, Integer> recentSizes = new LinkedHashMap<>();
+  private final Map<PublicKey, Boolean> doneWaiting = new HashMap<>();
   private Map<PublicKey, Long> namedSince = Map.of();
   private @Nullable Due due;
 
@@ -117,6 +123,7 @@ public final class EpochChangeReadiness {
     namedSince = named;
     heard.keySet().removeIf(key -> !isConcerned(key));
     latestAnnouncement.keySet().retainAll(heard.keySet());
+    doneWaiting.keySet().retainAll(heard.keySet());
     if (due != null) {
       remember(due.hash(), due.next().committee().size());
     }
@@ -172,7 +179,26 @@ public final class EpochChangeReadiness {
         return false;
       }
     }
+    signers.stream()
+        .filter(key -> key.toPeerId().equals(from) && isConcerned(key))
+        .forEach(sender -> doneWaiting.put(sender, signers.size() > 1));
     return true;
+  }
+
+  /**
+   * Records this node's announcement, and returns the message to send. If the node is done waiting
+   * for missing members, the message also relays the latest announcement of another member.
+   */
+  public synchronized Ready addOwn(Ready own, boolean isDoneWaiting) {
+    Announcement said = own.announcements().get(0);
+    add(said.signer().toPeerId(), own);
+    doneWaiting.put(said.signer(), isDoneWaiting);
+    return heard.values().stream()
+        .flatMap(ofSigner -> ofSigner.values().stream())
+        .filter(each -> isDoneWaiting && !each.announcement().signer().equals(said.signer()))
+        .max(Comparator.comparingLong(TimedAnnouncement::nanos))
+        .map(other -> new Ready(own.next(), List.of(said, other.announcement())))
+        .orElse(own);
   }
 
   private boolean add(PeerId from, Announcement said) {
@@ -267,11 +293,20 @@ public final class EpochChangeReadiness {
       NextEpoch next = NextEpoch.of(version, named);
       if (membership.objectionTo(next).isEmpty()
           && objection(next, ready(next, true)).isEmpty()
+          && isQuorumDoneWaiting(next)
           && heldBack(next).isEmpty()) {
         return Optional.of(next);
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns whether no next member is missing, or a ready quorum has stopped waiting for them. */
+  private boolean isQuorumDoneWaiting(NextEpoch next) {
+    Set<PublicKey> ready = ready(next, true);
+    ready.removeIf(key -> !doneWaiting.getOrDefault(key, false));
+    return missing(next).isEmpty()
+        || weight(membership.committee(), ready) >= membership.committee().quorum();
   }
 
   /**
@@ -337,6 +372,20 @@ public final class EpochChangeReadiness {
             .allMatch(key -> ready.contains(key) || isOverdue(key))
         ? Optional.empty()
         : Optional.of(Violation.MEMBERS_MISSING);
+  }
+
+  /** Returns whether members of the next committee are missing, and all of them are overdue. */
+  public synchronized boolean isDoneWaiting(NextEpoch next) {
+    List<PublicKey> missing = missing(next);
+    return !missing.isEmpty() && missing.stream().allMatch(this::isOverdue);
+  }
+
+  private List<PublicKey> missing(NextEpoch next) {
+    Set<PublicKey> ready = ready(next, true);
+    return next.committee().members().stream()
+        .map(Member::key)
+        .filter(key -> !ready.contains(key))
+        .toList();
   }
 
   /**

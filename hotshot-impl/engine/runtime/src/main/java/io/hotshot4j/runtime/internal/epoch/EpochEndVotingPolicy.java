@@ -27,8 +27,8 @@ public final class EpochEndVotingPolicy implements EpochEndEligibility {
   private final Supplier<EpochChangeReadiness> books;
   private final Consumer<EpochChangeMessage> broadcast;
 
-  // Exponential backoff for proposing the epoch's end. Voters may wait longer for unready members
-  // than this leader does, so it does not propose the end in every view that it leads.
+  // Exponential backoff for proposing the epoch's end. Voters may hold the end back, or may have
+  // just restarted, so this leader does not propose the end in every view that it leads.
   private Epoch attempted = Epoch.FIRST;
   private int backoff;
   private int turnsToSkip;
@@ -91,14 +91,19 @@ public final class EpochEndVotingPolicy implements EpochEndEligibility {
   }
 
   @Override
-  public Optional<String> objectionToEnd(Block ending, StateRef parentState) {
+  public Optional<Objection> objectionToEnd(Block ending, StateRef parentState) {
     EpochChangeReadiness book = books.get();
     NextEpoch next = ending.header().end().orElseThrow();
     if (!book.membership().isEndedBy(ending)) {
-      return Optional.of("its epoch is over");
+      return Optional.of(new Objection("its epoch is over", false));
     }
     return named.in(book.membership(), parentState).equals(Optional.of(next.committee()))
-        ? book.objection(next).map(why -> "V7: " + why.text).or(() -> book.heldBack(next))
-        : Optional.of("V5: it ends the epoch with another committee than the application names");
+        ? book.objection(next)
+            .map(why -> "V7: " + why.text)
+            .or(() -> book.heldBack(next))
+            .map(why -> new Objection(why, false))
+        : Optional.of(
+            new Objection(
+                "V5: it ends the epoch with another committee than the application names", true));
   }
 }

@@ -21,7 +21,7 @@ public record OneEpoch(Genesis genesis) implements EpochEndEligibility {
   }
 
   @Override
-  public Optional<String> objectionToEnd(Block ending, StateRef parentState) {
-    return Optional.of("this network does not change");
+  public Optional<Objection> objectionToEnd(Block ending, StateRef parentState) {
+    return Optional.of(new Objection("this network does not change", true));
   }
 }

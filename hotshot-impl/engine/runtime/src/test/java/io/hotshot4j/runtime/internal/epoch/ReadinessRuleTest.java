@@ -134,6 +134,29 @@ class ReadinessRuleTest {
     assertEquals(Optional.of(Violation.MEMBERS_MISSING), book.objection(NEXT));
   }
 
+  @Test
+  void aLeaderWaitsUntilAQuorumIsDoneWaiting() {
+    announce(NEXT, 0, 2, 3, 4);
+    assertFalse(book.isDoneWaiting(NEXT));
+    now = TIMEOUT.toNanos();
+    assertTrue(book.isDoneWaiting(NEXT));
+    book.addOwn(ready(0, NEXT), true);
+    relay(2, 3);
+    relay(4, 3); // Not a current member.
+    assertEquals(Optional.empty(), book.proposal(NAMED));
+    relay(3, 2);
+    assertEquals(Optional.of(NEXT), book.proposal(NAMED));
+    announce(NEXT, 3); // It has restarted.
+    assertEquals(Optional.empty(), book.proposal(NAMED));
+    assertEquals(Optional.empty(), book.objection(NEXT), "a vote does not depend on it");
+  }
+
+  private void relay(int member, int other) {
+    var both = new ArrayList<>(ready(member, NEXT).announcements());
+    both.addAll(ready(other, NEXT).announcements());
+    assertTrue(book.add(peer(member), new Ready(new Epoch(2), both)));
+  }
+
   /** Without a DA quorum, no block with a transaction could be certified after the boundary. */
   @Test
   void afterTheTimeoutTheNextMembersStillNeedADaQuorum() {
@@ -151,6 +174,9 @@ class ReadinessRuleTest {
     assertEquals(Optional.empty(), own.proposal(missingKeeper.committee()));
     assertEquals(Optional.of(Violation.NO_DA_QUORUM), own.objection(missingKeeper));
     own.setDue(Optional.of(missingOther));
+    for (int member = 0; member < 3; member++) {
+      own.addOwn(ready(own, member, missingOther), true);
+    }
     assertEquals(Optional.of(missingOther), own.proposal(missingOther.committee()));
   }
 
@@ -280,7 +306,10 @@ class ReadinessRuleTest {
     Block ending = Chains.child(FIRST, FIRST.root(), 1, GENESIS.header().ending(NEXT));
     assertEquals(Optional.empty(), rules.objectionToEnd(ending, STATE));
     assertTrue(
-        rules.objectionToEnd(ending, StateRef.of(GENESIS.hash())).orElse("").startsWith("V5"));
+        rules
+            .objectionToEnd(ending, StateRef.of(GENESIS.hash()))
+            .filter(it -> it.isInvalid() && it.reason().startsWith("V5"))
+            .isPresent());
   }
 
   @Test
