@@ -9,6 +9,7 @@ import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.runtime.internal.commit.BlockLogWriter;
 import io.hotshot4j.runtime.internal.context.NodeContext;
 import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
@@ -218,6 +219,8 @@ final class EngineCoordinator implements ReplicaLoop.Handler {
             && (lacksState
                 ? applying.votes.asksForWait(farBlocks())
                 : base.slowMember.needsTurn()));
+    SafetyRecord record = loop.status().record();
+    node.net().roundTrips().onProgress(record.lastVotedView(), record.highQc().view());
     node.net()
         .roundTrips()
         .flush(
