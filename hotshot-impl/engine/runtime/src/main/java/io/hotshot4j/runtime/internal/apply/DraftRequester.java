@@ -63,9 +63,6 @@ final class DraftRequester {
   /** The proposals since this leader's last turn that the application has not accepted. */
   private int unaccepted;
 
-  /** Whether there was such a proposal in the round before this leader's last turn. */
-  private boolean sawRejection;
-
   /**
    * The number of further blocks that this leader validates before proposing them. A transaction
    * that fails only in validation would otherwise cost a view for each step of the search.
@@ -124,12 +121,11 @@ final class DraftRequester {
       last.onExtended(effect.parent());
       // A missing certificate counts only if members disagree on blocks. Otherwise the network is
       // the likelier cause.
-      if (last.awaitsCertificate && (sawRejection || unaccepted > 0 || last.isDisputed)) {
+      if (last.awaitsCertificate && (unaccepted > 0 || last.isDisputed)) {
         last.onUncertified(Failed.UNCERTIFIED, true);
       }
     }
     validatedBlocks = unaccepted > 0 ? VALIDATED_BLOCKS : Math.max(0, validatedBlocks - 1);
-    sawRejection = unaccepted > 0;
     unaccepted = 0;
     latest = new Turn(effect, maxTransactions, maxPayloadBytes, target);
     latest.offer();
