@@ -25,6 +25,9 @@ final class LaggingPeerUpdater {
   /** The least time between two answers to a member that lacks the highest certificate. */
   private static final long URGENT_PAUSE_NANOS = 50_000_000L;
 
+  /** The most messages that a slow voter sends for a view: a DA vote, a vote and a timeout. */
+  private static final int MESSAGES_PER_VIEW = 3;
+
   /**
    * A peer's last message that needed an answer: its time, its view, and the number of preceding
    * such messages with the same view.
@@ -50,6 +53,9 @@ final class LaggingPeerUpdater {
 
   /** The members whose retransmitted votes of this view await an answer. */
   private final BitSet waitingForVote = new BitSet();
+
+  /** The members that have sent messages for earlier views to this leader in its view. */
+  private final BitSet late = new BitSet();
 
   /** The members that have connected, and have yet to learn this member's view from a vote. */
   private final BitSet ungreeted = new BitSet();
@@ -84,6 +90,7 @@ final class LaggingPeerUpdater {
       waitingForVote.stream().forEach(member -> answerVote(state.peer(member), certified, 0));
     }
     waitingForVote.clear();
+    late.clear();
   }
 
   /**
@@ -242,12 +249,23 @@ final class LaggingPeerUpdater {
     }
     int attempt = last != null && last.view().equals(view) ? last.attempt() + 1 : 0;
     sightings.put(peer, new LastMessage(state.now, view, attempt));
-    if (isAddressed
-        || wouldLookLikeHeartbeat(peer)
-        || state.isResponder(peer.hashCode() + view.value(), attempt)) {
+    if (wouldLookLikeHeartbeat(peer)
+        ? needsProposal(peer, attempt)
+        : isAddressed || state.isResponder(peer.hashCode() + view.value(), attempt)) {
       sendCertificates(peer);
     }
     return true;
+  }
+
+  /**
+   * Records a member's late message to this leader, and returns whether it calls for a block. A
+   * member that is only slow would be late for that block too, and so on forever. Such members do
+   * not retransmit, and weigh less than a third, because a quorum has ended the view without them.
+   */
+  private boolean needsProposal(PeerId peer, int attempt) {
+    late.set(state.indexOf(peer));
+    long stake = late.stream().mapToLong(member -> state.committee.member(member).stake()).sum();
+    return attempt >= MESSAGES_PER_VIEW || stake >= state.committee.oneHonest();
   }
 
   /**

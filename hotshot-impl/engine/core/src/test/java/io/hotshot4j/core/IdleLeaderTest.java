@@ -11,6 +11,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Timeout;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -95,6 +96,40 @@ class IdleLeaderTest {
       cluster.run(10);
     }
     assertEquals(8, cluster.node(0).view().value());
+  }
+
+  /** Returns a network in which member 2 has led the idle view 2 for a second. */
+  private static Cluster inSecondView(int members) {
+    Cluster cluster = new Cluster(members, 0, Timing.defaults());
+    cluster.start();
+    cluster.runUntil("view 2", () -> cluster.node(2).view().isAfter(ONE), 31_000);
+    cluster.run(1_000);
+    return cluster;
+  }
+
+  private static boolean proposesAfterLateMessage(Cluster cluster, int sender) {
+    cluster.node(2).input(new Input.Stale(cluster.node(sender).peer(), ONE));
+    cluster.run(600);
+    return cluster.node(2).view().value() > 2;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 17})
+  void aLateMemberGetsABlockOnlyIfItRetransmits(int members) {
+    Cluster cluster = inSecondView(members);
+    assertEquals(
+        List.of(false, false, false, true),
+        Stream.generate(() -> proposesAfterLateMessage(cluster, 3)).limit(4).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 7, 17})
+  void lateMembersGetABlockAtOnceIfTheyWeighAThird(int members) {
+    Cluster cluster = inSecondView(members);
+    long needed = cluster.genesis.committee().oneHonest();
+    for (int late = 1; late <= needed; late++) {
+      assertEquals(late == needed, proposesAfterLateMessage(cluster, (2 + late) % members));
+    }
   }
 
   @Test
