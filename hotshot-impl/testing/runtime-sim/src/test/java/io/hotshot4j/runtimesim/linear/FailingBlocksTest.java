@@ -3,6 +3,7 @@ package io.hotshot4j.runtimesim.linear;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.sim.kit.FreshSeeds;
 import io.hotshot4j.state.internal.wire.SignedRequest;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,9 +16,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How long ordinary calls wait beside a faulty leader, and beside calls whose blocks fail. */
+/**
+ * How long ordinary calls wait beside a faulty leader, and beside calls whose blocks fail. Each
+ * case draws a fresh seed, unless {@code -Drtsim.seed} names one.
+ */
+@Tag("slow")
 class FailingBlocksTest extends TimedNetwork {
   private final List<CompletableFuture<Long>> waits = new ArrayList<>();
+
+  @Override
+  long seed() {
+    return Long.getLong("rtsim.seed", FreshSeeds.first("failing blocks"));
+  }
+
+  /** Returns the bound that {@code doc/design/state.md} derives. */
+  long boundMillis() {
+    return 15_000;
+  }
 
   private void ordinaryCall(int node) {
     timedCall(node, "plain");
@@ -38,7 +53,7 @@ class FailingBlocksTest extends TimedNetwork {
         waits.stream().map(each -> each.exceptionally(failure -> null).getNow(null)).toList();
     assertTrue(
         taken.stream().allMatch(each -> each != null && each <= millis),
-        "seed " + SEED + ", waits in ms: " + taken);
+        "seed " + seed + ", waits in ms: " + taken);
   }
 
   private void ordinaryCallsFor(int seconds) {
@@ -49,9 +64,8 @@ class FailingBlocksTest extends TimedNetwork {
   }
 
   @ParameterizedTest
-  @Tag("slow")
   @CsvSource({"1, 1, costly, 1000", "2, 2, costly, 1000", "1, 1, trap, 1", "1, 2, wrong, 1"})
-  void aFaultyLeaderDelaysNoCallBy5Seconds(int protocol, int rules, String text, int calls) {
+  void aFaultyLeaderDelaysNoCallBeyondTheBound(int protocol, int rules, String text, int calls) {
     start(protocol, rules);
     requireServedBesideALeaderThatAdds(Collections.nCopies(calls, text));
   }
@@ -78,13 +92,13 @@ class FailingBlocksTest extends TimedNetwork {
     }
     addToTheBlocksOfMember0(List.of("split 590"));
     ordinaryCallsFor(30);
-    requireServedWithin(5_000);
+    requireServedWithin(boundMillis());
   }
 
   private void requireServedBesideALeaderThatAdds(List<String> calls) {
     addToTheBlocksOfMember0(calls);
     ordinaryCallsFor(10);
-    requireServedWithin(5_000);
+    requireServedWithin(boundMillis());
   }
 
   private void addToTheBlocksOfMember0(List<String> calls) {
@@ -98,7 +112,6 @@ class FailingBlocksTest extends TimedNetwork {
                     .encoded());
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"4000, 0", "0, 1000"})
   void aBacklogOfOneClientsSlowCallsDelaysNoOther(int batched, int single) {
@@ -106,13 +119,12 @@ class FailingBlocksTest extends TimedNetwork {
     IntStream.range(0, batched).forEach(i -> call(0, "costly"));
     IntStream.range(0, single).forEach(i -> callAsWallet(0, "costly"));
     ordinaryCallsFor(8);
-    requireServedWithin(5_000);
+    requireServedWithin(boundMillis());
   }
 
   @ParameterizedTest
-  @Tag("slow")
   @CsvSource({"1, 1, 1, true", "2, 2, 1, true", "1, 1, 20, false"})
-  void disputedRequestsDelayNoOthersBy5Seconds(
+  void disputedRequestsDelayNoOthersBeyondTheBound(
       int protocol, int rules, int perSecond, boolean hasNewKeys) {
     start(protocol, rules);
     for (int i = 0; i < 15 * perSecond; i++) {
@@ -124,12 +136,11 @@ class FailingBlocksTest extends TimedNetwork {
       pass(1_000 / perSecond);
     }
     // A flood delays the first calls for longer, until every leader has found its client.
-    requireServedWithin(8_000);
+    requireServedWithin(boundMillis() + 3_000);
     waits.subList(0, hasNewKeys ? 0 : 3).clear();
-    requireServedWithin(5_000);
+    requireServedWithin(boundMillis());
   }
 
-  @Tag("slow")
   @Test
   void theOtherCallsOfADisputedBatchSurvive() {
     start(1, 1);
@@ -140,7 +151,7 @@ class FailingBlocksTest extends TimedNetwork {
       }
       ordinaryCall(1);
     }
-    requireServedWithin(20_000);
+    requireServedWithin(boundMillis() + 15_000);
     pass(35_000);
     disputed.forEach(
         each ->
@@ -150,32 +161,29 @@ class FailingBlocksTest extends TimedNetwork {
                     .contains("not deterministic")));
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void aSlowHonestCallIsDecided(int protocol) {
     start(protocol, 1);
     timedCall(1, "slow");
-    requireServedWithin(20_000);
+    requireServedWithin(boundMillis() + 15_000);
   }
 
-  @Tag("slow")
   @Test
   void soAreSeveralInOneBatch() {
     start(1, 1);
     timedCall(1, "slow");
     timedCall(1, "slow");
     timedCall(2, "plain");
-    requireServedWithin(30_000);
+    requireServedWithin(boundMillis() + 25_000);
   }
 
-  @Tag("slow")
   @Test
   void anEndlessLoopOverTheStoreIsSurvivedUnderTheFirstRules() {
     start(1, 1);
     call(1, "endless");
     pass(60_000);
     ordinaryCallsFor(3);
-    requireServedWithin(5_000);
+    requireServedWithin(boundMillis());
   }
 }

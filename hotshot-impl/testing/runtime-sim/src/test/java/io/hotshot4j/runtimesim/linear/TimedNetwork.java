@@ -31,7 +31,8 @@ abstract class TimedNetwork {
   static final long MILLI = VirtualTime.MILLI;
   static final long SEED = Long.getLong("rtsim.seed", 1);
 
-  final Dice dice = Dice.of(SEED);
+  final long seed = seed();
+  final Dice dice = Dice.of(seed);
   final Universe universe = new Universe(dice.split(), null);
   final FakeCrypto crypto = new FakeCrypto();
   final List<TimedNode> nodes = new ArrayList<>();
@@ -41,6 +42,11 @@ abstract class TimedNetwork {
   Signer wallet = newWallet(4);
   long sequence;
   boolean hasPriorities;
+
+  /** Returns the seed of a case. It is called before the fields of a subclass are set. */
+  long seed() {
+    return SEED;
+  }
 
   Signer newWallet(int index) {
     return new FakeSigner(crypto, crypto.createKey(index, dice));
@@ -68,7 +74,7 @@ abstract class TimedNetwork {
     long end = universe.time.nowNanos() + millis * MILLI;
     universe.time.at(end, () -> {});
     while (universe.time.nowNanos() < end && universe.time.runNext()) {
-      assertEquals(Optional.empty(), universe.violation(), "seed " + SEED);
+      assertEquals(Optional.empty(), universe.violation(), "seed " + seed);
     }
   }
 
