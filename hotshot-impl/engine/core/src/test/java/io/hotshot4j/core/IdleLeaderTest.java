@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Timeout;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -58,6 +59,17 @@ class IdleLeaderTest {
     Cluster cluster = idle(4);
     cluster.node(0).input(new Input.PoolChanged(1));
     assertCertifiedSoon(cluster);
+  }
+
+  /** The adaptive timeout of 1 s would end 500 ms after the view timeout. */
+  @Test
+  void aLateTransactionDoesNotExtendTheView() {
+    Cluster cluster = new Cluster(4, 0, Timing.defaults().withViewTimeout(Duration.ofSeconds(2)));
+    cluster.byzantine.put(1, (from, message) -> {});
+    cluster.start();
+    cluster.run(1_500);
+    List.of(0, 2, 3).forEach(member -> cluster.node(member).input(new Input.PoolChanged(1)));
+    cluster.runUntil("view 2", () -> cluster.node(0).view().isAfter(ONE), 550);
   }
 
   /** A new network skips view 1. */

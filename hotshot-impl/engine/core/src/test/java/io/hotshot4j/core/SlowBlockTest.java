@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.core.message.Proposal;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
@@ -175,6 +176,20 @@ class SlowBlockTest {
     cluster.run(179_000);
     assertEquals(0, Outcomes.timeouts(cluster));
     cluster.run(2_000);
+    assertTrue(Outcomes.timeouts(cluster) > 0);
+  }
+
+  /** The wait is the minimum, the own validation, and a quarter of that instead of 3 times. */
+  @Test
+  void aValidationSpreadLimitsTheWaitForSlowerMembers() {
+    start(4, 0, node -> node < 2 ? 2_000 : 3_600_000);
+    cluster.nodes.forEach(node -> node.replica.limitValidationSpread(Duration.ofMillis(200)));
+    client.decide(2);
+    slow = true;
+    cluster.node(0).submit("slow");
+    cluster.run(3_400);
+    assertEquals(0, Outcomes.timeouts(cluster));
+    cluster.run(200);
     assertTrue(Outcomes.timeouts(cluster) > 0);
   }
 
