@@ -10,6 +10,7 @@ import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.sim.adversary.Adversary;
 import io.hotshot4j.sim.adversary.Nemesis;
 import io.hotshot4j.sim.disk.SimDisk;
+import io.hotshot4j.sim.internal.pacing.TimeScale;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.FakeCrypto;
 import io.hotshot4j.sim.kit.Violation;
@@ -179,7 +180,9 @@ public final class Simulation {
 
   private void play() {
     for (SimNode node : world.nodes) {
-      world.time.after(dice.between(0, scenario.viewTimeoutNanos / 2), () -> cluster.start(node));
+      world.time.after(
+          dice.between(0, TimeScale.nanos(scenario.viewTimeoutNanos) / 2),
+          () -> cluster.start(node));
     }
     nemesis.tick();
     adversary.tick();
@@ -188,7 +191,8 @@ public final class Simulation {
     runUntil(() -> highestView() >= config.views(), bound, "the end of the safety phase");
     if (scenario.silenceBeforeHealing) {
       network.silence();
-      long end = world.time.nowNanos() + dice.between(0, scenario.viewTimeoutNanos);
+      long end =
+          world.time.nowNanos() + dice.between(0, TimeScale.nanos(scenario.viewTimeoutNanos));
       // A member alone goes on all the while, and may be dead when it is over.
       runUntil(
           () -> highestView() >= 0 && world.time.nowNanos() >= end,

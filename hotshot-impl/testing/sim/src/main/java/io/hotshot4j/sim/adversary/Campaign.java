@@ -22,6 +22,7 @@ import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.ReportRequest;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
+import io.hotshot4j.sim.internal.pacing.TimeScale;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.net.SimNetwork;
 import io.hotshot4j.sim.plan.FaultKind;
@@ -487,6 +488,9 @@ final class Campaign extends Attacker {
   }
 
   long span(double least, double most) {
-    return 1 + (long) ((least + (most - least) * dice.unit()) * world.scenario.viewTimeoutNanos);
+    return 1
+        + (long)
+            ((least + (most - least) * dice.unit())
+                * TimeScale.nanos(world.scenario.viewTimeoutNanos));
   }
 }

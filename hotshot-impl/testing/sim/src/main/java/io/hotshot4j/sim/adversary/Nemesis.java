@@ -6,6 +6,7 @@ import io.hotshot4j.core.message.DaProposal;
 import io.hotshot4j.core.message.Proposal;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
+import io.hotshot4j.sim.internal.pacing.TimeScale;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.net.SimNetwork;
 import io.hotshot4j.sim.plan.FaultKind;
@@ -225,6 +226,7 @@ public final class Nemesis {
 
   /** A span between two numbers of view timeouts. */
   private long lasting(double least, double most) {
-    return (long) ((least + (most - least) * dice.unit()) * world.scenario.viewTimeoutNanos);
+    return (long)
+        ((least + (most - least) * dice.unit()) * TimeScale.nanos(world.scenario.viewTimeoutNanos));
   }
 }

@@ -15,6 +15,7 @@ import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.VidShare;
 import io.hotshot4j.core.message.Vote;
+import io.hotshot4j.sim.internal.pacing.TimeScale;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.net.SimNetwork;
 import io.hotshot4j.sim.plan.FaultKind;
@@ -258,6 +259,6 @@ final class Traitor extends Attacker implements Mouth {
   }
 
   private long span(double share) {
-    return 1 + (long) (share * world.scenario.viewTimeoutNanos);
+    return 1 + (long) (share * TimeScale.nanos(world.scenario.viewTimeoutNanos));
   }
 }

@@ -3,6 +3,7 @@ package io.hotshot4j.sim.net;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Timeout;
 import io.hotshot4j.core.message.Vote;
+import io.hotshot4j.sim.internal.pacing.TimeScale;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
 import io.hotshot4j.sim.plan.FaultKind;
@@ -127,14 +128,14 @@ public final class SimNetwork {
     long clogged = Math.max(cloggedUntil[from], cloggedUntil[to]) - time.nowNanos();
     delay = Math.max(delay, clogged);
     if (plan.strikes(FaultKind.REORDER, 0.3, dice)) {
-      delay += dice.between(0, scenario.viewTimeoutNanos / 4);
+      delay += dice.between(0, TimeScale.nanos(scenario.viewTimeoutNanos) / 4);
     }
     if (plan.strikes(FaultKind.DELAY, 0.1, dice)) {
-      delay += (long) (scenario.viewTimeoutNanos / (0.05 + dice.unit()));
+      delay += (long) (TimeScale.nanos(scenario.viewTimeoutNanos) / (0.05 + dice.unit()));
     }
     schedule(arrival, delay);
     if (plan.strikes(FaultKind.DUPLICATION, 0.3, dice)) {
-      schedule(arrival, delay + dice.between(0, scenario.viewTimeoutNanos));
+      schedule(arrival, delay + dice.between(0, TimeScale.nanos(scenario.viewTimeoutNanos)));
     }
   }
 

@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.sim.internal.pacing.PacingPlan;
+import io.hotshot4j.sim.internal.pacing.TimeScale;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
 import java.time.Duration;
@@ -57,10 +58,15 @@ public final class Scenario {
 
   /** Creates a scenario whose changes of members are of the kinds that a plan enables. */
   public Scenario(SimConfig config, Dice dice, FaultPlan plan) {
-    long timeoutMillis = dice.pick(List.of(60L, 120L, 250L, 600L, 2_000L));
+    long drawn = dice.pick(List.of(60L, 120L, 250L, 600L, TimeScale.LONGEST_MILLIS));
+    long timeoutMillis =
+        TimeScale.hasDefaultTimeout(config.seed())
+            ? Timing.defaults().viewTimeout().toMillis()
+            : drawn;
     viewTimeoutNanos = timeoutMillis * MILLI;
+    long scale = TimeScale.nanos(viewTimeoutNanos);
     long most = dice.pick(List.of(0L, timeoutMillis / 8, timeoutMillis / 2, 4 * timeoutMillis));
-    long least = dice.chance(0.3) ? Math.min(most, timeoutMillis / 10) : 0;
+    long least = dice.chance(0.3) ? Math.min(most, scale / MILLI / 10) : 0;
     timing =
         new Timing(
             Duration.ofMillis(timeoutMillis),
@@ -71,11 +77,10 @@ public final class Scenario {
             Duration.ofMillis(dice.chance(0.2) ? 1 : 0));
     leastLatencyNanos = dice.between(20_000, MILLI);
     mostLatencyNanos =
-        leastLatencyNanos
-            + dice.between(0, viewTimeoutNanos / dice.pick(List.of(64, 16, 6))) / steps(config);
-    long disk = dice.chance(0.3) ? 0 : dice.between(10_000, viewTimeoutNanos / 40);
-    applicationLatencyNanos = dice.chance(0.5) ? 0 : dice.between(1_000, viewTimeoutNanos / 40);
-    transactionGapNanos = viewTimeoutNanos / dice.pick(List.of(1, 4, 20));
+        leastLatencyNanos + dice.between(0, scale / dice.pick(List.of(64, 16, 6))) / steps(config);
+    long disk = dice.chance(0.3) ? 0 : dice.between(10_000, scale / 40);
+    applicationLatencyNanos = dice.chance(0.5) ? 0 : dice.between(1_000, scale / 40);
+    transactionGapNanos = scale / dice.pick(List.of(1, 4, 20));
     observer = dice.chance(0.2);
     Casting casting = new Casting(config.nodes(), dice.split());
     stakes = Arrays.stream(casting.stakes).boxed().toList();

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.sim.disk.SimDisk;
+import io.hotshot4j.sim.internal.pacing.TimeScale;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.net.SimNetwork;
 import io.hotshot4j.sim.plan.FaultKind;
@@ -139,7 +140,7 @@ public final class Cluster {
       return;
     }
     if (node.disk.isFull()) {
-      startLater(node, world.scenario.viewTimeoutNanos);
+      startLater(node, TimeScale.nanos(world.scenario.viewTimeoutNanos));
       return;
     }
     Mouth mouth = Objects.requireNonNull(mouths).apply(node.index);
@@ -257,7 +258,8 @@ public final class Cluster {
     if (healed || !world.plan.strikes(FaultKind.CRASH, mostCrashes(incarnation), crashes)) {
       return false;
     }
-    long longest = crashes.pick(List.of(0L, 1L, 4L)) * world.scenario.viewTimeoutNanos;
+    long longest =
+        crashes.pick(List.of(0L, 1L, 4L)) * TimeScale.nanos(world.scenario.viewTimeoutNanos);
     crash(incarnation.node(), crashes.between(0, longest));
     return true;
   }

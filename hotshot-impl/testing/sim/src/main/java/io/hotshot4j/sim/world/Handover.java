@@ -21,6 +21,7 @@ import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.SafetyRecord;
 import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.sim.internal.pacing.PacingPlan;
+import io.hotshot4j.sim.internal.pacing.TimeScale;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.kit.VirtualTime;
@@ -181,7 +182,7 @@ final class Handover {
   /** Sends the end that began the epoch to both committees until a block of it is certified. */
   void announce() {
     if (!membership.epoch().equals(Epoch.FIRST)) {
-      announce(membership, world.scenario.viewTimeoutNanos);
+      announce(membership, TimeScale.nanos(world.scenario.viewTimeoutNanos));
     }
   }
 

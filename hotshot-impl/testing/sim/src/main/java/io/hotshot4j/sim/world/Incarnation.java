@@ -20,6 +20,7 @@ import io.hotshot4j.core.message.TransactionForward;
 import io.hotshot4j.core.safety.Unsigned.UnsignedReport;
 import io.hotshot4j.core.verify.Verified;
 import io.hotshot4j.sim.disk.SimDisk;
+import io.hotshot4j.sim.internal.pacing.TimeScale;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.Violation;
 import io.hotshot4j.sim.mutant.Mutant;
@@ -176,7 +177,7 @@ public final class Incarnation implements Effect.Visitor {
     } catch (RuntimeException e) {
       // Failure policy: nothing is promised to a member that breaks the rules.
       world.log(() -> node.index + " breaks itself: " + e);
-      cluster.crash(node, world.scenario.viewTimeoutNanos);
+      cluster.crash(node, TimeScale.nanos(world.scenario.viewTimeoutNanos));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.hotshot4j.sim.world;
 
 import io.hotshot4j.sim.disk.SimDisk;
+import io.hotshot4j.sim.internal.pacing.TimeScale;
 import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.plan.FaultKind;
 import io.hotshot4j.sim.plan.FaultPlan;
@@ -31,7 +32,7 @@ final class Persistence {
   boolean write(Consumer<SimDisk> what) {
     if (node.disk.isFull()) {
       world.log(() -> node.index + " has a full disk");
-      cluster.crash(node, world.scenario.viewTimeoutNanos);
+      cluster.crash(node, TimeScale.nanos(world.scenario.viewTimeoutNanos));
       return false;
     }
     what.accept(node.disk);
@@ -48,7 +49,8 @@ final class Persistence {
             && plan.strikes(FaultKind.LYING_SYNC, MAX_LYING_SYNCS, dice);
     long latency = cluster.diskLatency(node.index);
     if (fails) {
-      node.disk.syncInVain(latency, () -> cluster.crash(node, world.scenario.viewTimeoutNanos));
+      node.disk.syncInVain(
+          latency, () -> cluster.crash(node, TimeScale.nanos(world.scenario.viewTimeoutNanos)));
     } else if (lies) {
       node.disk.syncInVain(latency, done);
     } else {

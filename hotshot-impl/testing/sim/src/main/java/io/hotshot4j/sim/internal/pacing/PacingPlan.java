@@ -18,8 +18,8 @@ public record PacingPlan(Duration spacing, List<Kind> kinds) {
   /** No node paces its blocks. */
   public static final PacingPlan NONE = new PacingPlan(Duration.ZERO, List.of(Kind.PLAIN));
 
-  /** Seeds up to this one have no pacing, because tests count on what happens in them. */
-  private static final long RESERVED_SEEDS = 200;
+  /** Seeds up to this one stay as they are, because tests count on what happens in them. */
+  static final long RESERVED_SEEDS = 200;
 
   /** With this salt, the regression seeds from before pacing have none either. */
   private static final long SALT = 0x1BF2479DE01D10C5L;

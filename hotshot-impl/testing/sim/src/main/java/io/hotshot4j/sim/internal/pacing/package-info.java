@@ -1,5 +1,5 @@
 /**
- * Chooses how the nodes of a simulation pace their blocks.
+ * Chooses how the nodes of a simulation pace their blocks, and the time scale of its faults.
  *
  * <p>Threads: immutable.
  */
