@@ -60,9 +60,9 @@ final class ProposalDueTime {
   }
 
   /**
-   * Records a proposal whose leader has sent heartbeats for {@code buildNanos}. Its start is taken
-   * to be a block period after the previous one if that is plausible, so that the delays of
-   * messages do not lengthen the period.
+   * Records a proposal whose leader has built for about {@code buildNanos}. Its start is taken to
+   * be a block period after the previous one if that is plausible, so that the delays of messages
+   * do not lengthen the period.
    */
   void onProposal(long buildNanos) {
     long planned = begunNanos.isPresent() ? periodEndNanos() : state.now - buildNanos;

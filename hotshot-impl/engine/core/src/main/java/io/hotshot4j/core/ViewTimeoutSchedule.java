@@ -45,6 +45,7 @@ final class ViewTimeoutSchedule {
   private boolean leaderHasGivenUp;
 
   private long heartbeats;
+  private long heartbeatNanos;
 
   /** The length of the proposed payload, and the least timeout for it. */
   private int payloadBytes;
@@ -147,6 +148,7 @@ final class ViewTimeoutSchedule {
       }
     } else if (!clock.hasProposal()) {
       setLeaderActive(true);
+      heartbeatNanos = state.now;
       // Requires a second heartbeat unless views have failed: a single message may only be the
       // reply to a late message, and must not wake an idle network.
       if (late && (++heartbeats > 1 || state.pacemaker.failedViews() > 0)) {
@@ -174,7 +176,8 @@ final class ViewTimeoutSchedule {
     } else if (!clock.hasProposal()) {
       setClock();
       clock.onProposal(state.now);
-      proposal.onProposal(heartbeats * ExtendableViewTimer.HEARTBEAT_NANOS);
+      long built = heartbeats * ExtendableViewTimer.HEARTBEAT_NANOS;
+      proposal.onProposal(heartbeats == 0 ? 0 : built + state.now - heartbeatNanos);
       setLeaderActive(true);
       payloadBytes = bytes;
       payloadTimeoutNanos = rule.payloadTimeoutNanos(bytes, state.now);
