@@ -10,12 +10,14 @@ import java.util.Optional;
  * the database, without a replay or a snapshot:
  *
  * <ol>
+ *   <li>It marks its record of what it has signed as in doubt, because the storage may have been
+ *       rolled back. The mark stays even if the start fails.
  *   <li>It gets the block at the database's height from the members, and verifies its proof, the
  *       last block of each earlier epoch, and the node's trusted checkpoint.
  *   <li>It compares the block's state commitment with the database's.
- *   <li>It discards its record of what it has signed, and begins its log at that block. It signs
- *       nothing until a quorum has reported its views, so the network halts if members with a third
- *       of the stake start in this way at once.
+ *   <li>It continues its log from that block. It signs nothing until a quorum has reported its
+ *       views, or its operator has called {@code NodeBuilder.confirmIntactStorage}. So the network
+ *       halts if members with a third of the stake start in this way at once.
  * </ol>
  *
  * <p>The start fails, and changes neither the database nor the log, if the commitments differ or no

@@ -4,6 +4,7 @@ import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.SigningHold;
 import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
@@ -74,6 +75,7 @@ public final class NodeBuilder {
   private boolean commitVotes = VoteBroadcastPolicy.DEFAULT.commitVotes();
   private boolean forceRejoin;
   private Optional<JointRecoveryConsent> recovery = Optional.empty();
+  private Optional<DurableState> intactStorage = Optional.empty();
   private int protocolVersion = SigningDomain.PROTOCOL_VERSION;
   private Duration changePatience = DEFAULT_CHANGE_PATIENCE;
   private Optional<EpochSettings.Checkpoint> checkpoint = Optional.empty();
@@ -214,6 +216,25 @@ public final class NodeBuilder {
    */
   public NodeBuilder forceRejoin(boolean forced) {
     forceRejoin = forced;
+    return this;
+  }
+
+  /**
+   * States that this member's storage is intact, and that only the database of its {@link
+   * io.hotshot4j.api.app.DurableApplication} was replaced by a newer copy. The member then keeps
+   * its safety record, and need not rejoin. <b>If the storage was ever restored or rolled back
+   * without a rejoin since, the member may sign twice.</b>
+   *
+   * <p>The statement applies only to the highest database that the node has found ahead of its log,
+   * which its messages name. Remove it once the node has started. The start is refused without a
+   * safety record, and with {@code REJOINING}.
+   *
+   * @param height the height of the copy, as its {@code durableState} first reported it
+   * @param commitment its state commitment at that height
+   */
+  public NodeBuilder confirmIntactStorage(BlockHeight height, Hash commitment) {
+    intactStorage =
+        Optional.of(new DurableState(Objects.requireNonNull(height, "height"), commitment));
     return this;
   }
 
@@ -453,6 +474,7 @@ public final class NodeBuilder {
                     discounted))
             .withPacing(blockSpacing, trailingBlock)
             .withRecovery(recovery)
+            .withIntactStorage(intactStorage)
             .withHistory(history),
         frames instanceof Scheduling.Source simulated
             ? simulated.scheduling()

@@ -216,6 +216,8 @@ class DatabaseAheadTest {
     DurableState real = stateOf(0);
     startOn(SELF, old, new DurableState(real.height(), marked(real.commitment(), 2)));
     assertRefused(SELF, "database does not belong to this chain");
+    network.machine(SELF).intactStorage =
+        Optional.of(new DurableState(real.height(), marked(real.commitment(), 2)));
     startOn(SELF, old, own);
     network.require("the start", () -> network.machine(SELF).node != null);
     assertTrue(network.node(SELF).status().rejoining().isEmpty());

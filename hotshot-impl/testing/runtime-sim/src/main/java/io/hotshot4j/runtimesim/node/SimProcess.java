@@ -5,6 +5,7 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.SigningHold;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
@@ -61,6 +62,7 @@ public final class SimProcess {
   private boolean forcesRejoin;
   private Optional<SigningHold> hold = Optional.empty();
   private Optional<JointRecoveryConsent> recovery = Optional.empty();
+  private Optional<DurableState> intactStorage = Optional.empty();
   private Optional<BiPredicate<Block, Block>> history = Optional.empty();
   private UnaryOperator<ConsensusStorage> storageWrapper = UnaryOperator.identity();
   private Duration changeTimeout = EpochSettings.DEFAULT_CHANGE_TIMEOUT;
@@ -93,6 +95,11 @@ public final class SimProcess {
   /** Sets the joint recovery in which the node takes part. */
   public void setRecovery(Optional<JointRecoveryConsent> plan) {
     recovery = plan;
+  }
+
+  /** Sets the database for which the operator states that the storage is intact. */
+  public void setIntactStorage(Optional<DurableState> database) {
+    intactStorage = database;
   }
 
   /** Sets the blocks that the application retains itself. */
@@ -154,6 +161,7 @@ public final class SimProcess {
                 epochs)
             .withPacing(blockSpacing, !blockSpacing.isZero())
             .withRecovery(recovery)
+            .withIntactStorage(intactStorage)
             .withHistory(history.map(BlockRetentionPolicy::of)),
         scheduling,
         hold);

@@ -5,6 +5,7 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.crypto.CryptoSuite;
@@ -44,6 +45,7 @@ import java.util.function.LongSupplier;
  * @param pacing how it paces the blocks that it proposes
  * @param recovery the coordinated restart of a halted chain in which it takes part
  * @param history the blocks that the application keeps
+ * @param intactStorage the database for which the operator states that the storage is intact
  */
 public record NodeComponents(
     Genesis genesis,
@@ -58,7 +60,8 @@ public record NodeComponents(
     EpochSettings epochSettings,
     BlockPacing pacing,
     Optional<JointRecoveryConsent> recovery,
-    Optional<BlockRetentionPolicy> history) {
+    Optional<BlockRetentionPolicy> history,
+    Optional<DurableState> intactStorage) {
   /**
    * Creates components that store payloads or shares as the genesis specifies, with no limit on the
    * rate of proposed blocks.
@@ -86,6 +89,7 @@ public record NodeComponents(
         epochSettings,
         BlockPacing.NONE,
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -111,12 +115,12 @@ public record NodeComponents(
 
   /** Returns a copy with this application. */
   public NodeComponents withApplication(Application other) {
-    return copy(transport, other, options, pacing, recovery, history);
+    return copy(transport, other, options, pacing, recovery, history, intactStorage);
   }
 
   /** Returns a copy with this transport. */
   public NodeComponents withTransport(Transport other) {
-    return copy(other, application, options, pacing, recovery, history);
+    return copy(other, application, options, pacing, recovery, history, intactStorage);
   }
 
   /**
@@ -127,19 +131,30 @@ public record NodeComponents(
     Duration chosen = spacing.isZero() ? BlockSpacingCodec.spacing(options.timing()) : spacing;
     NodeOptions plain = options.withTiming(BlockSpacingCodec.withoutSpacing(options.timing()));
     return copy(
-        transport, application, plain, new BlockPacing(chosen, trailingBlock), recovery, history);
+        transport,
+        application,
+        plain,
+        new BlockPacing(chosen, trailingBlock),
+        recovery,
+        history,
+        intactStorage);
   }
 
   /**
    * Returns a copy with this plan for a joint recovery, the coordinated restart of a halted chain.
    */
   public NodeComponents withRecovery(Optional<JointRecoveryConsent> plan) {
-    return copy(transport, application, options, pacing, plan, history);
+    return copy(transport, application, options, pacing, plan, history, intactStorage);
   }
 
   /** Returns a copy with this policy for which blocks the application keeps in the log. */
   public NodeComponents withHistory(Optional<BlockRetentionPolicy> kept) {
-    return copy(transport, application, options, pacing, recovery, kept);
+    return copy(transport, application, options, pacing, recovery, kept, intactStorage);
+  }
+
+  /** Returns a copy with the operator's statement that only this database was replaced. */
+  public NodeComponents withIntactStorage(Optional<DurableState> database) {
+    return copy(transport, application, options, pacing, recovery, history, database);
   }
 
   private NodeComponents copy(
@@ -148,7 +163,8 @@ public record NodeComponents(
       NodeOptions settings,
       BlockPacing pace,
       Optional<JointRecoveryConsent> plan,
-      Optional<BlockRetentionPolicy> kept) {
+      Optional<BlockRetentionPolicy> kept,
+      Optional<DurableState> intact) {
     return new NodeComponents(
         genesis,
         crypto,
@@ -162,7 +178,8 @@ public record NodeComponents(
         epochSettings,
         pace,
         plan,
-        kept);
+        kept,
+        intact);
   }
 
   public PublicKey self() {

@@ -1,5 +1,7 @@
 package io.hotshot4j.runtime.internal.record;
 
+import io.hotshot4j.api.app.DurableState;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CanonicalWriter;
@@ -18,9 +20,15 @@ import java.util.Optional;
  * @param key the key this storage belongs to
  * @param record absent in the storage of a node that has never been allowed to sign
  * @param lost whether the member is known to have had a record, so that it bootstraps no network
+ * @param doubt the mark of a storage that may have been rolled back. With one, {@code record} is
+ *     absent and {@code lost} is true, so code that ignores the mark never trusts the record
  */
 public record StoredSafety(
-    Hash genesis, PublicKey key, Optional<SafetyRecord> record, boolean lost) {
+    Hash genesis,
+    PublicKey key,
+    Optional<SafetyRecord> record,
+    boolean lost,
+    Optional<Doubt> doubt) {
   /** The placeholder for a key that is not known yet. */
   public static final PublicKey NOBODY = new PublicKey(Bytes.wrap(new byte[1]));
 
@@ -28,24 +36,50 @@ public record StoredSafety(
   private static final int NONE = 0;
   private static final int PRESENT = 1;
   private static final int LOST = 2;
+  private static final int IN_DOUBT = 3;
   private static final int FIXED_BYTES = 1 + Hash.LENGTH + Integer.BYTES + 1;
+
+  /**
+   * The mark of a storage whose log was found behind the application's database.
+   *
+   * @param database the highest such database
+   * @param record the record that the storage had when it was marked, if any
+   */
+  public record Doubt(DurableState database, Optional<SafetyRecord> record) {}
+
+  /** Creates the state of a storage that is not marked. */
+  public StoredSafety(Hash genesis, PublicKey key, Optional<SafetyRecord> record, boolean lost) {
+    this(genesis, key, record, lost, Optional.empty());
+  }
+
+  /** Creates the state of a marked storage. */
+  public StoredSafety(Hash genesis, PublicKey key, Doubt doubt) {
+    this(genesis, key, Optional.empty(), true, Optional.of(doubt));
+  }
 
   /** Creates the state of a node that has not lost a record. */
   public StoredSafety(Hash genesis, PublicKey key, Optional<SafetyRecord> record) {
     this(genesis, key, record, false);
   }
 
+  /** Returns the record, even if it is in doubt. */
+  public Optional<SafetyRecord> recordEvenInDoubt() {
+    return record.or(() -> doubt.flatMap(Doubt::record));
+  }
+
   /** The stored form. */
   public Bytes encoded() {
-    Bytes rest = record.map(SafetyRecord::encoded).orElse(Bytes.EMPTY);
-    int absence = lost ? LOST : NONE;
-    return new CanonicalWriter(FIXED_BYTES + key.encoded().length() + rest.length())
-        .u8(VERSION)
-        .hash(genesis)
-        .bytes(key.encoded())
-        .u8(record.isPresent() ? PRESENT : absence)
-        .raw(rest)
-        .toBytes();
+    Bytes rest = recordEvenInDoubt().map(SafetyRecord::encoded).orElse(Bytes.EMPTY);
+    var writer = new CanonicalWriter(FIXED_BYTES + key.encoded().length() + rest.length());
+    writer.u8(VERSION).hash(genesis).bytes(key.encoded());
+    if (doubt.isPresent()) {
+      DurableState database = doubt.get().database();
+      writer.u8(IN_DOUBT).i64(database.height().value()).hash(database.commitment());
+    } else {
+      int absence = lost ? LOST : NONE;
+      writer.u8(record.isPresent() ? PRESENT : absence);
+    }
+    return writer.raw(rest).toBytes();
   }
 
   /** Decodes the result of {@link #encoded}. */
@@ -59,8 +93,11 @@ public record StoredSafety(
     }
     PublicKey key = new PublicKey(encodedKey);
     int present = reader.u8();
-    if (present > LOST) {
-      throw new DecodeException("a presence flag must be 0 to 2, not " + present);
+    if (present > IN_DOUBT) {
+      throw new DecodeException("a presence flag must be 0 to 3, not " + present);
+    }
+    if (present == IN_DOUBT) {
+      return new StoredSafety(genesis, key, readDoubt(reader));
     }
     Bytes rest = reader.raw(reader.remaining());
     if (present == PRESENT) {
@@ -70,5 +107,18 @@ public record StoredSafety(
       throw new DecodeException(rest.length() + " unexpected trailing bytes");
     }
     return new StoredSafety(genesis, key, Optional.empty(), present == LOST);
+  }
+
+  private static Doubt readDoubt(CanonicalReader reader) throws DecodeException {
+    long height = reader.i64();
+    Hash commitment = reader.hash();
+    if (height < 1 || commitment.equals(Hash.ZERO)) {
+      throw new DecodeException(
+          "a database's height must be positive, and its commitment not zero");
+    }
+    Bytes rest = reader.raw(reader.remaining());
+    return new Doubt(
+        new DurableState(new BlockHeight(height), commitment),
+        rest.isEmpty() ? Optional.empty() : Optional.of(SafetyRecord.decode(rest)));
   }
 }

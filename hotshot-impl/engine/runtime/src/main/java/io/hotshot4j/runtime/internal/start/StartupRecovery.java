@@ -42,6 +42,7 @@ public final class StartupRecovery {
   private final Genesis genesis;
   private final ConsensusStorage storage;
   private final ApplicationStartup startup;
+  private final SafetyRecordDoubt doubt;
 
   /**
    * The state from which a node resumes.
@@ -58,6 +59,7 @@ public final class StartupRecovery {
     this.genesis = components.genesis();
     this.storage = components.storage();
     this.startup = startup;
+    this.doubt = new SafetyRecordDoubt(components);
   }
 
   /**
@@ -89,6 +91,7 @@ public final class StartupRecovery {
       if (database.isPresent()) {
         return resumeAtDatabase(state, database.get());
       }
+      doubt.requireRecordForStatement(found(state).flatMap(StoredSafety::recordEvenInDoubt));
       Optional<ForcedRejoin> forced =
           components.forcesRejoin()
               ? Optional.of(new ForcedRejoin(components, node.epochs().current().membership()))
@@ -109,44 +112,39 @@ public final class StartupRecovery {
   }
 
   /**
-   * Starts the stored chain at the height of the application's database, which is ahead of it. The
-   * storage has lost blocks, so its safety record may have lost votes. The record is discarded
-   * before the log is extended, or else a restart would find the log complete and trust the old
-   * record.
-   *
-   * <p>A storage that was empty is left as after a start from a snapshot, so that the operator of a
-   * new member can still declare that it has never signed, by restarting it in mode {@code
-   * FOUNDING}. If that mode is set already, it may be a forgotten setting, and counts neither now
-   * nor after a restart.
+   * Continues the stored chain up to the application's database, which is ahead of it. The storage
+   * may have been rolled back, so it is marked first. Otherwise a later start, with a longer log or
+   * an older database, would find nothing wrong and trust the record.
    */
   private Resume resumeAtDatabase(RecoveredState state, DurableState database)
       throws DecodeException {
-    boolean isEmpty = state.lastDecided().isEmpty() && state.undecided().isEmpty();
-    if (state.safetyRecord().isPresent()) {
-      try {
-        StoredSafety stored = StoredSafety.decode(state.safetyRecord().get());
-        check(stored);
-        isEmpty &= stored.record().isEmpty() && !stored.lost();
-      } catch (DecodeException e) {
-        if (!discardsRecord()) {
-          throw e;
-        }
-      }
-    } else if (isEmpty) {
-      // Binds the storage to this genesis before any epoch ends are stored in it.
-      store(Optional.empty(), discardsRecord());
+    boolean hasBlocks = state.lastDecided().isPresent() || !state.undecided().isEmpty();
+    StoredSafety found =
+        found(state).orElse(new StoredSafety(genesis.hash(), components.self(), Optional.empty()));
+    StoredSafety marked = store(doubt.marked(found, hasBlocks, database));
+    try {
+      doubt.requireRecordForStatement(marked.recordEvenInDoubt());
+      startup.beginAtDatabase(database, state.lastDecided().orElse(BlockHeight.GENESIS), () -> {});
+    } catch (HotShotException e) {
+      throw doubt.explained(e, marked);
     }
-    boolean staysLost =
-        !isEmpty || discardsRecord() || components.options().startMode() == StartMode.FOUNDING;
-    startup.beginAtDatabase(
-        database,
-        state.lastDecided().orElse(BlockHeight.GENESIS),
-        () -> store(Optional.empty(), staysLost));
-    var lost = new StoredSafety(genesis.hash(), components.self(), Optional.empty(), true);
     var begun =
         new RecoveredState(
-            state.safetyRecord(), List.of(), Optional.of(database.height()), state.notes());
-    return resume(begun, lost, Optional.empty());
+            state.safetyRecord(), state.undecided(), Optional.of(database.height()), state.notes());
+    return resume(begun, discardsRecord() ? begin(Optional.empty()) : marked, Optional.empty());
+  }
+
+  /** Clears the mark of a storage where the rules allow that, and otherwise warns of it. */
+  private void settleDoubt(StoredSafety stored, boolean hasChain) {
+    if (doubt.confirmed(stored).isPresent()) {
+      store(doubt.confirmed(stored), false);
+      node.reporter().info("keeps its safety record, because the storage is stated to be intact");
+    } else if (stored.recordEvenInDoubt().isPresent()) {
+      node.reporter().warn("does not trust its safety record. " + doubt.explanation(stored));
+    } else if (hasChain && components.options().startMode() != StartMode.FOUNDING) {
+      // A node with a chain bootstraps no network, and a later FOUNDING is a new declaration.
+      store(Optional.empty(), false);
+    }
   }
 
   /**
@@ -237,7 +235,10 @@ public final class StartupRecovery {
         certificates.add(stored.justify().get());
       }
     }
-    StoredSafety safety = found;
+    StoredSafety safety =
+        doubt.confirmed(found).isPresent()
+            ? new StoredSafety(genesis.hash(), components.self(), doubt.confirmed(found))
+            : found;
     if (forced.isPresent()) {
       long now = node.scheduling().wallMillis();
       List<QuorumCertificate> ofEpoch =
@@ -257,6 +258,10 @@ public final class StartupRecovery {
     proof
         .flatMap(CommitProof::commitCertificate)
         .ifPresent(commits -> rollback(guard, commits.epoch()).ifPresent(it -> it.check(commits)));
+    if (found.doubt().isPresent()) {
+      // Follows the checks for a rollback, so that a refuted statement clears nothing.
+      settleDoubt(found, decided.height().isAfter(BlockHeight.GENESIS));
+    }
     SafetyRecord record = guard.record();
     Optional<ViewsAbandonedByRecovery> lost =
         ViewsAbandonedByRecovery.of(record, decided, components.recovery());
@@ -337,7 +342,8 @@ public final class StartupRecovery {
                 new HotShotException(
                     "The storage records height "
                         + last
-                        + " as decided but lacks that block. Restore the storage"));
+                        + " as decided but lacks that block. Restore the storage, and start once with "
+                        + SettingName.REJOIN));
   }
 
   /**
@@ -369,24 +375,16 @@ public final class StartupRecovery {
     boolean discards = discardsRecord();
     boolean founds = isFounder() && components.options().startMode() == StartMode.FOUNDING;
     Optional<SafetyRecord> initial = Optional.of(SafetyRecord.initial(genesis.quorumCertificate()));
-    if (state.safetyRecord().isPresent()) {
-      StoredSafety stored;
-      try {
-        stored = StoredSafety.decode(state.safetyRecord().get());
-      } catch (DecodeException e) {
-        if (discards) {
-          return begin(Optional.empty());
-        }
-        throw e;
-      }
-      check(stored);
-      if (discards && !stored.lost()) {
+    Optional<StoredSafety> found = found(state);
+    if (found.isPresent()) {
+      StoredSafety stored = found.get();
+      if (discards && (!stored.lost() || stored.doubt().isPresent())) {
         return begin(Optional.empty());
       }
       if (founds && stored.record().isEmpty() && !stored.lost()) {
         return begin(initial);
       }
-      if (stored.record().isEmpty() && node.isMember()) {
+      if (stored.recordEvenInDoubt().isEmpty() && node.isMember()) {
         logRejoin("has no safety record");
       }
       // Replaces the public key in the storage if it is not this node's. At this point it can
@@ -399,12 +397,34 @@ public final class StartupRecovery {
     if (!empty && !discards) {
       throw new HotShotException(
           "The storage has blocks but no safety record, so it is unknown what this node"
-              + " has signed. Restore the record, or start the node with "
+              + " has signed. Start the node with "
               + SettingName.REJOIN
               + ": it keeps the blocks and resumes signing once a quorum of the other members has"
               + " reported their latest views. Rejoin only one member at a time");
     }
     return begin(founds ? initial : Optional.empty());
+  }
+
+  /**
+   * Returns what the storage holds about this node's signatures, unless that is unreadable and to
+   * be discarded.
+   *
+   * @throws HotShotException if it belongs to another network or member
+   */
+  private Optional<StoredSafety> found(RecoveredState state) throws DecodeException {
+    if (state.safetyRecord().isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      StoredSafety stored = StoredSafety.decode(state.safetyRecord().get());
+      check(stored);
+      return Optional.of(stored);
+    } catch (DecodeException e) {
+      if (discardsRecord()) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   private void check(StoredSafety stored) {
@@ -416,7 +436,7 @@ public final class StartupRecovery {
               + genesis.hash()
               + ". Use the genesis that the storage was created with, or a different storage");
     }
-    if (stored.record().isPresent() && !stored.key().equals(components.self())) {
+    if (stored.recordEvenInDoubt().isPresent() && !stored.key().equals(components.self())) {
       throw new HotShotException(
           "The storage belongs to the key "
               + stored.key()
@@ -438,10 +458,13 @@ public final class StartupRecovery {
   }
 
   private StoredSafety store(Optional<SafetyRecord> record, boolean lost) {
-    StoredSafety first = new StoredSafety(genesis.hash(), components.self(), record, lost);
-    WriteBatch batch = WriteBatch.ofSafetyRecord(first.encoded());
+    return store(new StoredSafety(genesis.hash(), components.self(), record, lost));
+  }
+
+  private StoredSafety store(StoredSafety next) {
+    WriteBatch batch = WriteBatch.ofSafetyRecord(next.encoded());
     node.await(storage.append(batch, Durability.SYNCED), "Cannot write to the storage");
-    return first;
+    return next;
   }
 
   private void logRejoin(String why) {

@@ -3,8 +3,10 @@ package io.hotshot4j.runtime.internal.record;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.DecodeException;
@@ -60,6 +62,18 @@ class GoldenRecordsTest {
     StoredSafety stored = new StoredSafety(Samples.hash(6), KEY, Optional.empty(), true);
     Golden.assertGolden("records/safety-lost", stored.encoded());
     assertEquals(stored, StoredSafety.decode(Golden.bytes("records/safety-lost")));
+  }
+
+  @Test
+  void safetyRecordInDoubt() throws IOException, DecodeException {
+    var database = new DurableState(new BlockHeight(9), Samples.hash(5));
+    var doubt = new StoredSafety.Doubt(database, Optional.of(SafetyRecord.initial(Samples.QC)));
+    StoredSafety stored = new StoredSafety(Samples.hash(6), KEY, doubt);
+    Golden.assertGolden("records/safety-in-doubt", stored.encoded());
+    assertEquals(stored, StoredSafety.decode(Golden.bytes("records/safety-in-doubt")));
+    stored =
+        new StoredSafety(Samples.hash(6), KEY, new StoredSafety.Doubt(database, Optional.empty()));
+    assertEquals(stored, StoredSafety.decode(stored.encoded()));
   }
 
   @Test

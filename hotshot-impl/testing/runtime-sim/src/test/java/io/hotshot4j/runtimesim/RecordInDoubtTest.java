@@ -1,0 +1,346 @@
+package io.hotshot4j.runtimesim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.NodeStatus;
+import io.hotshot4j.api.StartMode;
+import io.hotshot4j.api.app.BlockDraft;
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.app.DurableApplication;
+import io.hotshot4j.api.app.DurableState;
+import io.hotshot4j.api.storage.ConsensusStorage;
+import io.hotshot4j.api.storage.Durability;
+import io.hotshot4j.api.storage.ForwardingStorage;
+import io.hotshot4j.api.storage.WriteBatch;
+import io.hotshot4j.api.types.Availability;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CommitProof;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
+import io.hotshot4j.runtimesim.disk.Platter;
+import io.hotshot4j.support.internal.chain.NoSkipAheadStorage;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The rules M1 to M5, for a log that was found behind its database. The seed is 1. */
+@Tag("slow")
+class RecordInDoubtTest {
+  private static final int SELF = 3;
+  private static final Hash STATE = Hash.of(ByteBuffer.allocate(Hash.LENGTH).putLong(1).array());
+
+  private QuietNetwork network = new QuietNetwork(1, 4, 4, Availability.ALL, 3);
+
+  /** A ledger whose database is only a height. Height 0 is an empty database. */
+  private final class Database extends QuietNetwork.Ledger implements DurableApplication {
+    private long height;
+
+    Database(long height) {
+      network.super();
+      this.height = height;
+    }
+
+    @Override
+    public Optional<DurableState> durableState() {
+      return height == 0 ? Optional.empty() : at(height);
+    }
+
+    @Override
+    public BlockHeight onStart(BlockHeight lastDecided) {
+      return new BlockHeight(height);
+    }
+
+    @Override
+    public CompletionStage<BlockDraft> build(BuildContext context) {
+      return super.build(context).thenApply(it -> new BlockDraft(it.payload(), STATE, Bytes.EMPTY));
+    }
+
+    @Override
+    public CompletionStage<Void> onDecideHeader(Block block, CommitProof proof) {
+      height = block.height().value();
+      return super.onDecideHeader(block, proof);
+    }
+  }
+
+  private static Optional<DurableState> at(long height) {
+    return Optional.of(new DurableState(new BlockHeight(height), STATE));
+  }
+
+  @AfterEach
+  void close() {
+    network.close();
+  }
+
+  private QuietNetwork.Machine self() {
+    return network.machine(SELF);
+  }
+
+  private long height(int node) {
+    return ((Database) network.machine(node).ledger).height;
+  }
+
+  private void setMode(StartMode mode) {
+    network.options = network.options.withStartMode(mode);
+  }
+
+  private void begin(int... nodes) {
+    Arrays.stream(nodes).forEach(node -> network.machine(node).ledger = new Database(0));
+    network.start(nodes);
+    decide();
+  }
+
+  private void decide() {
+    IntStream.range(0, 4).forEach(any -> network.decide(0));
+    network.run(Duration.ofMillis(500));
+  }
+
+  /** Leaves one member behind, and halts the network by stopping another. Returns the height. */
+  private long haltWithSelfBehind() {
+    begin(0, 1, 2, SELF);
+    network.kill(SELF);
+    decide();
+    network.kill(2);
+    return height(0);
+  }
+
+  /** Restarts a node on a database after a power failure, and returns its refusal, or "". */
+  private String restart(int node, long height) {
+    QuietNetwork.Machine machine = network.machine(node);
+    machine.losePower();
+    machine.mayBeRefused = true;
+    machine.ledger = new Database(height);
+    machine.start();
+    network.require("the start", () -> machine.node != null || machine.failure != null);
+    return machine.node != null ? "" : String.valueOf(machine.failure);
+  }
+
+  private void start(int node, long height) {
+    assertEquals("", restart(node, height));
+  }
+
+  private void assertRefused(int node, long height, String reason) {
+    String refusal = restart(node, height);
+    assertTrue(refusal.contains(reason), refusal);
+  }
+
+  /** Starts a node with an extension that rules out a database ahead of the log. */
+  private void refuse(int node, long height) {
+    network.machine(node).storageWrapper =
+        storage -> new NoSkipAheadStorage(storage, new Database(height), "Extension");
+    assertRefused(node, height, "the storage is now marked");
+    network.machine(node).storageWrapper = UnaryOperator.identity();
+  }
+
+  private void assertSignsNothingOn(long height) {
+    List<Object> signed = new ArrayList<>();
+    self().onSigned = signed::add;
+    start(SELF, height);
+    network.submit(0);
+    network.run(Duration.ofSeconds(10));
+    assertEquals(List.of(), signed);
+    assertTrue(network.node(SELF).status().rejoining().isPresent());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"FOUNDING", "JOINING", "EXISTING"})
+  void aRefusalIsRememberedWithAnyDatabaseUntilARejoin(StartMode mode) {
+    long newer = haltWithSelfBehind();
+    long own = height(SELF);
+    setMode(mode);
+    refuse(SELF, newer);
+    assertSignsNothingOn(own);
+    assertSignsNothingOn(0);
+
+    network.start(2);
+    decide();
+    network.require("the rejoin", () -> network.node(SELF).status().rejoining().isEmpty());
+    decide();
+    network.kill(2);
+    start(SELF, height(SELF));
+    decide();
+  }
+
+  @Test
+  void theRefusalForADaCommitteeIsRemembered() {
+    network = new QuietNetwork(1, 4, 4, new Availability(4), 3);
+    assertRefused(SELF, haltWithSelfBehind(), "the storage is now marked");
+    assertSignsNothingOn(0);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"FOUNDING", "JOINING"})
+  void membersThatWereRefusedWithoutRecordsStartNoChainOnEmptyDatabases(StartMode mode) {
+    setMode(mode);
+    IntStream.range(0, 4).forEach(node -> refuse(node, 7));
+    for (int restarts = 0; restarts < 2; restarts++) {
+      IntStream.range(0, SELF).forEach(node -> start(node, 0));
+      assertSignsNothingOn(0);
+    }
+  }
+
+  @Test
+  void aLateFirstStartIsStillPossibleAfterARefusal() {
+    begin(0, 1, 2);
+    network.kill(2);
+    setMode(StartMode.EXISTING);
+    refuse(SELF, height(0));
+    assertSignsNothingOn(height(0));
+    setMode(StartMode.FOUNDING);
+    start(SELF, height(SELF));
+    decide();
+  }
+
+  @Test
+  void aPowerFailureAfterAnyWriteLeavesTheMark() {
+    long newer = haltWithSelfBehind();
+    List<Platter> disks = new ArrayList<>();
+    self().storageWrapper = storage -> copyingAfterEachWrite(storage, disks);
+    start(SELF, newer);
+    self().storageWrapper = UnaryOperator.identity();
+    assertTrue(disks.size() >= 2, "the mark and the block are written");
+    for (Platter disk : List.copyOf(disks)) {
+      self().replaceDisk(disk);
+      // An empty database needs the whole log, which only the first write is sure to leave.
+      assertSignsNothingOn(disk.equals(disks.get(0)) ? 0 : newer);
+    }
+  }
+
+  private ConsensusStorage copyingAfterEachWrite(ConsensusStorage storage, List<Platter> disks) {
+    return new ForwardingStorage(storage) {
+      @Override
+      public CompletionStage<Void> append(WriteBatch batch, Durability durability) {
+        return super.append(batch, durability).thenRun(() -> disks.add(self().copyDisk()));
+      }
+
+      @Override
+      public CompletionStage<Void> beginAnew(WriteBatch batch) {
+        return super.beginAnew(batch).thenRun(() -> disks.add(self().copyDisk()));
+      }
+    };
+  }
+
+  @Test
+  void theStatementLetsThreeOfFourContinue() {
+    long newer = haltWithSelfBehind();
+    self().intactStorage = at(newer);
+    start(SELF, newer);
+    self().intactStorage = Optional.empty();
+    start(SELF, newer);
+    decide();
+  }
+
+  @Test
+  void theStatementMayFollowAStartWithoutIt() {
+    long newer = haltWithSelfBehind();
+    assertSignsNothingOn(newer);
+    self().intactStorage =
+        Optional.of(new DurableState(new BlockHeight(newer), network.genesis.hash()));
+    assertSignsNothingOn(newer);
+    self().intactStorage = at(newer);
+    start(SELF, newer);
+    decide();
+  }
+
+  @Test
+  void aForgottenStatementClearsNoLaterMarkEvenWithItsOwnDatabase() {
+    long first = haltWithSelfBehind();
+    Platter unmarked = self().copyDisk();
+    refuse(SELF, first);
+    Platter marked = self().copyDisk();
+    self().intactStorage = at(first);
+    start(SELF, first);
+    decide();
+    long later = height(SELF);
+    for (Platter old : List.of(unmarked, marked)) {
+      self().replaceDisk(old);
+      refuse(SELF, later);
+      assertSignsNothingOn(first);
+    }
+  }
+
+  @Test
+  void aStatementThatTheLogRefutesClearsNothing() {
+    begin(0, 1, SELF);
+    Platter old = self().copyDisk();
+    decide();
+    self().replaceDisk(old);
+    self().intactStorage = at(height(0));
+    assertRefused(SELF, height(0), "the storage has been rolled back");
+    self().intactStorage = Optional.empty();
+    assertSignsNothingOn(height(0));
+  }
+
+  @Test
+  void theStatementNeedsARecord() {
+    long newer = haltWithSelfBehind();
+    self().intactStorage = at(newer);
+    setMode(StartMode.REJOINING);
+    assertRefused(SELF, newer, "StartMode.REJOINING discards it");
+    self().intactStorage = Optional.empty();
+    assertSignsNothingOn(0);
+
+    self().intactStorage = at(newer);
+    setMode(StartMode.FOUNDING);
+    assertRefused(SELF, 0, "the storage has none");
+    for (long height : new long[] {0, newer}) {
+      self().wipe();
+      assertRefused(SELF, height, "the storage has none");
+    }
+  }
+
+  @Test
+  void aMarkedRecordStillBelongsToItsKey() {
+    refuse(SELF, haltWithSelfBehind());
+    network.machine(2).replaceDisk(self().copyDisk());
+    assertRefused(2, 0, "Each member needs its own storage");
+  }
+
+  @Test
+  void aJointRecoveryCountsMarkedRecordsAsLost() {
+    begin(0, 1, 2, SELF);
+    long last = height(0);
+    NodeStatus status = network.node(0).status();
+    var plan = new JointRecoveryConsent(status.decidedHeight(), status.decidedLeaf(), List.of());
+    network.kill(0, 1, 2, SELF);
+    IntStream.range(1, 4).forEach(node -> refuse(node, last + 1));
+    IntStream.range(0, 4).forEach(node -> network.machine(node).recovery = Optional.of(plan));
+    IntStream.range(0, 4).forEach(node -> start(node, 0));
+    network.run(Duration.ofSeconds(10));
+    String detail = network.node(0).readiness().detail();
+    assertTrue(detail.contains("intact safety records have a stake of 1"), detail);
+
+    network.machine(1).intactStorage = at(last + 1);
+    start(1, 0);
+    decide();
+    start(SELF, 0);
+    assertFalse(network.node(SELF).status().rejoining().isPresent());
+  }
+
+  @Test
+  void aForcedRejoinClearsTheMark() {
+    network = new QuietNetwork(1, 2, 2, Availability.ALL, 3);
+    begin(0, 1);
+    refuse(1, height(1) + 1);
+    network.machine(1).isForced = true;
+    start(1, 0);
+    decide();
+    network.machine(1).isForced = false;
+    start(1, 0);
+    decide();
+  }
+}
