@@ -2,7 +2,9 @@ package io.hotshot4j.api.app;
 
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullUnmarked;
@@ -33,6 +35,23 @@ public interface SnapshotApplication extends Application {
    */
   default boolean canSnapshot(Block at) {
     return true;
+  }
+
+  /**
+   * Returns the commitment to the state in a snapshot, as {@link #restore} would, without restoring
+   * it. It must be computed from the bytes. The node stores, offers and prunes below only a
+   * snapshot whose commitment is the one in its block's header. The default returns empty: the node
+   * then warns once, and trusts its own snapshots.
+   *
+   * <p>Called on any thread, possibly before {@link #onStart}. It must not use or change the
+   * application's state.
+   *
+   * @param at the final block after which the snapshot was taken
+   * @param snapshot the result of {@link #snapshot}, or untrusted bytes from a peer
+   * @throws DecodeException if the bytes do not encode a state
+   */
+  default Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException {
+    return Optional.empty();
   }
 
   /**

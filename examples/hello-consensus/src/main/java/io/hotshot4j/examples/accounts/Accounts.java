@@ -155,6 +155,12 @@ public final class Accounts implements SnapshotApplication {
     return CompletableFuture.completedStage(decided.encoded());
   }
 
+  /** Lets the node check its own snapshot before it prunes the blocks below. */
+  @Override
+  public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException {
+    return Optional.of(Book.decode(snapshot).commitment());
+  }
+
   /** The snapshot may come from a faulty peer, so verify it before replacing the state. */
   @Override
   public CompletionStage<Hash> restore(Block at, Bytes snapshot) {

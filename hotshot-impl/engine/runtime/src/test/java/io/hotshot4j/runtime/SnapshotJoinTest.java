@@ -204,6 +204,29 @@ class SnapshotJoinTest {
     assertEquals(isAskedForMore, answers.chunks > 0);
   }
 
+  /** The restore would reject it too, but only after it has replaced the stored snapshot. */
+  @Test
+  @Tag("slow")
+  void aFalseSnapshotIsRejectedBeforeItIsStored() throws IOException {
+    startMember(0);
+    startMember(1);
+    liar(2, request -> Optional.of(SnapshotResponse.NONE));
+    Answers answers = answers(Lie.WRONG_STATE);
+    liar(3, answers);
+    Tally tally =
+        new Tally() {
+          @Override
+          public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot)
+              throws DecodeException {
+            return Optional.of(State.of(snapshot).commitment());
+          }
+        };
+    start(OBSERVER, tally, storage(OBSERVER));
+    assertJoined(tally);
+    assertTrue(answers.chunks > 0, "it was downloaded");
+    assertEquals(1, tally.restores.get());
+  }
+
   private Answers answers(Lie lie) {
     List<Tally.State> forgedStates = new ArrayList<>(List.of(Tally.State.EMPTY));
     History source = lie == Lie.FORGED_PROOF ? history(2, "forged", forgedStates) : history;

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.CanonicalReader;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.DecodeException;
@@ -18,6 +20,7 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Sha256;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.crypto.Ed25519;
@@ -36,9 +39,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When snapshots are taken, what is handed out of them and for how long. */
 class SnapshotsTest {
@@ -380,23 +386,28 @@ class SnapshotsTest {
     assertEquals(SnapshotResponse.NONE, snapshots.answer(SnapshotRequest.OFFER, log()));
   }
 
+  private ConsensusStorage failingOnce(AtomicBoolean fails) {
+    return new ForwardingStorage(storage) {
+      @Override
+      public Optional<Bytes> snapshot() throws IOException {
+        if (fails.getAndSet(false)) {
+          throw new IOException("Input/output error");
+        }
+        return super.snapshot();
+      }
+    };
+  }
+
+  private SnapshotManager everyTenOn(ConsensusStorage disk) {
+    NodeOptions options = NodeOptions.defaults().withSnapshotEvery(10);
+    return new InMemorySnapshotManager(
+        disk, tally, options, CHUNK, new Inline(), new Inline(), () -> now, troubles::add);
+  }
+
   @Test
   void aSnapshotIsOfferedAgainAfterAReadErrorAlthoughNoBlockIsDecided() {
     AtomicBoolean fails = new AtomicBoolean();
-    var flaky =
-        new ForwardingStorage(storage) {
-          @Override
-          public Optional<Bytes> snapshot() throws IOException {
-            if (fails.getAndSet(false)) {
-              throw new IOException("Input/output error");
-            }
-            return super.snapshot();
-          }
-        };
-    NodeOptions options = NodeOptions.defaults().withSnapshotEvery(10);
-    SnapshotManager snapshots =
-        new InMemorySnapshotManager(
-            flaky, tally, options, CHUNK, new Inline(), new Inline(), () -> now, troubles::add);
+    SnapshotManager snapshots = everyTenOn(failingOnce(fails));
     apply(snapshots, 1, 10, 0);
     fails.set(true);
 
@@ -404,6 +415,75 @@ class SnapshotsTest {
     assertEquals(-1, offered(snapshots.answer(SnapshotRequest.OFFER, log())));
     now += MINUTE;
     assertEquals(10, offered(snapshots.answer(SnapshotRequest.OFFER, log())));
+  }
+
+  /** Has a commitment for each snapshot, and takes incomplete ones at some heights. */
+  private static final class Checking extends Tally {
+    private final LongPredicate isIncomplete;
+
+    Checking(LongPredicate isIncomplete) {
+      this.isIncomplete = isIncomplete;
+    }
+
+    @Override
+    public CompletionStage<Bytes> snapshot(DecidedBlock at) {
+      Hash state =
+          isIncomplete.test(at.height().value())
+              ? Sha256.hash(Bytes.EMPTY)
+              : at.block().header().stateCommitment();
+      return CompletableFuture.completedStage(Bytes.wrap(state.toByteArray()));
+    }
+
+    @Override
+    public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException {
+      return Optional.of(new CanonicalReader(snapshot).hash());
+    }
+  }
+
+  @Test
+  void anInvalidOwnSnapshotIsReportedAndDoesNotReplaceTheLastGoodOne() {
+    tally = new Checking(height -> height > 10 && height < 30);
+    SnapshotManager snapshots = everyTen();
+    apply(snapshots, 1, 29, 0);
+
+    assertEquals(10, snapshots.neededFrom());
+    assertEquals(history.block(10), snapshots.load().orElseThrow().block());
+    assertEquals(10, offered(snapshots.answer(SnapshotRequest.OFFER, log())));
+    assertTrue(
+        troubles.get(0).contains("at height 20: its state does not match"), troubles::toString);
+
+    apply(snapshots, 30, 30, 0);
+    assertEquals(history.block(30), snapshots.load().orElseThrow().block());
+  }
+
+  /** An application without the check has stored it. Its first read after the start may fail. */
+  @ParameterizedTest
+  @CsvSource({"true, false", "true, true", "false, false"})
+  void aStoredSnapshotIsCheckedBeforeItIsOfferedOrPrunedBelow(boolean isInvalid, boolean readFails)
+      throws IOException {
+    Hash state =
+        isInvalid ? Sha256.hash(Bytes.EMPTY) : history.block(10).header().stateCommitment();
+    storage.keepSnapshot(
+        SnapshotWithBlockRecord.of(
+                history.block(10),
+                history.proof(10),
+                history.payload(10),
+                Bytes.wrap(state.toByteArray()))
+            .encoded());
+    AtomicBoolean fails = new AtomicBoolean(readFails);
+    tally = new Checking(height -> false);
+    SnapshotManager snapshots = everyTenOn(failingOnce(fails));
+    snapshots.load();
+    snapshots.start(new BlockHeight(12));
+    now += MINUTE;
+
+    assertEquals(isInvalid ? -1 : 10, offered(snapshots.answer(SnapshotRequest.OFFER, log())));
+    assertEquals(isInvalid ? 0 : 10, snapshots.neededFrom());
+    assertEquals(isInvalid, troubles.stream().anyMatch(it -> it.contains("10 is invalid")));
+    assertTrue(storage.snapshot().isPresent(), "corrected code may be able to read it");
+
+    apply(snapshots, 13, 13, 0);
+    assertEquals(isInvalid ? 13 : 10, snapshots.neededFrom());
   }
 
   private static class Inline implements Lane {

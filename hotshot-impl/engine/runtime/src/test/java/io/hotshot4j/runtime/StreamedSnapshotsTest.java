@@ -180,9 +180,12 @@ class StreamedSnapshotsTest {
     assertLinesMatch(List.of("cannot serve the snapshot at height 1, and no longer .*"), rare.log);
     rare.snapshots.load();
     assertEquals(SnapshotResponse.NONE, rare.answer(SnapshotRequest.OFFER));
+    assertEquals(0, rare.snapshots.neededFrom(), "nothing is pruned below a damaged snapshot");
 
     assertEquals(2, rare.snapshotUpTo(4).offer().block().height().value());
     assertEquals(List.of(2L), rare.files());
+    time.advance(600 * SECOND);
+    assertEquals(2, rare.snapshots.neededFrom());
   }
 
   @Test

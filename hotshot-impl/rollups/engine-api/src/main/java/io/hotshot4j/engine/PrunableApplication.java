@@ -5,6 +5,7 @@ import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +27,15 @@ final class PrunableApplication extends EngineApplication implements SnapshotApp
   @Override
   public boolean canSnapshot(Block at) {
     return positions.canStartAt(at);
+  }
+
+  @Override
+  public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException {
+    if (!snapshot.isEmpty()) {
+      throw new DecodeException(
+          "a snapshot must be empty, but has " + snapshot.length() + " bytes");
+    }
+    return Optional.of(at.header().stateCommitment());
   }
 
   /** Continues after a decided block. It does not wait for the client to get there. */

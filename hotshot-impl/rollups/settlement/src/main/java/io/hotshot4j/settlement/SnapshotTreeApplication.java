@@ -10,6 +10,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.node.internal.CertifiedSettlementTree;
 import io.hotshot4j.node.internal.SettlementTreeFiles;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -43,6 +44,12 @@ final class SnapshotTreeApplication extends TreeApplication implements SnapshotA
   @Override
   public CompletionStage<Void> checkSnapshot(Block at, Bytes snapshot) {
     return split(at, snapshot).thenCompose(parts -> inner.checkSnapshot(at, parts.own()));
+  }
+
+  @Override
+  public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException {
+    return inner.snapshotCommitment(
+        at, CertifiedSettlementTree.split(at, snapshot, tree().epochs()).own());
   }
 
   @Override

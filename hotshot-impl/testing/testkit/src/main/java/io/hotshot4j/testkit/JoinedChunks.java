@@ -51,6 +51,7 @@ record JoinedChunks(StreamingSnapshotApplication target) implements InvocationHa
                 join(target.openSnapshot((DecidedBlock) arguments[0])));
         case "canSnapshot" -> true;
         case "checkSnapshot" -> CompletableFuture.allOf(); // Restoring runs the verifier.
+        case "snapshotCommitment" -> Optional.empty();
         case "restore" -> restore((Block) arguments[0], split((Bytes) arguments[1]));
         default -> method.invoke(target, arguments);
       };

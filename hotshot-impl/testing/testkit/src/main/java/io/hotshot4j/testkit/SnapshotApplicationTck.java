@@ -1,6 +1,7 @@
 package io.hotshot4j.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,6 +15,7 @@ import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.Transaction;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
@@ -74,6 +77,12 @@ public abstract class SnapshotApplicationTck extends ApplicationFixture {
   void roundTrip() throws Exception {
     for (Checkpoint each : chain(PER_BLOCK)) {
       SnapshotApplication fresh = fresh();
+      fresh
+          .snapshotCommitment(each.block(), each.snapshot())
+          .ifPresent(
+              it ->
+                  assertEquals(
+                      each.commitment(), it, "the result of snapshotCommitment at " + each));
       assertEquals(each.commitment(), restore(fresh, each), "the result of restore at " + each);
       fresh.onStart(each.block().height());
       assertEquals(each.state(), state(fresh), "the state restored at " + each);
@@ -194,6 +203,8 @@ public abstract class SnapshotApplicationTck extends ApplicationFixture {
     assertNotEquals(before, offered.state(), "transaction(number) must change state(...)");
     SnapshotApplication behind = behind(chain);
     for (Map.Entry<String, Bytes> each : snapshots.entrySet()) {
+      boolean passesCheck = passesCheck(behind, offered, each.getValue());
+      assertEquals(before, state(behind), "the state after snapshotCommitment");
       if (confirms(behind, offered, each.getValue())) {
         // An encoding may have bytes without meaning, so other bytes may hold the right state.
         assertEquals(
@@ -202,10 +213,25 @@ public abstract class SnapshotApplicationTck extends ApplicationFixture {
             "restore returned the header's commitment for " + each.getKey());
         behind = behind(chain);
       } else {
+        assertFalse(
+            passesCheck,
+            "snapshotCommitment returned the header's commitment for " + each.getKey());
         assertEquals(before, state(behind), "the state after rejecting " + each.getKey());
       }
     }
     follow(behind, chain.subList(BEHIND, BLOCKS));
+  }
+
+  /** Returns whether snapshotCommitment is implemented and returns the header's commitment. */
+  private static boolean passesCheck(
+      SnapshotApplication application, Checkpoint at, Bytes snapshot) {
+    try {
+      return application
+          .snapshotCommitment(at.block(), snapshot)
+          .equals(Optional.of(at.commitment()));
+    } catch (DecodeException | RuntimeException refusal) {
+      return false;
+    }
   }
 
   /** Whether restore answers the header's commitment. A node takes any failure for a refusal. */

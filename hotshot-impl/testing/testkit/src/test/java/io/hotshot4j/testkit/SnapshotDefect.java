@@ -16,6 +16,8 @@ enum SnapshotDefect implements Defect {
   KEEPS_ITS_OLD_HEIGHT("startsAtTheSnapshot"),
   ADDS_TO_THE_OLD_STATE("replacesTheStateOfARunningNode"),
   STORES_ONLY_THE_HEIGHT("restartAfterRestore"),
+  CHECKS_ITS_CURRENT_STATE("roundTrip"),
+  CHECKS_WITH_THE_HEADER("alteredSnapshotLeavesTheState", "foreignSnapshotLeavesTheState"),
   HANDS_OUT_THE_RESTORED_SNAPSHOT("goesOnAlike");
 
   private final Set<String> foundBy;

@@ -15,6 +15,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -99,6 +100,20 @@ final class TinySnapshotApplication implements SnapshotApplication {
                 .i64(totals.count())
                 .i64(totals.bytes())
                 .toBytes());
+  }
+
+  @Override
+  public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException {
+    ByteBuffer bytes = snapshot.asReadOnlyBuffer();
+    if (bytes.remaining() != 20 || bytes.getInt() != FORMAT) {
+      throw new DecodeException("no snapshot");
+    }
+    return Optional.of(
+        switch (defect) {
+          case CHECKS_ITS_CURRENT_STATE -> commitment(totals);
+          case CHECKS_WITH_THE_HEADER -> at.header().stateCommitment();
+          default -> commitment(new Totals(bytes.getLong(), bytes.getLong()));
+        });
   }
 
   @Override

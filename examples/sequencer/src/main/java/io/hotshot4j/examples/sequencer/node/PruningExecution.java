@@ -16,6 +16,7 @@ import io.hotshot4j.settlement.Settlement;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -97,6 +98,13 @@ final class PruningExecution extends ExecutingApplication implements SnapshotApp
       throw new DecodeException("no node takes a snapshot at block " + at.height());
     }
     return tree;
+  }
+
+  /** Also checks the size of the tree, which the state commitment does not cover. */
+  @Override
+  public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException {
+    tree(at, snapshot);
+    return executor.snapshotCommitment(at, Bytes.EMPTY);
   }
 
   @Override

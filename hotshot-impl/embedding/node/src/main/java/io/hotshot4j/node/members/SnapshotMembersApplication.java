@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -56,6 +57,12 @@ final class SnapshotMembersApplication extends MembersApplication implements Sna
     } catch (DecodeException e) {
       return CompletableFuture.failedStage(e);
     }
+  }
+
+  @Override
+  public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException {
+    return inner.snapshotCommitment(
+        at, MembersSnapshotCodec.split(format, at, snapshot, epochs()).own());
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.light.BlockTree;
 import io.hotshot4j.query.BlockArchive;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -37,6 +38,15 @@ public final class ForgettingSequencer extends SequencerApplication implements S
           new IllegalStateException("block " + at.height() + " repeats its parent's state"));
     }
     return CompletableFuture.completedStage(decided().encoded());
+  }
+
+  @Override
+  public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) throws DecodeException {
+    BlockTree tree = BlockTree.decode(snapshot);
+    if (tree.size() != at.height().value()) {
+      throw new DecodeException("its block tree has %d blocks".formatted(tree.size()));
+    }
+    return Optional.of(tree.root());
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -40,15 +41,31 @@ final class CheckedSnapshotApplication extends CheckedApplication implements Sna
   }
 
   @Override
+  public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+    long height = at.height().value();
+    Optional<Hash> answer =
+        call("snapshotCommitment", height, () -> application.snapshotCommitment(at, snapshot));
+    answer.ifPresent(it -> compareWithHeader("snapshotCommitment", it, at));
+    return answer;
+  }
+
+  @Override
   public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
     long height = at.height().value();
     member.note("restores the snapshot of height " + height);
     Hash answer = result("restore", height, () -> application.restore(at, snapshot));
-    Hash expected = at.header().stateCommitment();
-    if (!answer.equals(expected)) {
-      member.broke(Rule.A5, height, "restore returned " + answer + "\nthe header has " + expected);
-    }
+    compareWithHeader("restore", answer, at);
     onRestored(height);
     return CompletableFuture.completedStage(answer);
+  }
+
+  private void compareWithHeader(String method, Hash answer, Block at) {
+    Hash expected = at.header().stateCommitment();
+    if (!answer.equals(expected)) {
+      member.broke(
+          Rule.A5,
+          at.height().value(),
+          method + " returned " + answer + "\nthe header has " + expected);
+    }
   }
 }

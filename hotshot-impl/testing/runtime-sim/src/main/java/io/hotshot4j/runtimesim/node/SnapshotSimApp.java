@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.sim.kit.Dice;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -18,6 +19,11 @@ final class SnapshotSimApp extends SimApp implements SnapshotApplication {
   @Override
   public CompletionStage<Bytes> snapshot(DecidedBlock at) {
     return CompletableFuture.completedStage(Bytes.wrap(database.last().toByteArray()));
+  }
+
+  @Override
+  public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+    return Optional.of(Hash.of(snapshot.toByteArray()));
   }
 
   @Override

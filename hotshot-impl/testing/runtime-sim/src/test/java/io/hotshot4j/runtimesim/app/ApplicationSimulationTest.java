@@ -128,6 +128,7 @@ class ApplicationSimulationTest {
     "CLAIMS_UNDECIDED_BLOCKS, A4, onStart returned more",
     "RESTORES_ONLY_THE_HEIGHT, A5, after restore its state is",
     "SNAPSHOT_IS_STALE, A5, restore returned",
+    "CHECKS_ANOTHER_STATE, A5, snapshotCommitment returned",
     "OBJECTS_FOR_A_WHILE, A6, not now",
     "OBJECTS_TO_ALL, PROGRESS, the first rejection reason: not now",
     "COMMITMENT_VARIES, PROGRESS, 70 s after the start",

@@ -31,6 +31,7 @@ class Counter implements Application {
     CLAIMS_UNDECIDED_BLOCKS,
     RESTORES_ONLY_THE_HEIGHT,
     SNAPSHOT_IS_STALE,
+    CHECKS_ANOTHER_STATE,
     OBJECTS_FOR_A_WHILE,
     OBJECTS_TO_ALL,
     APPLIES_A_LOCAL_VALUE,
@@ -125,6 +126,14 @@ class Counter implements Application {
     public CompletionStage<Bytes> snapshot(DecidedBlock at) {
       long saved = defect == Defect.SNAPSHOT_IS_STALE ? count - 1 : count;
       return CompletableFuture.supplyAsync(() -> Bytes.ofUtf8(Long.toString(saved)));
+    }
+
+    @Override
+    public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+      long offered = Long.parseLong(snapshot.utf8());
+      return defect == Defect.SNAPSHOT_IS_STALE
+          ? Optional.empty()
+          : Optional.of(commitment(defect == Defect.CHECKS_ANOTHER_STATE ? offered + 1 : offered));
     }
 
     @Override

@@ -122,8 +122,9 @@ public final class InMemorySnapshotManager extends SnapshotManager {
     return CompletableFuture.supplyAsync(
             () -> {
               try {
-                return Objects.requireNonNull(application)
-                    .checkSnapshot(record.block(), record.state());
+                Bytes state = record.state();
+                requireCommitment(record.block(), state);
+                return Objects.requireNonNull(application).checkSnapshot(record.block(), state);
               } catch (DecodeException e) {
                 throw new CompletionException(e);
               }
@@ -171,6 +172,14 @@ public final class InMemorySnapshotManager extends SnapshotManager {
 
   private void onTaken(DecidedBlock block, @Nullable Bytes state, @Nullable Throwable failure) {
     if (state != null && state.length() <= maxBytes) {
+      try {
+        requireCommitment(block.block(), state);
+      } catch (DecodeException | RuntimeException e) {
+        // Failure policy: the node continues with its previous snapshot.
+        pending.set(NONE);
+        onRefused(block, e);
+        return;
+      }
       var record =
           SnapshotWithBlockRecord.of(
               block.block(), block.proof(), block.payload().encoded(), state);

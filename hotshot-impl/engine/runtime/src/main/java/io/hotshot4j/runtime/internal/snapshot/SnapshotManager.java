@@ -7,6 +7,7 @@ import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.SnapshotStore;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -18,6 +19,7 @@ import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class SnapshotManager
     permits InMemorySnapshotManager, StreamedSnapshotManager {
+  private static final WarmUpAwareLog LOG = new WarmUpAwareLog(SnapshotManager.class);
+
   /**
    * The minimum time for which a snapshot is still served after a peer has asked for it, even if a
    * newer one exists.
@@ -83,6 +87,11 @@ public abstract sealed class SnapshotManager
   /** The height of a stored snapshot that may be invalid, or {@code NONE}. Guarded by this. */
   private long distrusted = NONE;
 
+  /** Whether the next load must check the snapshot that an earlier run stored. Guarded by this. */
+  private boolean isUnchecked;
+
+  private final AtomicBoolean hasWarnedOfNoCheck = new AtomicBoolean();
+
   /** Heights of snapshots handed out, and until when the blocks above them are needed. */
   private final ConcurrentSkipListMap<Long, Long> handedOut = new ConcurrentSkipListMap<>();
 
@@ -118,8 +127,16 @@ public abstract sealed class SnapshotManager
     this.trouble = trouble;
   }
 
-  /** Starts any background work, once the application is known to be at this height. */
-  public void start(BlockHeight applied) {}
+  /**
+   * Checks the stored snapshot and starts any background work, once the application is known to be
+   * at this height.
+   */
+  public synchronized void start(BlockHeight applied) {
+    isUnchecked = true;
+    if (keptHeight != NONE) {
+      load();
+    }
+  }
 
   /**
    * Registers the stored blocks up to this height with automatic retention, which decides when to
@@ -215,6 +232,11 @@ public abstract sealed class SnapshotManager
   /** Throws unless the file that a stored record refers to is complete. */
   abstract void requireFile(SnapshotWithBlockRecord.Chunks file) throws IOException;
 
+  /** Returns whether the stored snapshot has turned out to be damaged. Any thread. */
+  boolean isDamaged() {
+    return false;
+  }
+
   /** Called with the record that the storage holds, after it has been read or written. */
   void onStored(Optional<SnapshotWithBlockRecord> record) {}
 
@@ -252,7 +274,47 @@ public abstract sealed class SnapshotManager
               + ". The node fetches or takes another one");
     }
     keptHeight = heightOf(loaded);
+    if (isUnchecked && loaded.isPresent()) {
+      isUnchecked = false;
+      // A streamed snapshot was verified as it was written, and may be too large to read again.
+      loaded.filter(record -> record.chunks().isEmpty()).ifPresent(this::checkStored);
+    }
     return loaded;
+  }
+
+  /** Distrusts a stored snapshot that fails the check. It may have been stored without one. */
+  private void checkStored(SnapshotWithBlockRecord record) {
+    try {
+      requireCommitment(record.block(), record.state());
+    } catch (DecodeException | RuntimeException e) {
+      // Failure policy: the node continues as if it had no snapshot.
+      distrust();
+      trouble.accept(
+          "the stored snapshot at height %s is invalid: %s"
+                  .formatted(record.block().height(), FailureText.describe(e))
+              + ". The node does not offer it, and prunes nothing until it has taken a valid one."
+              + " Check the application, and keep its state until then");
+    }
+  }
+
+  /**
+   * Throws unless a snapshot that is not streamed holds the state that its block commits to. If the
+   * application cannot tell, warns once instead. Any thread.
+   */
+  final void requireCommitment(Block at, Bytes state) throws DecodeException {
+    if (application instanceof SnapshotApplication able) {
+      Optional<Hash> actual = able.snapshotCommitment(at, state);
+      if (actual.isPresent() && !actual.get().equals(at.header().stateCommitment())) {
+        throw new DecodeException("its state does not match its block's state commitment");
+      }
+      if (actual.isEmpty() && !hasWarnedOfNoCheck.getAndSet(true)) {
+        LOG.get()
+            .warn(
+                "this node cannot check its snapshots, so pruning may delete the only blocks from"
+                    + " which the state can be rebuilt. Implement"
+                    + " SnapshotApplication.snapshotCommitment, and forward it in every wrapper");
+      }
+    }
   }
 
   /**
@@ -305,6 +367,7 @@ public abstract sealed class SnapshotManager
 
   void keep(SnapshotWithBlockRecord record, Bytes encoded) throws IOException {
     storage.keepSnapshot(encoded);
+    isUnchecked = false;
     reloadNanos = Long.MAX_VALUE;
     keptBytes = lengthOf(record);
     lost = false;
@@ -393,7 +456,7 @@ public abstract sealed class SnapshotManager
     if (every == 0) {
       return Long.MAX_VALUE;
     }
-    long needed = keptHeight;
+    long needed = isDamaged() ? NONE : keptHeight;
     long now = nanoTime.getAsLong();
     handedOut.values().removeIf(until -> now >= until);
     Map.Entry<Long, Long> lowest = handedOut.firstEntry();

@@ -96,6 +96,7 @@ public final class StreamedSnapshotManager extends SnapshotManager {
 
   @Override
   public void start(BlockHeight height) {
+    super.start(height);
     applied = height.value();
     loop.start();
   }
@@ -121,6 +122,11 @@ public final class StreamedSnapshotManager extends SnapshotManager {
     if (store.length(file.name().toString()) < file.length()) {
       throw new IOException("its file " + file.name() + " is missing or truncated");
     }
+  }
+
+  @Override
+  boolean isDamaged() {
+    return offers.withdrawnFile().isPresent();
   }
 
   @Override
