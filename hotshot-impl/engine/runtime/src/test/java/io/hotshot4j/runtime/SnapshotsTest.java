@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,7 +32,9 @@ import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.runtime.internal.snapshot.InMemorySnapshotManager;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
 import io.hotshot4j.storage.MemoryStorage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +46,8 @@ import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -454,6 +459,23 @@ class SnapshotsTest {
 
     apply(snapshots, 30, 30, 0);
     assertEquals(history.block(30), snapshots.load().orElseThrow().block());
+  }
+
+  @Test
+  @ResourceLock(Resources.GLOBAL)
+  void anApplicationWithoutTheCheckPrunesAndIsWarnedOnce() {
+    PrintStream before = System.err;
+    ByteArrayOutputStream logged = new ByteArrayOutputStream();
+    SnapshotManager snapshots = everyTen();
+    System.setErr(new PrintStream(logged, true, UTF_8));
+    try {
+      apply(snapshots, 1, 30, 0);
+    } finally {
+      System.setErr(before);
+    }
+    assertEquals(30, snapshots.neededFrom());
+    assertEquals(
+        1, logged.toString(UTF_8).lines().filter(it -> it.contains("snapshotCommitment")).count());
   }
 
   /** An application without the check has stored it. Its first read after the start may fail. */
