@@ -39,7 +39,7 @@ final class SequencerCheck extends CheckProgram {
     List<String> damaged = damagedQueryFiles(home);
     if (!damaged.isEmpty()) {
       throw new ProgramException(
-          "the chain is valid (%s), but the query database is not: %s. The sequencer rebuilds it by itself, now or when it is started; or delete query/ while it is stopped"
+          "the chain is valid (%s), but the query database is not: %s. The sequencer rebuilds it by itself, now or when it is started; or move query/ out of the data directory while it is stopped"
               .formatted(chain, String.join("; ", damaged)));
     }
     checkAcceptedLog(home, chain);

@@ -91,7 +91,7 @@ final class EpochEnds {
         throw new QueryException(
             "the end of epoch "
                 + epoch
-                + " in the query database is damaged; delete the database to rebuild it",
+                + " in the query database is damaged; give the node an empty database to rebuild it",
             e);
       }
     }
