@@ -439,6 +439,55 @@ class FormerMembersTest {
     assertTrue(network.runUntil(() -> mayLeave(0), Duration.ofSeconds(45)));
   }
 
+  @ParameterizedTest(name = "it had begun to fetch: {0}")
+  @ValueSource(booleans = {false, true})
+  @Tag("slow")
+  void aSuccessorThatReturnsIsAwaitedAgain(boolean hadBegun) {
+    withSnapshots(Availability.ALL, 10, 10, 10, 1_000);
+    withholdHistoryFrom(7);
+    if (hadBegun) {
+      changeTo(SUCCESSORS);
+      assertMustStay(network.key(7) + " is fetching");
+      network.kill(7);
+    } else {
+      network.kill(7);
+      network.name(network.committee(SUCCESSORS));
+    }
+    assertTrue(network.runUntil(() -> mayLeave(0), Duration.ofMinutes(20)));
+    network.run(Duration.ofSeconds(10));
+    network.start(7);
+    assertTrue(network.runUntil(() -> !mayLeave(0), SOON));
+    network.run(Duration.ofSeconds(10));
+    assertMustStay(network.key(7) + " is fetching");
+    stopWithholding();
+    network.require("the handover", () -> mayLeave(0));
+    assertTrue(storesAll(7));
+  }
+
+  @Test
+  @Tag("slow")
+  void reconnectingHoldsAFormerMemberForAnHourAtMost() {
+    withSnapshots(Availability.ALL, 10, 10, 10, 1_000);
+    withholdHistoryFrom(7);
+    List<String> troubles = network.troublesOf(0);
+    changeTo(SUCCESSORS);
+    network.run(Duration.ofMinutes(57));
+    assertEquals(1, namingNode7(troubles), troubles::toString);
+    restart(network.options, 7);
+    network.run(Duration.ofSeconds(10));
+    assertMustStay(network.key(7) + " is fetching");
+    for (int i = 0; i < 15; i++) {
+      restart(network.options, 7);
+      network.run(SOON);
+    }
+    assertEquals(Optional.empty(), network.node(0).epochStatus().neededFor());
+    assertEquals(2, namingNode7(troubles), troubles::toString);
+  }
+
+  private long namingNode7(List<String> troubles) {
+    return troubles.stream().filter(it -> it.contains(network.key(7) + " is fetching")).count();
+  }
+
   /** Without a DA committee, release 6 ignores requests for receipts. */
   @Test
   @Tag("slow")

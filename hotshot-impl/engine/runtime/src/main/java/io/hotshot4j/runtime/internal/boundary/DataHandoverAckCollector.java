@@ -51,7 +51,7 @@ public final class DataHandoverAckCollector {
 
   /**
    * How long this node waits for a member that is fetching blocks, counted from that member's last
-   * progress.
+   * progress or connection.
    */
   private static final long GRACE_NANOS = 60_000_000_000L;
 
@@ -95,7 +95,7 @@ public final class DataHandoverAckCollector {
      */
     long prunedBelow;
 
-    /** The lowest start of its log that the member has reported while fetching, or 0. */
+    /** The start of its log that the member has last reported while fetching, or 0. */
     long fetchedFrom;
 
     /**
@@ -108,6 +108,9 @@ public final class DataHandoverAckCollector {
 
     /** The kind of the member's last answer, or null if it has not answered. */
     @Nullable Kind kind;
+
+    /** Whether the end of the wait for this member has been logged. */
+    boolean isOverdue;
 
     boolean hasConnected;
     boolean skipping;
@@ -184,8 +187,8 @@ public final class DataHandoverAckCollector {
       now.put(peer, successor);
     }
     successors = now;
+    state = null;
     tick(current, last);
-    logLater(current.epoch(), new Backoff(FIRST_LOG_NANOS, MAX_LOG_NANOS));
   }
 
   private long lastHeight(Membership ended) {
@@ -201,10 +204,16 @@ public final class DataHandoverAckCollector {
     State before = state;
     state = new State(current.epoch(), obstacle);
     if (obstacle.isEmpty()) {
+      warnOfOverdue(lastHeight);
       if (before != null && before.obstacle().isPresent()) {
         node.reporter().info("the current members no longer need the blocks on this node");
       }
-      return;
+      if (successors.values().stream().allMatch(each -> each.next > lastHeight)) {
+        return;
+      }
+      // Keep asking the others, because one of them may return and continue to fetch.
+    } else if (before == null || before.obstacle().isEmpty()) {
+      logLater(current.epoch(), new Backoff(FIRST_LOG_NANOS, MAX_LOG_NANOS));
     }
     long now = node.nanoTime();
     Map<PeerId, Successor> due = new LinkedHashMap<>();
@@ -226,6 +235,21 @@ public final class DataHandoverAckCollector {
           node.net().outbound().send(Recipients.only(peer), request.message());
         });
     loop.timers().set(now + TICK_NANOS, () -> tick(current, ended));
+  }
+
+  /** Names each member that has not finished fetching when this node stops waiting for it. */
+  private void warnOfOverdue(long lastHeight) {
+    for (Successor each : successors.values()) {
+      if (each.fetchedFrom > 0 && each.next <= lastHeight && !each.isOverdue) {
+        each.isOverdue = true;
+        node.reporter()
+            .trouble(
+                ("this former member no longer waits for a member that has made no progress for a"
+                        + " minute, or has not finished within an hour (%s). If no other node has those"
+                        + " blocks, keep this one running until that member is ready")
+                    .formatted(each.describe()));
+      }
+    }
   }
 
   private Optional<String> evaluate(Membership current, long lastHeight) {
@@ -297,7 +321,9 @@ public final class DataHandoverAckCollector {
         successor.next = firstKept;
         successor.prunedBelow = 0;
       }
-      if (successor.kind == null && !successor.hasConnected) {
+      if (successor.fetchedFrom > 0) {
+        extendGrace(successor); // It could make no progress while it was disconnected.
+      } else if (successor.kind == null && !successor.hasConnected) {
         successor.graceNanos = node.nanoTime() + FIRST_GRACE_NANOS;
       }
       successor.hasConnected = true;
@@ -343,15 +369,17 @@ public final class DataHandoverAckCollector {
 
   private void onFetching(Successor successor, long lowest) {
     if (successor.fetchedFrom == 0 || lowest < successor.fetchedFrom) {
-      successor.fetchedFrom = lowest;
       extendGrace(successor);
       askSoon(successor);
     }
+    // The start of its log can also rise, if the member has begun again from a newer snapshot.
+    successor.fetchedFrom = lowest;
   }
 
   private void extendGrace(Successor successor) {
     successor.graceNanos =
         Math.min(node.nanoTime() + GRACE_NANOS, successor.sinceNanos + MAX_GRACE_NANOS);
+    successor.isOverdue &= node.nanoTime() >= successor.graceNanos;
   }
 
   /**
