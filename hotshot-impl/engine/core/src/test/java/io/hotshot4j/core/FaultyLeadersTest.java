@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotshot4j.api.Timing;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.message.Certificates;
 import io.hotshot4j.core.message.Message;
 import io.hotshot4j.core.message.Proposal;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,6 +122,41 @@ class FaultyLeadersTest {
     }
     sendHeartbeats(cluster, 0b111);
     cluster.runUntil("view 4", () -> cluster.node(0).view().value() >= 4, 3_000);
+  }
+
+  /** Three failed views have halved the timeout to less than three heartbeats. */
+  @Test
+  void aLeaderWithASlowBuildKeepsItsViewAfterDeadLeaders() {
+    Cluster cluster = withSilent(10, Set.of());
+    new Client(cluster).decide(10);
+    long first = cluster.node(0).view().value();
+    LongStream.range(first, first + 3).forEach(view -> cluster.node((int) view % 10).kill());
+    int leader = (int) (first + 3) % 10;
+    Cluster.Node watcher = cluster.node(leader);
+    cluster.buildMillis = payload -> 450;
+    int before = watcher.decided.size();
+    watcher.submit("slow");
+    cluster.runUntil("a decision", () -> watcher.decided.size() > before + 1, 60_000);
+    assertEquals(List.of(), Outcomes.lostViews(watcher, 10, seat -> seat == leader));
+  }
+
+  /** After one overrun, the next leader may build for 15 s. It proposes, but the votes are lost. */
+  @Test
+  void unusedBuildTimeDoesNotProlongAViewAfterItsProposal() {
+    Cluster cluster = withSilent(4, Set.of());
+    new Client(cluster).decide(4);
+    cluster.run(1_000);
+    View overrun = cluster.node(0).view();
+    cluster.buildMillis = payload -> 1_200;
+    cluster.node(0).submit("slow");
+    cluster.run(500);
+    cluster.buildMillis = payload -> 400;
+    cluster.runUntil("a failed view", () -> cluster.node(0).view().isAfter(overrun), 5_000);
+    cluster.run(100);
+    cluster.messageLost =
+        (to, message) -> !(message instanceof Proposal || message instanceof Certificates);
+    long before = Outcomes.timeouts(cluster);
+    cluster.runUntil("a timeout", () -> Outcomes.timeouts(cluster) > before, 5_000);
   }
 
   /** Its proposal brings the certificates to a member that has missed them. */
