@@ -226,8 +226,9 @@ public final class NodeBuilder {
    * without a rejoin since, the member may sign twice.</b>
    *
    * <p>The statement applies only to the highest database that the node has found ahead of its log,
-   * which its messages name. Remove it once the node has started. The start is refused without a
-   * safety record, and with {@code REJOINING}.
+   * which its messages name. Remove it once the node has started, because each start with it makes
+   * the statement again. The start is refused without a safety record, with {@code REJOINING}, and
+   * if a lower database is ahead of the log.
    *
    * @param height the height of the copy, as its {@code durableState} first reported it
    * @param commitment its state commitment at that height

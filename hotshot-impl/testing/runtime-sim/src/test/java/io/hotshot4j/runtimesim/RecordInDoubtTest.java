@@ -13,6 +13,7 @@ import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.ForwardingStorage;
+import io.hotshot4j.api.storage.RecoveredState;
 import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
@@ -20,9 +21,11 @@ import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.runtime.StoredRecords;
 import io.hotshot4j.runtime.internal.context.JointRecoveryConsent;
 import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.support.internal.chain.NoSkipAheadStorage;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -271,6 +274,52 @@ class RecordInDoubtTest {
       refuse(SELF, later);
       assertSignsNothingOn(first);
     }
+  }
+
+  @Test
+  void aStatementForAHigherCopyDoesNotCoverAnotherDatabaseAheadOfTheLog() {
+    long newer = haltWithSelfBehind();
+    refuse(SELF, newer + 100);
+    // A rollback to this marked storage, with the statement still set, looks the same.
+    self().intactStorage = at(newer + 100);
+    assertRefused(SELF, newer, "names another database");
+    self().intactStorage = Optional.empty();
+    assertSignsNothingOn(newer);
+    self().intactStorage = at(newer + 100);
+    start(SELF, height(SELF));
+    decide();
+  }
+
+  @Test
+  void aRefusalLeavesAnImportedStorageWithoutAKey() {
+    Bytes imported =
+        StoredRecords.withoutMemory(network.genesis, Optional.empty()).safetyRecord().orElseThrow();
+    List<Bytes> written = new ArrayList<>();
+    self().storageWrapper =
+        storage ->
+            new NoSkipAheadStorage(
+                holding(imported, storage, written), new Database(7), "Extension");
+    assertRefused(SELF, 7, "keeps state of its own");
+    assertTrue(written.stream().allMatch(imported::equals), written::toString);
+  }
+
+  /** Returns a storage that reports a safety record, and collects those that are written. */
+  private static ConsensusStorage holding(
+      Bytes record, ConsensusStorage storage, List<Bytes> written) {
+    return new ForwardingStorage(storage) {
+      @Override
+      public RecoveredState recover() throws IOException {
+        RecoveredState state = super.recover();
+        return new RecoveredState(
+            Optional.of(record), state.undecided(), state.lastDecided(), state.notes());
+      }
+
+      @Override
+      public CompletionStage<Void> append(WriteBatch batch, Durability durability) {
+        batch.safetyRecord().ifPresent(written::add);
+        return super.append(batch, durability);
+      }
+    };
   }
 
   @Test

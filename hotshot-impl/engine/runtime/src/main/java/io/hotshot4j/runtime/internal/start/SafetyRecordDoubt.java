@@ -25,8 +25,11 @@ record SafetyRecordDoubt(NodeComponents components) {
    * that is set already may be a forgotten setting.
    */
   StoredSafety marked(StoredSafety found, boolean hasBlocks, DurableState database) {
+    if (found.lost() && found.doubt().isEmpty()) {
+      return found; // An imported chain names no key, and can be extended only while that is so.
+    }
     StartMode mode = components.options().startMode();
-    boolean isNew = found.doubt().isPresent() || !hasBlocks && !found.lost();
+    boolean isNew = found.doubt().isPresent() || !hasBlocks;
     if (found.recordEvenInDoubt().isEmpty()
         && (!isNew || mode == StartMode.FOUNDING || mode == StartMode.REJOINING)) {
       return new StoredSafety(found.genesis(), components.self(), Optional.empty(), true);
@@ -53,6 +56,20 @@ record SafetyRecordDoubt(NodeComponents components) {
     }
   }
 
+  /**
+   * Throws if the statement would clear the mark although another database is ahead of the log. A
+   * mark hides a lower database, which may be the only sign of a rollback after the statement.
+   */
+  void requireStatementToName(DurableState database, StoredSafety marked) {
+    if (confirmed(marked).isPresent()
+        && !components.intactStorage().equals(Optional.of(database))) {
+      throw new HotShotException(
+          ("The application's database is at height %s, ahead of the storage, but %s names another"
+                  + " database. Remove that setting until the node has started on this one")
+              .formatted(database.height(), STATEMENT));
+    }
+  }
+
   /** Returns the record in doubt, if the operator's statement names the database of its mark. */
   Optional<SafetyRecord> confirmed(StoredSafety stored) {
     return stored
@@ -72,9 +89,9 @@ record SafetyRecordDoubt(NodeComponents components) {
         .filter(it -> it.record().isPresent())
         .map(
             it ->
-                ("%s. Only if the storage was never restored or rolled back, and just the database"
-                        + " was replaced, keep the safety record by calling %s with height %s and"
-                        + " commitment %s")
+                ("%s. Only if the member last ran on this very storage, which was not restored or"
+                        + " rolled back, keep the safety record by calling %s for one start, with"
+                        + " height %s and commitment %s")
                     .formatted(text, STATEMENT, it.database().height(), it.database().commitment()))
         .orElse(text);
   }

@@ -1,5 +1,6 @@
 package io.hotshot4j.runtime.internal.start;
 
+import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.DurableState;
@@ -124,7 +125,11 @@ public final class StartupRecovery {
     StoredSafety marked = store(doubt.marked(found, hasBlocks, database));
     try {
       doubt.requireRecordForStatement(marked.recordEvenInDoubt());
+      doubt.requireStatementToName(database, marked);
       startup.beginAtDatabase(database, state.lastDecided().orElse(BlockHeight.GENESIS), () -> {});
+    } catch (ForkException e) {
+      node.reporter().warn("cannot start. " + doubt.explanation(marked)); // Its message is fixed.
+      throw e;
     } catch (HotShotException e) {
       throw doubt.explained(e, marked);
     }
