@@ -73,6 +73,8 @@ public final class PendingEpochChangeTracker {
    */
   private volatile @Nullable Due dueOnOthers;
 
+  private int loggedVersion;
+
   private @Nullable Named named;
   private volatile long appliedHeight;
 
@@ -421,6 +423,9 @@ public final class PendingEpochChangeTracker {
       if (!book.ready(next, true).isEmpty()) {
         if (!shown.equals(Optional.of(next))) {
           dueOnOthers = new Due(next, Instant.ofEpochMilli(node.scheduling().wallMillis()));
+        }
+        if (version > loggedVersion) { // A member can withdraw and repeat its announcement at will.
+          loggedVersion = version;
           node.reporter()
               .info("a change is due: " + next + "; only other members allow that version so far");
         }

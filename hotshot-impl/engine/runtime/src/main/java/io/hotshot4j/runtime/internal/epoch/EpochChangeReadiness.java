@@ -374,10 +374,13 @@ public final class EpochChangeReadiness {
         : Optional.of(Violation.MEMBERS_MISSING);
   }
 
-  /** Returns whether members of the next committee are missing, and all of them are overdue. */
+  /**
+   * Returns whether a next member is overdue, and all that are missing are. None need be missing,
+   * because a faulty member may have announced its readiness only to this node.
+   */
   public synchronized boolean isDoneWaiting(NextEpoch next) {
-    List<PublicKey> missing = missing(next);
-    return !missing.isEmpty() && missing.stream().allMatch(this::isOverdue);
+    return missing(next).stream().allMatch(this::isOverdue)
+        && next.committee().members().stream().map(Member::key).anyMatch(this::isOverdue);
   }
 
   private List<PublicKey> missing(NextEpoch next) {

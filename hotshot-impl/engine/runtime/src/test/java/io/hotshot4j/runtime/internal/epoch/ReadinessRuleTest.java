@@ -151,6 +151,14 @@ class ReadinessRuleTest {
     assertEquals(Optional.empty(), book.objection(NEXT), "a vote does not depend on it");
   }
 
+  @Test
+  void aMemberThatMissesNobodyIsAlsoDoneWaitingAfterTheTimeout() {
+    announce(NEXT, 0, 2, 3, 4, 5);
+    assertFalse(book.isDoneWaiting(NEXT));
+    now = TIMEOUT.toNanos();
+    assertTrue(book.isDoneWaiting(NEXT));
+  }
+
   private void relay(int member, int other) {
     var both = new ArrayList<>(ready(member, NEXT).announcements());
     both.addAll(ready(other, NEXT).announcements());
