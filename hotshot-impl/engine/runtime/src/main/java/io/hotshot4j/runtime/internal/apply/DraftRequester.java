@@ -228,9 +228,13 @@ final class DraftRequester {
 
     void offer() {
       long began = nanoTime.getAsLong();
+      // The size limit suits a whole turn. After a slow failure, a draft of that size would be
+      // late.
+      double left = 1 - Math.min(0.75, 1.5 * spentNanos / effect.budgetNanos());
+      int count = (int) Math.ceil(maxCount() * left);
       var offer =
           new BuildTransactionOffer(
-              suspects, this::rank, passed, maxCount(), pool.window().wantedBytes());
+              suspects, this::rank, passed, count, pool.window().wantedBytes());
       offer.addPending(candidates, maxTransactions, maxPayloadBytes);
       draft(offer, draft -> onDraft(offer, draft, nanoTime.getAsLong() - began));
     }

@@ -359,6 +359,27 @@ class DraftRequesterTest extends BlockBuilderScenario {
   }
 
   @Test
+  void aDraftAfterASlowFailureGetsOnlyWhatIsLeftOfTheLimit() {
+    List<Transaction> own = IntStream.range(0, 300).mapToObj(i -> filler(i, 0)).toList();
+    List<Integer> sizes = new ArrayList<>();
+    buildWith(
+        (none, stamp) -> {
+          List<Transaction> offer = stamp.withoutUndecided(own);
+          sizes.add(offer.size());
+          if (offer.contains(own.get(0))) {
+            now += 250;
+            throw new IllegalArgumentException("malformed");
+          }
+          return offer;
+        });
+    builder.drafts.size.onOverrun();
+
+    turn();
+
+    assertEquals(List.of(64, 40), sizes);
+  }
+
+  @Test
   void aFullPoolEvictsABlamedTransactionAndFailsItsReceipt() {
     Transaction bad = Transaction.ofUtf8("bad");
     var receipt = receipts.submit(pool, bad).toCompletableFuture();
