@@ -1,6 +1,7 @@
 package io.hotshot4j.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.types.BlockHeight;
@@ -139,6 +140,13 @@ class ApplyCursorTest {
     cursor().resume(new BlockHeight(LENGTH));
     assertEquals(List.of(why), failures);
     assertEquals(List.of(), ledger.heights);
+  }
+
+  @Test
+  void theAdviceToUseAnotherStorageIncludesTheRejoin() {
+    cursor().resume(new BlockHeight(LENGTH + 1));
+    String advice = failures.toString();
+    assertTrue(advice.contains("has it, and start once with StartMode.REJOINING"), advice);
   }
 
   private static final class Inline implements Lane {

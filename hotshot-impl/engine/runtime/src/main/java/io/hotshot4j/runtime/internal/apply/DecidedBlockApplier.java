@@ -8,6 +8,7 @@ import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.ParentLeafLookup;
+import io.hotshot4j.support.internal.text.SettingName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -210,7 +211,9 @@ public final class DecidedBlockApplier {
               "The application has applied blocks up to height "
                   + applied
                   + ", but the storage lacks the next block. Start the node with a storage that has"
-                  + " it, or with a newer application state"));
+                  + " it, and start once with "
+                  + SettingName.REJOIN
+                  + ". Or start it with a newer application state"));
     }
   }
 
