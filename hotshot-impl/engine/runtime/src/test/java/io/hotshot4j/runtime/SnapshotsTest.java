@@ -508,6 +508,29 @@ class SnapshotsTest {
     assertEquals(isInvalid ? 13 : 10, snapshots.neededFrom());
   }
 
+  @Test
+  void nothingIsPrunedWhileADeferredCheckRuns() throws IOException {
+    storage.keepSnapshot(ofAnother(10).encoded());
+    List<SnapshotManager> manager = new ArrayList<>();
+    List<Long> needed = new ArrayList<>();
+    tally =
+        new Tally() {
+          @Override
+          public Optional<Hash> snapshotCommitment(Block at, Bytes snapshot) {
+            needed.add(manager.get(0).neededFrom());
+            return Optional.of(at.header().stateCommitment());
+          }
+        };
+    SnapshotManager snapshots = everyTenOn(failingOnce(new AtomicBoolean(true)));
+    manager.add(snapshots);
+    snapshots.load();
+    snapshots.start(new BlockHeight(12));
+    snapshots.load();
+
+    assertEquals(List.of(0L), needed);
+    assertEquals(10, snapshots.neededFrom());
+  }
+
   private static class Inline implements Lane {
     @Override
     public void execute(Runnable task) {

@@ -8,25 +8,31 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.SnapshotChunks;
+import io.hotshot4j.api.app.StreamingSnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.storage.SnapshotStore;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.core.message.SnapshotRequest;
 import io.hotshot4j.core.message.SnapshotResponse;
 import io.hotshot4j.runtime.internal.record.SnapshotFileName;
 import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
+import io.hotshot4j.runtime.internal.snapshot.StreamedSnapshotManager;
 import io.hotshot4j.storage.MemoryStorage;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -213,6 +219,38 @@ class StreamedSnapshotsTest {
     StreamingNode switched = new StreamingNode(time, node.tally, node.storage, 100);
 
     assertEquals(2, switched.snapshotUpTo(4).offer().block().height().value());
+  }
+
+  @Test
+  void prunesNothingUpToAWholeSnapshotThatTheApplicationCannotRestore() throws IOException {
+    node.snapshotUpTo(1).snapshots.close();
+    History chain = StreamingNode.HISTORY;
+    node.storage.keepSnapshot(
+        SnapshotWithBlockRecord.of(chain.block(1), chain.proof(1), chain.payload(1), Bytes.EMPTY)
+            .encoded());
+    var onlyStreaming =
+        (StreamingSnapshotApplication)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {StreamingSnapshotApplication.class},
+                (proxy, method, arguments) -> method.invoke(node.tally, arguments));
+    var snapshots =
+        new StreamedSnapshotManager(
+            node.storage,
+            node.store(),
+            onlyStreaming,
+            NodeOptions.defaults().withSnapshotEvery(100),
+            1024,
+            time,
+            node.log::add,
+            node.log::add,
+            Assertions::fail);
+    snapshots.load();
+    snapshots.start(new BlockHeight(1));
+    snapshots.close();
+
+    assertEquals(0, snapshots.neededFrom());
+    assertLinesMatch(List.of(".*at height 1 is invalid: .*no SnapshotApplication.*"), node.log);
   }
 
   @Test

@@ -273,12 +273,12 @@ public abstract sealed class SnapshotManager
               + e.getMessage()
               + ". The node fetches or takes another one");
     }
-    keptHeight = heightOf(loaded);
     if (isUnchecked && loaded.isPresent()) {
       isUnchecked = false;
       // A streamed snapshot was verified as it was written, and may be too large to read again.
       loaded.filter(record -> record.chunks().isEmpty()).ifPresent(this::checkStored);
     }
+    keptHeight = heightOf(loaded); // Follows the check, because neededFrom takes no lock.
     return loaded;
   }
 
@@ -288,7 +288,8 @@ public abstract sealed class SnapshotManager
       requireCommitment(record.block(), record.state());
     } catch (DecodeException | RuntimeException e) {
       // Failure policy: the node continues as if it had no snapshot.
-      distrust();
+      distrusted = record.block().height().value();
+      lost = true;
       trouble.accept(
           "the stored snapshot at height %s is invalid: %s"
                   .formatted(record.block().height(), FailureText.describe(e))
@@ -298,22 +299,20 @@ public abstract sealed class SnapshotManager
   }
 
   /**
-   * Throws unless a snapshot that is not streamed holds the state that its block commits to. If the
-   * application cannot tell, warns once instead. Any thread.
+   * Throws unless a snapshot that is not streamed can be restored and holds the state that its
+   * block commits to. If the application cannot tell, warns once instead. Any thread.
    */
   final void requireCommitment(Block at, Bytes state) throws DecodeException {
-    if (application instanceof SnapshotApplication able) {
-      Optional<Hash> actual = able.snapshotCommitment(at, state);
-      if (actual.isPresent() && !actual.get().equals(at.header().stateCommitment())) {
-        throw new DecodeException("its state does not match its block's state commitment");
-      }
-      if (actual.isEmpty() && !hasWarnedOfNoCheck.getAndSet(true)) {
-        LOG.get()
-            .warn(
-                "this node cannot check its snapshots, so pruning may delete the only blocks from"
-                    + " which the state can be rebuilt. Implement"
-                    + " SnapshotApplication.snapshotCommitment, and forward it in every wrapper");
-      }
+    Optional<Hash> actual = wholeSnapshots().snapshotCommitment(at, state);
+    if (actual.isPresent() && !actual.get().equals(at.header().stateCommitment())) {
+      throw new DecodeException("its state does not match its block's state commitment");
+    }
+    if (actual.isEmpty() && !hasWarnedOfNoCheck.getAndSet(true)) {
+      LOG.get()
+          .warn(
+              "this node cannot check its snapshots, so pruning may delete the only blocks from"
+                  + " which the state can be rebuilt. Implement"
+                  + " SnapshotApplication.snapshotCommitment, and forward it in every wrapper");
     }
   }
 
@@ -583,8 +582,13 @@ public abstract sealed class SnapshotManager
   Supplier<CompletionStage<Hash>> restoration(SnapshotWithBlockRecord record)
       throws DecodeException {
     Bytes state = record.state();
+    SnapshotApplication able = wholeSnapshots();
+    return () -> able.restore(record.block(), state);
+  }
+
+  private SnapshotApplication wholeSnapshots() throws DecodeException {
     if (application instanceof SnapshotApplication able) {
-      return () -> able.restore(record.block(), state);
+      return able;
     }
     throw new DecodeException("it is not streamed, and the application is no SnapshotApplication");
   }
