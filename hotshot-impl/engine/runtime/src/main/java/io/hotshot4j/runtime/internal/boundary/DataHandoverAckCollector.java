@@ -123,6 +123,11 @@ public final class DataHandoverAckCollector {
       this.graceNanos = now + FIRST_GRACE_NANOS;
     }
 
+    /** Returns whether the member may fetch, after an upgrade, what it has reported as pruned. */
+    boolean mayFetchLater() {
+      return kind == Kind.STORED && prunedBelow > 0;
+    }
+
     String describe() {
       if (kind == null) {
         return key + " has not answered, so it is down or needs an upgrade";
@@ -208,7 +213,8 @@ public final class DataHandoverAckCollector {
       if (before != null && before.obstacle().isPresent()) {
         node.reporter().info("the current members no longer need the blocks on this node");
       }
-      if (successors.values().stream().allMatch(each -> each.next > lastHeight)) {
+      if (successors.values().stream()
+          .allMatch(it -> it.next > lastHeight && !it.mayFetchLater())) {
         return;
       }
       // Keep asking the others, because one of them may return and continue to fetch.
@@ -315,9 +321,8 @@ public final class DataHandoverAckCollector {
   void onPresent(PeerId peer) {
     Successor successor = successors.get(peer);
     if (successor != null) {
-      if (successor.kind == Kind.STORED && successor.prunedBelow > 0) {
-        // Ask again from the first kept block. The member may have been upgraded, and would then
-        // fetch the blocks that it has reported as pruned.
+      if (successor.mayFetchLater()) {
+        // Ask again from the first kept block, because the member may have been upgraded.
         successor.next = firstKept;
         successor.prunedBelow = 0;
       }
