@@ -8,8 +8,10 @@ import io.hotshot4j.api.NodeStatus;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.app.DurableState;
+import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.ForwardingStorage;
@@ -32,7 +34,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules M1 to M5, for a log that was found behind its database. The seed is 1. */
 @Tag("slow")
@@ -48,10 +53,12 @@ class RecordInDoubtTest {
   private static final Hash STATE = Hash.of(ByteBuffer.allocate(Hash.LENGTH).putLong(1).array());
 
   private QuietNetwork network = new QuietNetwork(1, 4, 4, Availability.ALL, 3);
+  private LongFunction<Database> databases = Database::new;
+  private boolean reportsState = true;
 
   /** A ledger whose database is only a height. Height 0 is an empty database. */
-  private final class Database extends QuietNetwork.Ledger implements DurableApplication {
-    private long height;
+  private class Database extends QuietNetwork.Ledger implements DurableApplication {
+    long height;
 
     Database(long height) {
       network.super();
@@ -60,7 +67,7 @@ class RecordInDoubtTest {
 
     @Override
     public Optional<DurableState> durableState() {
-      return height == 0 ? Optional.empty() : at(height);
+      return height == 0 || !reportsState ? Optional.empty() : at(height);
     }
 
     @Override
@@ -77,6 +84,23 @@ class RecordInDoubtTest {
     public CompletionStage<Void> onDecideHeader(Block block, CommitProof proof) {
       height = block.height().value();
       return super.onDecideHeader(block, proof);
+    }
+  }
+
+  private final class SnapshotDatabase extends Database implements SnapshotApplication {
+    SnapshotDatabase(long height) {
+      super(height);
+    }
+
+    @Override
+    public CompletionStage<Bytes> snapshot(DecidedBlock at) {
+      return CompletableFuture.completedStage(Bytes.EMPTY);
+    }
+
+    @Override
+    public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
+      height = at.height().value();
+      return CompletableFuture.completedStage(STATE);
     }
   }
 
@@ -102,7 +126,7 @@ class RecordInDoubtTest {
   }
 
   private void begin(int... nodes) {
-    Arrays.stream(nodes).forEach(node -> network.machine(node).ledger = new Database(0));
+    Arrays.stream(nodes).forEach(node -> network.machine(node).ledger = databases.apply(0));
     network.start(nodes);
     decide();
   }
@@ -126,7 +150,7 @@ class RecordInDoubtTest {
     QuietNetwork.Machine machine = network.machine(node);
     machine.losePower();
     machine.mayBeRefused = true;
-    machine.ledger = new Database(height);
+    machine.ledger = databases.apply(height);
     machine.start();
     network.require("the start", () -> machine.node != null || machine.failure != null);
     return machine.node != null ? "" : String.valueOf(machine.failure);
@@ -176,6 +200,54 @@ class RecordInDoubtTest {
     network.kill(2);
     start(SELF, height(SELF));
     decide();
+  }
+
+  @Test
+  void theRefusalOfAnApplicationWithoutDurableStateIsRememberedAndNamesTheStatement() {
+    reportsState = false;
+    long newer = haltWithSelfBehind();
+    long own = height(SELF);
+    String refusal = restart(SELF, newer);
+    assertTrue(refusal.contains("but the storage ends at"), refusal);
+    assertSignsNothingOn(0);
+
+    Hash standIn = network.genesis.hash();
+    assertTrue(refusal.endsWith("height " + newer + " and commitment " + standIn), refusal);
+    self().intactStorage = Optional.of(new DurableState(new BlockHeight(newer), standIn));
+    start(SELF, own);
+    decide();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anUnreadableSnapshotIsReplacedButHidesNoDatabase(boolean isDurable) {
+    reportsState = isDurable;
+    databases = SnapshotDatabase::new;
+    network.options = network.options.withSnapshotEvery(1).withRetainedBlocks(1_000);
+    long newer = haltWithSelfBehind();
+    long ahead = height(SELF) + 2;
+    self().storageWrapper = RecordInDoubtTest::withUnreadableSnapshot;
+    assertSignsNothingOn(ahead);
+    assertTrue(self().ledger.blocks.headMap(ahead + 1, true).isEmpty(), "a snapshot is restored");
+    assertTrue(height(SELF) >= newer);
+    self().storageWrapper = UnaryOperator.identity();
+    assertSignsNothingOn(0);
+
+    Hash commitment = isDurable ? STATE : network.genesis.hash();
+    self().intactStorage = Optional.of(new DurableState(new BlockHeight(ahead), commitment));
+    start(SELF, height(SELF));
+    decide();
+  }
+
+  private static ConsensusStorage withUnreadableSnapshot(ConsensusStorage storage) {
+    return new ForwardingStorage(storage) {
+      @Override
+      public RecoveredState recover() throws IOException {
+        RecoveredState state = super.recover();
+        keepSnapshot(Bytes.ofHex("ff"));
+        return state;
+      }
+    };
   }
 
   @Test

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * The steps of a start that need the application or the peers. It asks the application for its
@@ -66,6 +67,9 @@ public final class ApplicationStartup {
    * stateCommitmentAtStart}, which would repeat that call.
    */
   private Optional<DurableState> database = Optional.empty();
+
+  /** Marks the storage for an application at a height above the log, and explains the mark. */
+  private Function<BlockHeight, String> marker = height -> "";
 
   /**
    * Creates the startup steps of a node. Snapshots that are not streamed are written on the {@code
@@ -126,6 +130,10 @@ public final class ApplicationStartup {
     return restorer;
   }
 
+  void setMarker(Function<BlockHeight, String> marker) {
+    this.marker = marker;
+  }
+
   /**
    * Returns the state of the application's database if it is ahead of the stored chain, unless
    * restoring a stored snapshot explains that.
@@ -165,11 +173,10 @@ public final class ApplicationStartup {
 
   /**
    * Returns whether an interrupted snapshot restore may have brought the application to this
-   * height: the stored snapshot is at or above it, or is unreadable.
+   * height: the stored snapshot is at or above it. An unreadable one shows nothing.
    */
   private boolean mayBeRestoredUpTo(BlockHeight height) {
-    return snapshots.load().filter(own -> !height.isAfter(own.block().height())).isPresent()
-        || snapshots.isUnreadable();
+    return snapshots.load().filter(own -> !height.isAfter(own.block().height())).isPresent();
   }
 
   /**
@@ -366,16 +373,19 @@ public final class ApplicationStartup {
 
   /**
    * Returns whether this node stopped while it was switching to a snapshot above its chain. If that
-   * snapshot is unreadable, an application that is ahead of the chain shows it.
+   * snapshot is unreadable, an application that is ahead of the chain suggests it. A rollback looks
+   * the same, so the storage is then marked.
    */
   boolean wasSwitchingToSnapshot(BlockHeight last) {
     if (!components.supportsSnapshots() || !components.storage().canBeginAnew()) {
       return false;
     }
     Optional<SnapshotWithBlockRecord> stored = snapshots.load();
-    return stored.isPresent()
-        ? stored.get().block().height().isAfter(last)
-        : snapshots.isUnreadable() && kept(last).isAfter(last);
+    if (snapshots.isUnreadable() && kept(last).isAfter(last)) {
+      String unused = marker.apply(kept(last));
+      return true;
+    }
+    return stored.filter(it -> it.block().height().isAfter(last)).isPresent();
   }
 
   /** Returns the application's height. It is asked only once. */
@@ -443,7 +453,8 @@ public final class ApplicationStartup {
                   : ", and no member has offered a snapshot above that. Check that both belong to"
                       + " this node, that the storage is mounted, and that the members are"
                       + " reachable. To continue from the application's database, implement"
-                      + " DurableApplication"));
+                      + " DurableApplication")
+              + (mayBeRestoredUpTo(kept) ? "" : ". " + marker.apply(kept)));
     }
     // Checks whether the log lacks blocks that the application needs. Also compares with the height
     // at which this startup restarted the chain, because an application that was just restored may

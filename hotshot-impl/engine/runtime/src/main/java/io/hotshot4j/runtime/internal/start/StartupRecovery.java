@@ -45,6 +45,9 @@ public final class StartupRecovery {
   private final ApplicationStartup startup;
   private final SafetyRecordDoubt doubt;
 
+  /** What the storage holds now about this node's signatures. */
+  private Optional<StoredSafety> current = Optional.empty();
+
   /**
    * The state from which a node resumes.
    *
@@ -89,10 +92,20 @@ public final class StartupRecovery {
       }
       enter(node.epochs().history().at(last.next()).epoch());
       Optional<DurableState> database = startup.databaseAbove(last);
+      current = found(state);
+      // The genesis hash stands in for the commitment of an application that reports none.
+      startup.setMarker(
+          height ->
+              doubt.explanation(
+                  mark(state, database.orElse(new DurableState(height, genesis.hash())))));
       if (database.isPresent()) {
-        return resumeAtDatabase(state, database.get());
+        StoredSafety marked = mark(state, database.get());
+        // An unreadable snapshot may be that of an interrupted restore, which is then repeated.
+        if (!startup.snapshots().isUnreadable()) {
+          return resumeAtDatabase(state, database.get(), marked);
+        }
       }
-      doubt.requireRecordForStatement(found(state).flatMap(StoredSafety::recordEvenInDoubt));
+      doubt.requireRecordForStatement(current.flatMap(StoredSafety::recordEvenInDoubt));
       Optional<ForcedRejoin> forced =
           components.forcesRejoin()
               ? Optional.of(new ForcedRejoin(components, node.epochs().current().membership()))
@@ -103,7 +116,8 @@ public final class StartupRecovery {
       } else if (couldBootstrapAlone(safety) && startup.inquire()) {
         safety = store(Optional.empty(), true);
       }
-      return resume(begun(state, safety), safety, forced);
+      RecoveredState begun = begun(state, safety); // May mark the storage.
+      return resume(begun, current.orElseThrow(), forced);
     } catch (IOException e) {
       throw new HotShotException("The storage cannot be used: " + e.getMessage(), e);
     } catch (UncheckedIOException | DecodeException e) {
@@ -113,19 +127,27 @@ public final class StartupRecovery {
   }
 
   /**
-   * Continues the stored chain up to the application's database, which is ahead of it. The storage
-   * may have been rolled back, so it is marked first. Otherwise a later start, with a longer log or
-   * an older database, would find nothing wrong and trust the record.
+   * Marks the storage, which is behind a database and may have been rolled back. Otherwise a later
+   * start, with a longer log or an older database, would find nothing wrong and trust the record.
    */
-  private Resume resumeAtDatabase(RecoveredState state, DurableState database)
-      throws DecodeException {
+  private StoredSafety mark(RecoveredState state, DurableState database) {
     boolean hasBlocks = state.lastDecided().isPresent() || !state.undecided().isEmpty();
     StoredSafety found =
-        found(state).orElse(new StoredSafety(genesis.hash(), components.self(), Optional.empty()));
+        current.orElse(new StoredSafety(genesis.hash(), components.self(), Optional.empty()));
     StoredSafety marked = store(doubt.marked(found, hasBlocks, database));
     try {
       doubt.requireRecordForStatement(marked.recordEvenInDoubt());
       doubt.requireStatementToName(database, marked);
+    } catch (HotShotException e) {
+      throw doubt.explained(e, marked);
+    }
+    return marked;
+  }
+
+  /** Continues the stored chain up to the application's database, which is ahead of it. */
+  private Resume resumeAtDatabase(
+      RecoveredState state, DurableState database, StoredSafety marked) {
+    try {
       startup.beginAtDatabase(database, state.lastDecided().orElse(BlockHeight.GENESIS), () -> {});
     } catch (ForkException e) {
       node.reporter().warn("cannot start. " + doubt.explanation(marked)); // Its message is fixed.
@@ -376,13 +398,12 @@ public final class StartupRecovery {
     return components.options().startMode() == StartMode.REJOINING;
   }
 
-  private StoredSafety safety(RecoveredState state) throws DecodeException {
+  private StoredSafety safety(RecoveredState state) {
     boolean discards = discardsRecord();
     boolean founds = isFounder() && components.options().startMode() == StartMode.FOUNDING;
     Optional<SafetyRecord> initial = Optional.of(SafetyRecord.initial(genesis.quorumCertificate()));
-    Optional<StoredSafety> found = found(state);
-    if (found.isPresent()) {
-      StoredSafety stored = found.get();
+    if (current.isPresent()) {
+      StoredSafety stored = current.get();
       if (discards && (!stored.lost() || stored.doubt().isPresent())) {
         return begin(Optional.empty());
       }
@@ -469,6 +490,7 @@ public final class StartupRecovery {
   private StoredSafety store(StoredSafety next) {
     WriteBatch batch = WriteBatch.ofSafetyRecord(next.encoded());
     node.await(storage.append(batch, Durability.SYNCED), "Cannot write to the storage");
+    current = Optional.of(next);
     return next;
   }
 
