@@ -231,7 +231,7 @@ public final class NodeBuilder {
    * if a lower database is ahead of the log.
    *
    * @param height the height of the copy, as its {@code durableState} first reported it
-   * @param commitment its state commitment at that height
+   * @param commitment its state commitment at that height, or the hash that a refusal names
    */
   public NodeBuilder confirmIntactStorage(BlockHeight height, Hash commitment) {
     intactStorage =

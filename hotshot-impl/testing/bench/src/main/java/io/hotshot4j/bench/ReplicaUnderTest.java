@@ -73,6 +73,7 @@ final class ReplicaUnderTest implements LocalCluster.Replica {
                     EpochSettings.defaults(),
                     BlockPacing.NONE,
                     Optional.empty(),
+                    Optional.empty(),
                     Optional.empty()),
                 new SystemScheduling(key.toPeerId().toString(), settings.spinWait()))
             : HotShot.node(genesis)
