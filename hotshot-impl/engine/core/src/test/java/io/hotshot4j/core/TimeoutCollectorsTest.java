@@ -91,6 +91,26 @@ class TimeoutCollectorsTest {
     assertEquals(FAULTY, faulty.size());
   }
 
+  /** A fixed wait would cause more than a hundred transmissions in these 20 s. */
+  @Test
+  void timeoutsThatGetNoAnswerAreRepeatedLessAndLessOften() {
+    start();
+    int silent = leaderIn(0);
+    int watched = leaderIn(5);
+    Set<Long> instants = new HashSet<>();
+    cluster.lost =
+        (from, to) -> {
+          if (from == watched && to != silent) {
+            instants.add(cluster.now());
+          }
+          return from == silent;
+        };
+    cluster.messageLost = (to, message) -> message instanceof Timeout;
+    cluster.node(watched).submit("second");
+    cluster.run(20_000);
+    assertTrue(instants.size() >= 5 && instants.size() <= 15, instants.size() + " transmissions");
+  }
+
   @Test
   @Tag("slow")
   void anIdleMemberThatRestoresTheQuorumTimesOutSoon() {
