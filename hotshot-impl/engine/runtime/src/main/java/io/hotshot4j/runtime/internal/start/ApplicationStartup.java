@@ -182,10 +182,8 @@ public final class ApplicationStartup {
   /**
    * Verifies a database that is ahead of the chain, and restarts the stored chain at its height,
    * skipping the blocks below.
-   *
-   * @param beforeWrite runs once the database is verified, before the chain changes
    */
-  void beginAtDatabase(DurableState state, BlockHeight last, Runnable beforeWrite) {
+  void beginAtDatabase(DurableState state, BlockHeight last) {
     var join = new JoinAtDatabaseHeight(node, loop, state);
     join.requireSupport(last.isAfter(BlockHeight.GENESIS));
     loop.add(join);
@@ -195,7 +193,6 @@ public final class ApplicationStartup {
     loop.remove(join);
     SnapshotJoin chain = snapshotJoin(last);
     chain.requireNoFork(found.record().block());
-    beforeWrite.run();
     chain.install(found.beginning());
     node.reporter().info("continuing from the application's database at height " + state.height());
     begunAt = state.height();

@@ -148,7 +148,7 @@ public final class StartupRecovery {
   private Resume resumeAtDatabase(
       RecoveredState state, DurableState database, StoredSafety marked) {
     try {
-      startup.beginAtDatabase(database, state.lastDecided().orElse(BlockHeight.GENESIS), () -> {});
+      startup.beginAtDatabase(database, state.lastDecided().orElse(BlockHeight.GENESIS));
     } catch (ForkException e) {
       node.reporter().warn("cannot start. " + doubt.explanation(marked)); // Its message is fixed.
       throw e;
