@@ -31,7 +31,7 @@ class AwayMembersTest {
   private static final long ONE = Long.getLong("rtsim.away", 0);
 
   /** Seeds that have found something. */
-  private static final List<Long> REGRESSIONS = List.of(1_359_072_317_105L);
+  private static final List<Long> REGRESSIONS = List.of(1_359_072_317_105L, 1_766_293_865_001L);
 
   private static final int LATE = 1;
   private static final int CRASHES = 40;

@@ -43,6 +43,15 @@ public final class DeliveryWatch {
     }
   }
 
+  public boolean isPromised(Hash transaction) {
+    return promised.containsKey(transaction);
+  }
+
+  /** The node that accepted a transaction has blamed it, and failed its receipt. */
+  public void onEvicted(Hash transaction) {
+    promised.remove(transaction);
+  }
+
   /** A node has ended; pools are not durable. */
   public void onEnd(int node) {
     promised.values().removeIf(acceptor -> acceptor == node);

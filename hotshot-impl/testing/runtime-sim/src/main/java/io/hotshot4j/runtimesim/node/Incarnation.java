@@ -3,6 +3,7 @@ package io.hotshot4j.runtimesim.node;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeState;
+import io.hotshot4j.api.StepListener;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.app.BuildContext;
@@ -16,6 +17,7 @@ import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.EpochEnd;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Statement;
@@ -24,6 +26,7 @@ import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.internal.DefaultHotShotNode;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.VoteBroadcastPolicy;
+import io.hotshot4j.runtimesim.check.DeliveryWatch;
 import io.hotshot4j.runtimesim.disk.SimDisk;
 import io.hotshot4j.runtimesim.disk.SimWriting;
 import io.hotshot4j.runtimesim.kit.Fault;
@@ -36,7 +39,9 @@ import io.hotshot4j.transport.Topic;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One life of a node: the real one, on parts that are not. */
@@ -58,6 +63,7 @@ public final class Incarnation
   private final SimWriting writing;
   private final FaultyStorage storage;
   private final SimApp application;
+  private final Map<Hash, Transaction> submitted = new HashMap<>();
   private @Nullable HotShotNode node;
   private BlockHeight startedAt = BlockHeight.GENESIS;
 
@@ -125,6 +131,16 @@ public final class Incarnation
         node = started;
         startedAt = started.status().decidedHeight();
         var unused = started.termination().thenAccept(this::onTermination);
+        started.addStepListener(
+            new StepListener() {
+              @Override
+              public void onStep(Step step, long nanos) {}
+
+              @Override
+              public void onSkipped(Hash transaction) {
+                universe.time.after(0, () -> watchForEviction(transaction));
+              }
+            });
       }
     } catch (HotShotException e) {
       onRefused(e);
@@ -409,11 +425,32 @@ public final class Incarnation
     }
   }
 
+  /**
+   * Asks for the receipt of a blamed transaction. A full pool may evict that, and the failed
+   * receipt then ends the promise to decide it.
+   */
+  private void watchForEviction(Hash blamed) {
+    Transaction transaction = submitted.get(blamed);
+    DeliveryWatch delivery = world.watch().delivery();
+    if (transaction != null && !killed && isUp() && delivery.isPromised(blamed)) {
+      var unused =
+          node()
+              .submitForReceipt(transaction)
+              .whenComplete(
+                  (receipt, failure) -> {
+                    if (failure != null || receipt.result() == SubmitResult.POOL_FULL) {
+                      delivery.onEvicted(blamed);
+                    }
+                  });
+    }
+  }
+
   /** A client's transaction. */
   public void submit(Transaction transaction) {
     HotShotNode up = node();
     world.watch().delivery().onCreated(transaction);
     world.watch().repeats().onCreated(transaction);
+    submitted.put(transaction.hash(), transaction);
     var unused =
         up.submit(transaction)
             .thenAccept(
