@@ -21,9 +21,10 @@ public final class PendingRequests {
 
   /**
    * A request to one peer for one block. Requests are tracked per peer, so that one peer's answer
-   * without the payload does not exclude the others' answers.
+   * without the payload does not exclude the others' answers. A request for the block alone may
+   * overlap with one for its payload, and each admits an answer.
    */
-  private record SentRequest(PeerId peer, Hash leaf) {}
+  private record SentRequest(PeerId peer, Hash leaf, boolean withPayload) {}
 
   // Guarded by this.
   private final Map<SentRequest, Boolean> blocks = new Bounded<>();
@@ -33,7 +34,7 @@ public final class PendingRequests {
   /** Records an outgoing request. */
   public synchronized void onRequest(PeerId to, Message request) {
     if (request instanceof BlockRequest block) {
-      blocks.put(new SentRequest(to, block.leaf()), true);
+      blocks.put(new SentRequest(to, block.leaf(), block.withPayload()), true);
     } else if (request instanceof ShareRequest) {
       shares.merge(to, 1, Integer::sum);
     }
@@ -60,7 +61,9 @@ public final class PendingRequests {
    */
   synchronized boolean admits(PeerId from, Message message) {
     if (message instanceof BlockResponse response) {
-      return blocks.containsKey(new SentRequest(from, response.block().commitment()));
+      Hash leaf = response.block().commitment();
+      return blocks.containsKey(new SentRequest(from, leaf, false))
+          || blocks.containsKey(new SentRequest(from, leaf, true));
     }
     if (message instanceof Report report) {
       return nonce.equals(Optional.of(report.nonce()));
@@ -70,7 +73,11 @@ public final class PendingRequests {
 
   /** Ends a request at its first verified answer, so that copies cannot fill the memory. */
   synchronized void answered(PeerId from, BlockResponse response) {
-    blocks.remove(new SentRequest(from, response.block().commitment()));
+    Hash leaf = response.block().commitment();
+    if (blocks.remove(new SentRequest(from, leaf, false)) == null
+        || !response.payload().isEmpty()) {
+      blocks.remove(new SentRequest(from, leaf, true));
+    }
   }
 
   private static final class Bounded<K, V> extends LinkedHashMap<K, V> {

@@ -31,6 +31,17 @@ class PendingRequestsTest {
     assertTrue(pendingRequests.admits(PEER, answer));
   }
 
+  @Test
+  void theAnswerForABlockAloneLeavesTheRequestForItsPayloadOpen() {
+    var whole = new BlockResponse(BLOCK, Samples.QC, Bytes.ofHex("01"));
+    pendingRequests.onRequest(PEER, new BlockRequest(BLOCK.commitment(), false));
+    pendingRequests.onRequest(PEER, new BlockRequest(BLOCK.commitment(), true));
+    pendingRequests.answered(PEER, answer);
+    assertTrue(pendingRequests.admits(PEER, whole));
+    pendingRequests.answered(PEER, whole);
+    assertFalse(pendingRequests.admits(PEER, whole));
+  }
+
   /** One that has the block without its payload must not spoil the answer of one that has it. */
   @Test
   void whoeverIsAskedMayAnswer() {
