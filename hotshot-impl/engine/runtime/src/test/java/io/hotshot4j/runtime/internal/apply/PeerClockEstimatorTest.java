@@ -168,13 +168,17 @@ class PeerClockEstimatorTest {
         });
   }
 
-  @Test
-  void aNodeSaysOnceThatItsClockIsWrongAndOnceThatItIsRightAgain() {
+  private static PeerClockEstimator firstOfFourMembers() {
     Genesis genesis =
         Genesis.of(
             Committee.ofEqualStake(
                 Stream.of("a", "b", "c", "d").map(Bytes::ofUtf8).map(PublicKey::new).toList()));
-    PeerClockEstimator time = new PeerClockEstimator(Membership.of(genesis), 0, View.GENESIS);
+    return new PeerClockEstimator(Membership.of(genesis), 0, View.GENESIS);
+  }
+
+  @Test
+  void aNodeSaysOnceThatItsClockIsWrongAndOnceThatItIsRightAgain() {
+    PeerClockEstimator time = firstOfFourMembers();
     List<String> news = new ArrayList<>();
     for (int view = 1; view < 40; view++) {
       long clock = view * SECOND - (view < 20 ? 5 * MINUTE : 0) + 10 * MINUTE;
@@ -190,11 +194,7 @@ class PeerClockEstimatorTest {
 
   @Test
   void aWrongClockIsReportedAlthoughBuildsAreSlow() {
-    Genesis genesis =
-        Genesis.of(
-            Committee.ofEqualStake(
-                Stream.of("a", "b", "c", "d").map(Bytes::ofUtf8).map(PublicKey::new).toList()));
-    PeerClockEstimator time = new PeerClockEstimator(Membership.of(genesis), 0, View.GENESIS);
+    PeerClockEstimator time = firstOfFourMembers();
     List<String> news = new ArrayList<>();
     for (View view = new View(1); view.value() < 9; view = view.next()) {
       for (int beat = 0; beat < 200; beat++) {
