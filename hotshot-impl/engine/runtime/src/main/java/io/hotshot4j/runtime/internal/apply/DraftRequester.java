@@ -169,7 +169,10 @@ final class DraftRequester {
     if (count > ownTransactions) {
       suspects.onSuccess();
       if (outage.onTransactionsPassed()) {
-        suspects.merge();
+        // The failures came from an outage, so the backlog needs neither a search nor validation.
+        pool.releaseUnblamed();
+        validatedBlocks = 0;
+        unaccepted = 0;
         shareNanos = nanoTime.getAsLong();
       }
     }
