@@ -56,7 +56,8 @@ public interface NodeReadiness {
 
     /**
      * A callback of the application is overdue, fails even for a block without transactions, or has
-     * failed on all new transactions for 30 s; or a block is overdue.
+     * failed on all new transactions for 30 s; a block is overdue; or the storage has {@linkplain
+     * io.hotshot4j.api.storage.ConsensusStorage#lostFiles lost its files}.
      */
     STALLED,
 

@@ -171,6 +171,17 @@ public interface ConsensusStorage extends AutoCloseable {
   }
 
   /**
+   * Returns a message for the operator if the storage's files were deleted or replaced while it was
+   * open; empty by default. From then on the storage writes nothing, and leaves the stages of
+   * appends incomplete until {@link #close}. The node is then unready and casts no vote, but keeps
+   * running, because the open files may be the only copy. Any thread may call this, and often, so
+   * it must be quick.
+   */
+  default Optional<String> lostFiles() {
+    return Optional.empty();
+  }
+
+  /**
    * Flushes all appended batches and releases the storage location. Any thread may call this,
    * repeatedly and without {@link #recover}.
    */

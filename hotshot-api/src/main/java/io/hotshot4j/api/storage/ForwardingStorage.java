@@ -97,6 +97,11 @@ public abstract class ForwardingStorage implements ConsensusStorage {
   }
 
   @Override
+  public Optional<String> lostFiles() {
+    return storage.lostFiles();
+  }
+
+  @Override
   public void close() {
     storage.close();
   }

@@ -296,6 +296,10 @@ public final class DefaultHotShotNode implements HotShotNode {
 
   @Override
   public NodeReadiness readiness() {
+    Optional<String> loss = node.components().storage().lostFiles();
+    if (lifecycle.isRunning() && loss.isPresent()) {
+      return NodeReadiness.of(NodeReadiness.Reason.STALLED, loss.get());
+    }
     Optional<String> held = holdPoller.reason();
     if (lifecycle.isRunning() && held.isPresent()) {
       return NodeReadiness.of(NodeReadiness.Reason.HELD, held.get());

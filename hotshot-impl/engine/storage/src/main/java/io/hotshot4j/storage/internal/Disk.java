@@ -3,6 +3,7 @@ package io.hotshot4j.storage.internal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The directory of a storage, as an interface so that tests can inject faults. Names are plain file
@@ -36,6 +37,21 @@ public interface Disk extends Closeable {
   /** Returns the free space in bytes, if it is limited. */
   default long freeBytes() throws IOException {
     return Long.MAX_VALUE;
+  }
+
+  /** Announces the open safety file or the new active segment, which must keep this name. */
+  default void watch(String name) throws IOException {}
+
+  /** Returns a message if someone else has deleted, moved or replaced a watched file. */
+  default Optional<String> lostFiles() {
+    return Optional.empty();
+  }
+
+  /** Throws if files are lost. Nothing may be changed then: the directory may be another one. */
+  default void requireNoLoss() throws IOException {
+    if (lostFiles().isPresent()) {
+      throw new IOException(lostFiles().orElseThrow());
+    }
   }
 
   /** Returns the location of a file, for use in messages. */

@@ -269,7 +269,20 @@ public final class DiskStorage implements ConsensusStorage {
   @Override
   public void keepEnd(Bytes end) throws IOException {
     requireOpen();
-    ends.append(end);
+    try {
+      disk.requireNoLoss();
+      ends.append(end);
+    } catch (IOException e) {
+      // After a loss, a failure would stop the node. No block that needs this end is stored then.
+      if (lostFiles().isEmpty()) {
+        throw e;
+      }
+    }
+  }
+
+  @Override
+  public Optional<String> lostFiles() {
+    return disk.lostFiles();
   }
 
   @Override

@@ -43,6 +43,7 @@ public final class LocalDisk implements Disk {
   private final Path directory;
   private final DirectoryLock lock;
   private final boolean windows;
+  private final OpenFileWatch watch;
 
   /**
    * The file most recently opened under each name, which must be closed before it is replaced or
@@ -57,6 +58,7 @@ public final class LocalDisk implements Disk {
     this.directory = directory;
     this.lock = lock;
     this.windows = windows;
+    this.watch = new OpenFileWatch(directory);
   }
 
   /** Creates the directory if need be and locks it. */
@@ -112,6 +114,7 @@ public final class LocalDisk implements Disk {
 
   @Override
   public StorageFile create(String name) throws IOException {
+    requireNoLoss();
     return remember(
         name,
         FileChannel.open(
@@ -135,6 +138,16 @@ public final class LocalDisk implements Disk {
       opened.put(name, file);
     }
     return file;
+  }
+
+  @Override
+  public void watch(String name) throws IOException {
+    watch.add(name);
+  }
+
+  @Override
+  public Optional<String> lostFiles() {
+    return watch.check();
   }
 
   @Override
@@ -194,6 +207,8 @@ public final class LocalDisk implements Disk {
    * meanwhile and closes that file first.
    */
   private void change(String goes, Change change) throws IOException {
+    requireNoLoss();
+    watch.removeIf(goes::equals);
     if (!windows) {
       change.run();
       return;
@@ -237,6 +252,7 @@ public final class LocalDisk implements Disk {
    */
   @Override
   public void close() throws IOException {
+    watch.removeIf(any -> true);
     lock.close();
   }
 

@@ -209,6 +209,7 @@ final class SafetyFile implements Closeable {
     close();
     file = replacement;
     buffer = ByteBuffer.allocateDirect(slotBytes);
+    disk.watch(NAME);
   }
 
   private static StorageFile create(Disk disk, int slotBytes, Slot slot) throws IOException {

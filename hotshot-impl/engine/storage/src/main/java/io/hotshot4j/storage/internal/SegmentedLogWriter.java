@@ -89,6 +89,9 @@ final class SegmentedLogWriter implements Closeable {
     position = last == null ? 0 : last.size();
     lastSequence = end.sequence();
     durableSequence = end.sequence();
+    if (last != null) {
+      disk.watch(segment.name());
+    }
   }
 
   /** Returns the sequence number up to which all frames are durable. */
@@ -241,6 +244,7 @@ final class SegmentedLogWriter implements Closeable {
     // tail.
     force();
     trim();
+    disk.requireNoLoss(); // Closing a deleted file would destroy it.
     close();
     Segment next =
         new Segment(
@@ -255,6 +259,7 @@ final class SegmentedLogWriter implements Closeable {
     }
     spare = false;
     disk.syncDirectory();
+    disk.watch(next.name());
     segments.addLast(next.number());
     segment = next;
     position = Segment.HEADER_BYTES;

@@ -18,7 +18,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The single writer thread, which commits all batches that have been appended as one group. */
+/**
+ * The single writer thread, which commits all batches that have been appended as one group. Once
+ * files are lost, it changes nothing and completes no append until it closes. Completing one would
+ * let the node sign, and failing one would stop the node and so close its open files.
+ */
 final class StorageWriter {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(StorageWriter.class);
   private static final int MAX_GROUP = 256;
@@ -50,6 +54,11 @@ final class StorageWriter {
   private @Nullable Bytes pendingSafety;
 
   private @Nullable Throwable failure;
+
+  /** The stages that wait for the closing because files are lost. On the storage thread. */
+  private final List<CompletableFuture<Void>> suspended = new ArrayList<>();
+
+  private boolean hasLostFiles;
 
   StorageWriter(
       Disk disk,
@@ -120,6 +129,9 @@ final class StorageWriter {
     for (int from = 0; from < taken.size(); from += MAX_GROUP) {
       commit(taken.subList(from, Math.min(taken.size(), from + MAX_GROUP)));
     }
+    if (taken.isEmpty()) {
+      attempt(disk::requireNoLoss);
+    }
     if (last) {
       attempt(this::sync);
       attempt(safety::syncSeal);
@@ -128,14 +140,19 @@ final class StorageWriter {
       closeQuietly(safety);
       closeQuietly(log);
       closeQuietly(disk);
+      suspended.forEach(done -> done.completeExceptionally(failure));
     }
     return !last;
   }
 
   private void commit(List<Operation> group) {
     attempt(() -> write(group));
+    // Check after the sync, so that each completed record has reached a file that had its name.
+    attempt(disk::requireNoLoss);
     for (Operation operation : group) {
-      if (failure == null) {
+      if (hasLostFiles) {
+        suspended.add(operation.done());
+      } else if (failure == null) {
         operation.done().complete(null);
       } else {
         operation.done().completeExceptionally(failure);
@@ -163,6 +180,10 @@ final class StorageWriter {
       step.run();
     } catch (IOException | RuntimeException | Error e) {
       failure = e;
+      hasLostFiles = disk.lostFiles().isPresent();
+      if (hasLostFiles) {
+        return;
+      }
       LOG.get()
           .error(
               "storage {} has failed and accepts no more appends: {}. Check the disk, then"

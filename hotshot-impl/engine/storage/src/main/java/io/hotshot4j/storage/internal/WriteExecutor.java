@@ -8,7 +8,7 @@ public interface WriteExecutor {
    * Starts running rounds of writes. Called once.
    *
    * @param round writes all queued operations and returns false if it was the last round; never run
-   *     concurrently
+   *     concurrently. A round without operations checks that the files still exist
    */
   void start(BooleanSupplier round);
 

@@ -13,6 +13,9 @@ final class WriterThread implements WriteExecutor {
   /** The time that closing waits for pending writes. A working disk never needs this long. */
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
+  /** The period of rounds without writes, which notice deleted files. */
+  private static final long IDLE_MILLIS = 1_000;
+
   private final Duration timeout;
   private final Object lock = new Object();
   private @Nullable Thread thread;
@@ -52,9 +55,9 @@ final class WriterThread implements WriteExecutor {
 
   private void sleep() {
     synchronized (lock) {
-      while (!woken) {
+      if (!woken) {
         try {
-          lock.wait();
+          lock.wait(IDLE_MILLIS);
         } catch (InterruptedException e) {
           // Ignore the interrupt: only close may end this thread, because all appended batches must
           // be written.
