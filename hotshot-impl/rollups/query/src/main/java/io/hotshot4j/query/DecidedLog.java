@@ -22,6 +22,14 @@ public interface DecidedLog {
    */
   Optional<Entry> at(long height);
 
+  /**
+   * Returns false if the log's files were deleted or replaced. The database is then not rebuilt,
+   * because its open files may be the only copy of some blocks.
+   */
+  default boolean hasItsFiles() {
+    return true;
+  }
+
   /** Returns the tree that was last {@linkplain #save saved}, which may be stale or damaged. */
   Optional<BlockTree> saved();
 

@@ -60,6 +60,11 @@ record StoredChain(
     }
   }
 
+  @Override
+  public boolean hasItsFiles() {
+    return storage.lostFiles().isEmpty();
+  }
+
   /** Returns the highest height in a log, which is read once, at the first call. */
   static LongSupplier heightOf(NodeHome home) {
     if (!home.hasRun()) {

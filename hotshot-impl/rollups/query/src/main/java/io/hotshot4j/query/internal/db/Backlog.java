@@ -352,7 +352,7 @@ public final class Backlog implements ArchiveWriter {
 
   private boolean renew(long last) {
     long now = nanoClock.getAsLong();
-    if (now - nextRenewal < 0) {
+    if (now - nextRenewal < 0 || !log.hasItsFiles()) {
       return false;
     }
     takeOver();

@@ -8,6 +8,7 @@ import io.hotshot4j.support.internal.file.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,17 +21,20 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
 
 /**
- * The SQLite database of a directory, which is locked until this is closed. Damaged files are
- * replaced by empty ones: all they hold is in the chain too. One connection writes at a time; the
- * others read beside it. Any thread may get a connection, and the writer calls the rest.
+ * The SQLite database of a directory, which is locked until this is closed. Damaged files are moved
+ * aside and replaced by empty ones. One connection writes at a time; the others read beside it. Any
+ * thread may get a connection, and the writer calls the rest.
  */
 final class DatabaseFile implements Pool {
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseFile.class);
   private static final int CONNECTIONS = 16;
 
-  /** The checksums go first: without the database they would report it as lost. */
+  /**
+   * The checksums go first: without the database they would report it as lost. The database goes
+   * last, so that an interrupted move continues into the same directory.
+   */
   private static final List<String> FILES =
-      List.of(PageSums.NAME, PageSums.DATABASE, PageSums.LOG, PageSums.DATABASE + "-shm");
+      List.of(PageSums.NAME, PageSums.LOG, PageSums.DATABASE + "-shm", PageSums.DATABASE);
 
   /** The start verifies this much, in about a second. The {@link Scrubber} reads all. */
   private static final long VERIFIED_AT_START = (1L << 30) / PageSums.BLOCK_BYTES;
@@ -42,7 +46,7 @@ final class DatabaseFile implements Pool {
 
   final Path directory;
   final Damage damage;
-  private final DirectoryLock lock;
+  private volatile DirectoryLock lock;
   private volatile @Nullable HikariDataSource pool;
   private volatile @Nullable Checkpoints checkpoints;
   private volatile boolean wasReplaced;
@@ -72,14 +76,7 @@ final class DatabaseFile implements Pool {
    */
   static DatabaseFile inDirectory(Path directory) {
     try {
-      if (!Files.isDirectory(directory)) {
-        Files.createDirectories(directory);
-      }
-      // A second FileIndex would miss the entries of the first, and delete its new files.
-      DatabaseFile file =
-          new DatabaseFile(
-              directory,
-              DirectoryLock.tryLock(directory, "chain.lock").orElseThrow(() -> inUse(directory)));
+      DatabaseFile file = new DatabaseFile(directory, lock(directory));
       try {
         file.defect().ifPresent(file.damage::note);
         if (file.damage.found().isPresent()) {
@@ -95,6 +92,15 @@ final class DatabaseFile implements Pool {
       throw new QueryException(
           "cannot open the query database in " + directory + ": " + e.getMessage(), e);
     }
+  }
+
+  /** Creates the directory if it is missing, and locks it. */
+  private static DirectoryLock lock(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(directory);
+    }
+    // A second FileIndex would miss the entries of the first, and delete its new files.
+    return DirectoryLock.tryLock(directory, "chain.lock").orElseThrow(() -> inUse(directory));
   }
 
   private static QueryException inUse(Path directory) {
@@ -156,12 +162,44 @@ final class DatabaseFile implements Pool {
   void replace() throws IOException, SQLException {
     shut();
     wasReplaced = true;
-    for (String name : FILES) {
-      Files.deleteIfExists(directory.resolve(name));
+    // The directory may have been deleted or replaced, and its lock with it.
+    lock.close();
+    lock = lock(directory);
+    if (Files.exists(directory.resolve(PageSums.DATABASE))) {
+      moveAside();
     }
+    deleteFiles(directory);
     Optional<String> defect = open();
     if (defect.isPresent()) {
       throw new IOException(defect.get());
+    }
+  }
+
+  /**
+   * Keeps the files, which may hold the only copy of a block that the log has lost. Only two
+   * databases are kept: the latest, and the first, because its successors came from that log.
+   */
+  private void moveAside() throws IOException {
+    Path aside = directory.resolve("replaced-first");
+    if (Files.exists(aside.resolve(PageSums.DATABASE))) {
+      aside = directory.resolve("replaced-last");
+    }
+    if (Files.exists(aside.resolve(PageSums.DATABASE))) {
+      deleteFiles(aside);
+    }
+    Files.createDirectories(aside);
+    for (String name : FILES) {
+      if (Files.exists(directory.resolve(name))) {
+        Files.move(directory.resolve(name), aside.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+      }
+    }
+    LOG.warn(
+        "moved the old query database to {}; delete it once the new one has all blocks", aside);
+  }
+
+  private static void deleteFiles(Path directory) throws IOException {
+    for (String name : FILES) {
+      Files.deleteIfExists(directory.resolve(name));
     }
   }
 

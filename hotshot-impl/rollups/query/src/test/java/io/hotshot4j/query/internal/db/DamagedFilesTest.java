@@ -30,7 +30,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -276,6 +279,55 @@ class DamagedFilesTest {
           }
         }
       }
+    }
+  }
+
+  @Test
+  void aDeletedDirectoryIsRebuiltOnlyFromALogThatHasItsFiles() throws IOException {
+    List<Object> expected = prepare();
+    Path directory = temporary.resolve("closed");
+    try (Node node = new Node(directory).start()) {
+      log.hasItsFiles = false;
+      for (String name : names("closed")) {
+        Files.delete(directory.resolve(name));
+      }
+      Files.delete(directory);
+      node.scrub();
+      node.backlog.step();
+      assertTrue(node.database.damage().isPresent() && Files.notExists(directory));
+
+      log.hasItsFiles = true;
+      node.settle();
+      assertEquals(expected, answers(node.database.served()));
+      assertThrows(QueryException.class, () -> new Node(directory), "it is locked again");
+    }
+  }
+
+  @Test
+  void theFirstAndTheLatestReplacedDatabaseAreKept() throws IOException, SQLException {
+    prepare();
+    Path directory = temporary.resolve("closed");
+    List<Long> heights = new ArrayList<>();
+    try (Node node = new Node(directory).start()) {
+      for (int i = 0; i < 3; i++) {
+        node.decide(1);
+        heights.add(node.database.height());
+        node.database.file.orElseThrow().damage.note("a test says so");
+        node.settle();
+      }
+    }
+    assertEquals(2, names("closed").stream().filter(name -> name.startsWith("replaced")).count());
+    assertEquals(heights.get(0), heightIn(directory.resolve("replaced-first")));
+    assertEquals(heights.get(2), heightIn(directory.resolve("replaced-last")));
+  }
+
+  private static long heightIn(Path directory) throws SQLException {
+    String url = "jdbc:sqlite:" + directory.resolve(PageSums.DATABASE).toUri();
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery("SELECT max(height) FROM blocks")) {
+      assertTrue(rows.next());
+      return rows.getLong(1);
     }
   }
 

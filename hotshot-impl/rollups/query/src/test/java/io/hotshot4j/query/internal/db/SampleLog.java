@@ -20,6 +20,7 @@ final class SampleLog implements DecidedLog {
   volatile boolean hasPayloads = true;
   volatile Optional<BlockTree> saved = Optional.empty();
   final SampleChain chain = new SampleChain();
+  volatile boolean hasItsFiles = true;
 
   /** Decides a block. Each transaction of namespace 1 is in two blocks; the first one counts. */
   DecidedBlock decide() {
@@ -83,5 +84,10 @@ final class SampleLog implements DecidedLog {
   @Override
   public void save(BlockTree tree) {
     saved = Optional.of(tree);
+  }
+
+  @Override
+  public boolean hasItsFiles() {
+    return hasItsFiles;
   }
 }
