@@ -58,7 +58,7 @@ public final class LocalDisk implements Disk {
     this.directory = directory;
     this.lock = lock;
     this.windows = windows;
-    this.watch = new OpenFileWatch(directory);
+    this.watch = new OpenFileWatch(directory, System::nanoTime);
   }
 
   /** Creates the directory if need be and locks it. */

@@ -8,6 +8,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -17,16 +18,24 @@ import java.util.function.Predicate;
 final class OpenFileWatch {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(OpenFileWatch.class);
 
+  private static final String DIRECTORY = "";
+  static final long PERIOD_NANOS = 1_000_000_000L;
+
   private final Path directory;
+  private final LongSupplier nanoClock;
   private final Map<String, Object> keys = new HashMap<>();
   private Optional<String> loss = Optional.empty();
+  private long comparedAt;
 
-  OpenFileWatch(Path directory) {
+  OpenFileWatch(Path directory, LongSupplier nanoClock) {
     this.directory = directory;
+    this.nanoClock = nanoClock;
+    this.comparedAt = nanoClock.getAsLong();
   }
 
   /** Watches a file. A segment takes the place of the previous one. */
   synchronized void add(String name) throws IOException {
+    keys.putIfAbsent(DIRECTORY, keyOf(DIRECTORY));
     keys.put(name, keyOf(name));
     removeIf(other -> Segment.isName(name) && Segment.isName(other) && !other.equals(name));
   }
@@ -35,15 +44,23 @@ final class OpenFileWatch {
     keys.keySet().removeIf(names);
   }
 
-  /** Checks the files, and returns a message about the first loss, which is permanent. */
+  /**
+   * Returns a message about the first loss, which is permanent. The files must exist in the same
+   * directory. Their own keys are compared only once a second, because on Linux reading a file's
+   * attributes can slow its next sync by half.
+   */
   synchronized Optional<String> check() {
-    keys.forEach(this::check);
+    long now = nanoClock.getAsLong();
+    boolean compares = now - comparedAt >= PERIOD_NANOS;
+    comparedAt = compares ? now : comparedAt;
+    keys.forEach((name, key) -> check(name, key, compares || name.equals(DIRECTORY)));
     return loss;
   }
 
-  private void check(String name, Object key) {
+  private void check(String name, Object key, boolean compares) {
     try {
-      if (loss.isPresent() || keyOf(name).equals(key)) {
+      if (loss.isPresent()
+          || (compares ? keyOf(name).equals(key) : Files.isReadable(directory.resolve(name)))) {
         return;
       }
     } catch (IOException e) {

@@ -15,13 +15,13 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -44,9 +44,7 @@ class DeletedFilesTest implements WriteExecutor {
     MOVE_PARENT,
     COPY,
     DELETE_SAFETY,
-    COPY_SAFETY,
-    DELETE_ACTIVE,
-    COPY_ACTIVE
+    DELETE_ACTIVE
   }
 
   @ParameterizedTest
@@ -83,6 +81,19 @@ class DeletedFilesTest implements WriteExecutor {
       Files.delete(directory().resolve(Segment.name(1)));
       assertTrue(storage.lostFiles().isPresent());
     }
+  }
+
+  @Test
+  void aCopyInTheFilesPlaceIsNoticedWithinAPeriod() throws IOException {
+    Path file = Files.createFile(temporary.resolve(SafetyFile.NAME));
+    AtomicLong nanos = new AtomicLong();
+    OpenFileWatch watch = new OpenFileWatch(temporary, nanos::get);
+    watch.add(SafetyFile.NAME);
+    nanos.addAndGet(OpenFileWatch.PERIOD_NANOS);
+    assertEquals(Optional.empty(), watch.check());
+    Files.copy(Files.move(file, temporary.resolve("aside")), file);
+    nanos.addAndGet(OpenFileWatch.PERIOD_NANOS);
+    assertTrue(watch.check().orElseThrow().startsWith(file.toString()));
   }
 
   @Test
@@ -184,11 +195,6 @@ class DeletedFilesTest implements WriteExecutor {
       }
       case DELETE_SAFETY -> Files.delete(directory().resolve(SafetyFile.NAME));
       case DELETE_ACTIVE -> Files.delete(directory().resolve(Segment.name(2)));
-      case COPY_SAFETY, COPY_ACTIVE -> {
-        Path file =
-            directory().resolve(harm == Harm.COPY_SAFETY ? SafetyFile.NAME : Segment.name(2));
-        Files.move(Files.copy(file, aside), file, StandardCopyOption.REPLACE_EXISTING);
-      }
     }
   }
 
