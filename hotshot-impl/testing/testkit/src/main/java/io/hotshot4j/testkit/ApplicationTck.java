@@ -4,6 +4,7 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.DispersedApplication;
+import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.app.Verdict;
 import io.hotshot4j.api.types.BlockHeader;
@@ -292,6 +293,13 @@ public abstract class ApplicationTck extends ApplicationFixture {
   @Test
   @DisplayName("the empty block of a leader whose build is late is also valid on the genesis")
   void emptyBlockIsValidOnGenesis() throws Exception {
+    if (!initialState().equals(Hash.ZERO) && fresh() instanceof DurableApplication durable) {
+      Rule.INITIAL_STATE.require(
+          durable.durableState().isPresent(),
+          new Rule.Subject(0, List.of()),
+          "the genesis declares a state, but durableState reports none, so a node cannot tell an"
+              + " empty database from the agreed one; report the initial state at height 0");
+    }
     ApplicationDriver one = driver();
     Verdict first = one.judge(one.unchanged());
     ApplicationDriver.Step step = one.build(ofBlock(0));

@@ -5,6 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.DecidedBlock;
+import io.hotshot4j.api.app.DurableApplication;
+import io.hotshot4j.api.app.DurableState;
+import io.hotshot4j.api.app.ProposedBlock;
+import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Transaction;
 import java.util.HashSet;
@@ -12,8 +18,11 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -93,6 +102,37 @@ class BrokenApplicationTest {
             "  validate then rejected it: another state",
             "  transaction " + Transaction.ofUtf8("transaction 37") + ": \"transaction 37\""),
         report.subList(2, report.size()));
+  }
+
+  /** Keeps its state in every block, and may not report that state. */
+  private record Durable(Optional<DurableState> durableState) implements DurableApplication {
+    @Override
+    public CompletionStage<Verdict> validate(ProposedBlock block) {
+      return CompletableFuture.completedStage(Verdict.accept(block.parentState()));
+    }
+
+    @Override
+    public CompletionStage<Void> onDecide(DecidedBlock block) {
+      return CompletableFuture.completedStage(null);
+    }
+  }
+
+  private static App reporting(Optional<DurableState> state) {
+    return new App(AppDefect.NONE) {
+      @Override
+      protected Application application() {
+        return new Durable(state);
+      }
+    };
+  }
+
+  @Test
+  void aDatabaseMustReportTheStateThatTheGenesisDeclares() throws Exception {
+    reporting(Optional.of(new DurableState(BlockHeight.GENESIS, TinyApplication.INITIAL_STATE)))
+        .emptyBlockIsValidOnGenesis();
+    var failure =
+        assertThrows(AssertionError.class, reporting(Optional.empty())::emptyBlockIsValidOnGenesis);
+    assertTrue(failure.toString().contains("durableState reports none"), failure::toString);
   }
 
   @Test
