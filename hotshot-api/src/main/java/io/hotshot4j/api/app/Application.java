@@ -140,8 +140,9 @@ public interface Application {
    * the default, if it needs no block once {@link #onDecide} has completed. The node prunes no
    * block at or above it, whatever {@link io.hotshot4j.api.NodeOptions#retainedBlocks} allows.
    *
-   * <p>Called before the log is pruned, concurrently with the other methods. It must not block,
-   * because consensus waits for it.
+   * <p>Called before the log is pruned or replaced at a start from a database, which precedes
+   * {@link #onStart}, and concurrently with the other methods. It must not block, because consensus
+   * waits for it.
    */
   default Optional<BlockHeight> oldestNeededBlock() {
     return Optional.empty();

@@ -12,24 +12,28 @@ import java.util.Optional;
  * <ol>
  *   <li>It marks its record of what it has signed as in doubt, because the storage may have been
  *       rolled back. The mark stays even if the start fails.
- *   <li>It gets the block at the database's height from the members, and verifies its proof, the
- *       last block of each earlier epoch, and the node's trusted checkpoint.
+ *   <li>It gets the block at the database's height from any peer, and verifies its proof, the last
+ *       block of each earlier epoch, and the node's trusted checkpoint.
  *   <li>It compares the block's state commitment with the database's.
  *   <li>It continues its log from that block. It signs nothing until a quorum has reported its
  *       views, or its operator has called {@code NodeBuilder.confirmIntactStorage}. So the network
  *       halts if members with a third of the stake start in this way at once.
  * </ol>
  *
- * <p>The start fails, and changes neither the database nor the log, if the commitments differ or no
- * member supplies the block within a minute. It also fails in a network with a DA committee, and
- * behind a wrapper that does not implement this interface, such as that of {@code Members}. Both
- * keep state of their own, which the database does not hold.
+ * <p>If the node's retention, counted from the database's height, or {@link #oldestNeededBlock}
+ * covers a block of its log, it keeps that log and fetches the blocks in between.
+ *
+ * <p>The start fails, and neither changes the database nor deletes a block, if the commitments
+ * differ or no peer supplies a needed block within a minute. It also fails in a network with a DA
+ * committee, and behind a wrapper that does not implement this interface, such as that of {@code
+ * Members}. Both keep state of their own, which the database does not hold.
  */
 public interface DurableApplication extends Application {
   /**
-   * Returns the state in the database, or empty if that has none. The database must store each
-   * block's effects and its height in one transaction. Derive the commitment from the stored state
-   * itself: a copy of the value in a block header would hide damage, or a forged database.
+   * Returns the state in the database, or empty if that has none. If the genesis declares a state,
+   * report it at height 0. The database must store each block's effects and its height in one
+   * transaction. Derive the commitment from the stored state itself: a copy of the value in a block
+   * header would hide damage, or a forged database.
    *
    * <p>Called at the start, before any snapshot is fetched and before {@link #onStart}. It must not
    * change the state.

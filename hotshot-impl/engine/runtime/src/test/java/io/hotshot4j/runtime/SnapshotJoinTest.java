@@ -533,6 +533,7 @@ class SnapshotJoinTest {
     Tally tally = new Tally();
     tally.state = states.get(ANCHOR);
     tally.height = ANCHOR;
+    network.with(TestNetwork.OPTIONS.withRetainedBlocks(ANCHOR - LEFT - 1));
     start(AWAY, tally, storage(AWAY));
     Await.until(() -> "height " + tally.height, () -> tally.height == LENGTH);
     assertEquals(states.get(LENGTH), tally.state);
@@ -560,6 +561,18 @@ class SnapshotJoinTest {
     HotShotNode node = start(AWAY, tally, storage(AWAY));
     assertEquals(new BlockHeight(LEFT), node.status().decidedHeight());
     assertEquals(0, tally.restores.get());
+  }
+
+  @Test
+  void aStoredSnapshotAboveTheLogDoesNotReplaceRetainedBlocks() throws IOException {
+    for (int member = 0; member < AWAY; member++) {
+      liar(member, request -> Optional.of(SnapshotResponse.NONE));
+    }
+    writeOnTheWay(history);
+    network.with(TestNetwork.OPTIONS.withRetainedBlocks(1_000));
+    HotShotNode node = start(AWAY, new Tally(), storage(AWAY));
+    assertEquals(new BlockHeight(LEFT), node.status().decidedHeight());
+    assertTrue(node.decided(new BlockHeight(1)).isPresent());
   }
 
   /** B-46: another chain than the one whose snapshots the others have, decided in later views. */

@@ -131,6 +131,10 @@ class UnreadableBlockTest {
     for (int member = others.size(); member < SELF; member++) {
       others.add(new ScriptedPeer<>(network, member, Message.class, this::answer));
     }
+    if (snapshotAt > STORED) {
+      // A snapshot above the log replaces only blocks that are no longer retained.
+      network.with(TestNetwork.OPTIONS.withRetainedBlocks(2));
+    }
     tally.state = states.get(applied);
     tally.height = applied;
     HotShotNode node = network.builder(SELF).application(tally).storage(storage).start();

@@ -1,14 +1,19 @@
 package io.hotshot4j.runtimesim;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.app.DurableState;
+import io.hotshot4j.api.storage.Durability;
+import io.hotshot4j.api.storage.ForwardingStorage;
+import io.hotshot4j.api.storage.WriteBatch;
 import io.hotshot4j.api.types.Availability;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
@@ -16,17 +21,28 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.StatementType;
+import io.hotshot4j.core.message.RangeRequest;
+import io.hotshot4j.core.message.RangeResponse;
+import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
+import io.hotshot4j.runtime.internal.wire.WireCodec;
+import io.hotshot4j.runtime.internal.wire.WireLimits;
 import io.hotshot4j.runtimesim.disk.Platter;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,9 +54,12 @@ class DatabaseAheadTest {
 
   private QuietNetwork network = new QuietNetwork(1, 8, 4, Availability.ALL, 3);
 
+  private Optional<BlockHeight> oldestNeeded = Optional.empty();
+
   /** A ledger without snapshots, which fails if it gets a block twice. */
   private final class Database extends QuietNetwork.Ledger implements DurableApplication {
     private Optional<DurableState> state;
+    private final Optional<BlockHeight> needed = oldestNeeded;
 
     Database(Optional<DurableState> state) {
       network.super();
@@ -50,6 +69,11 @@ class DatabaseAheadTest {
     @Override
     public Optional<DurableState> durableState() {
       return state;
+    }
+
+    @Override
+    public Optional<BlockHeight> oldestNeededBlock() {
+      return needed;
     }
 
     @Override
@@ -233,6 +257,8 @@ class DatabaseAheadTest {
     var state = new DurableState(new BlockHeight(height), stateOf(0).commitment());
     startOn(NEWCOMER, new Platter(), state);
     assertRefused(NEWCOMER, "no member has supplied that block");
+    assertRefused(
+        NEWCOMER, "4 of 4 connected peers have " + (height == 2 ? "pruned" : "not reached"));
   }
 
   @Test
@@ -240,6 +266,305 @@ class DatabaseAheadTest {
     begin(4);
     IntStream.range(0, 4).forEach(i -> startOn(i, new Platter(), stateOf(i)));
     IntStream.range(0, 4).forEach(i -> assertRefused(i, "no member has supplied that block"));
+    assertRefused(0, "connected peers gave no usable answer");
+    assertRefused(0, "a new genesis");
+  }
+
+  @Test
+  void aNodeWithoutPeersSaysSo() {
+    startOn(0, new Platter(), new DurableState(new BlockHeight(5), marked(Hash.ZERO, 1)));
+    assertRefused(0, "no peer is connected");
+  }
+
+  private void retain(long blocks) {
+    network.options = network.options.withRetainedBlocks(blocks);
+  }
+
+  /** Stops a node, and returns its disk. */
+  private Platter stop(int node) {
+    network.kill(node);
+    return network.machine(node).copyDisk();
+  }
+
+  private void assertHasAllBlocks(int node, DurableState upTo) {
+    for (long height = 1; height <= upTo.height().value(); height++) {
+      var block = network.node(node).decided(new BlockHeight(height)).orElseThrow();
+      assertEquals(network.machine(0).ledger.blocks.get(height), block.block());
+      assertEquals(network.machine(0).ledger.payloads.get(height), block.payload());
+      assertTrue(block.proof().fits(block.block()));
+    }
+  }
+
+  /** A faulty peer may strip the proofs, and an honest one may have none for some blocks. */
+  @Test
+  void shortRangesWithoutProofsAreCheckedAgainstTheBlockOfTheDatabase() {
+    begin(4);
+    Platter disk = stop(SELF);
+    long last = stateOf(SELF).height().value();
+    decide(80);
+    DurableState state = stateOf(0);
+    alterRanges(
+        SELF,
+        (from, range) ->
+            Optional.of(
+                first(range) > last + 20
+                    ? range
+                    : new RangeResponse(
+                        range.decided(),
+                        range.blocks().stream().limit(7).toList(),
+                        Optional.empty())));
+    startOn(SELF, disk, state);
+    assertContinuesFrom(state, SELF);
+    for (long height = 1; height <= state.height().value(); height++) {
+      assertEquals(
+          network.machine(0).ledger.blocks.get(height),
+          network.node(SELF).decided(new BlockHeight(height)).orElseThrow().block());
+    }
+  }
+
+  /** Replaces the ranges with blocks that a node receives, given their senders. */
+  private void alterRanges(
+      int node, BiFunction<Integer, RangeResponse, Optional<RangeResponse>> change) {
+    var codec = new WireCodec(WireLimits.of(network.genesis, network.crypto));
+    network.net.tap =
+        (from, to, frame) ->
+            to == node
+                    && WireCodec.isRangeResponse(Bytes.wrap(frame))
+                    && assertDoesNotThrow(() -> codec.decode(Bytes.wrap(frame)))
+                        instanceof RangeResponse range
+                    && !range.blocks().isEmpty()
+                ? change.apply(from, range).map(codec::frame)
+                : Optional.of(frame);
+  }
+
+  private static long first(RangeResponse range) {
+    return range.blocks().get(0).block().height().value();
+  }
+
+  @ParameterizedTest(name = "node {0} retains {1}")
+  @CsvSource({
+    "3, 9223372036854775807",
+    "4, 9223372036854775807",
+    "4, 3074457345618258602",
+    "4, 1000"
+  })
+  void aRetainedLogIsKeptAndExtendedAlsoAfterAPowerLoss(int node, long retained) {
+    retain(retained);
+    begin(5);
+    Platter disk = stop(node);
+    long last = stateOf(node).height().value();
+    decide(100);
+    DurableState state = stateOf(0);
+    var written = new ArrayList<BlockHeight>();
+    network.machine(node).storageWrapper =
+        storage ->
+            new ForwardingStorage(storage) {
+              @Override
+              public CompletionStage<Void> append(WriteBatch batch, Durability durability) {
+                batch.decided().stream().limit(1).forEach(it -> written.add(it.height()));
+                return written.size() == 2 && !batch.decided().isEmpty()
+                    ? new CompletableFuture<>()
+                    : super.append(batch, durability);
+              }
+            };
+    startOn(node, disk, state);
+    network.require("the second range", () -> written.size() == 2);
+    network.machine(node).losePower();
+    network.machine(node).start();
+    assertContinuesFrom(state, node);
+    assertEquals(last + 1, written.get(0).value());
+    assertEquals(written.get(1), written.get(2), "it resumes at the second range");
+    assertHasAllBlocks(node, state);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"retention", "oldestNeededBlock"})
+  void aRetainedLogIsNotGivenUpForAGapThatNobodyHas(String cause) {
+    retain(10);
+    begin(4);
+    Platter disk = stop(SELF);
+    DurableState own = stateOf(SELF);
+    decide(100);
+    DurableState state = stateOf(0);
+    if (cause.equals("retention")) {
+      retain(state.height().value() - own.height().value());
+    } else {
+      oldestNeeded = Optional.of(own.height());
+    }
+    startOn(SELF, disk, state);
+    assertRefused(SELF, cause);
+    assertRefused(SELF, "3 of 3 connected peers have pruned height " + own.height().next());
+    startOn(SELF, stop(SELF), own);
+    network.require("the start", () -> network.machine(SELF).node != null);
+    assertTrue(network.node(SELF).decided(own.height()).isPresent());
+
+    retain(state.height().value() - own.height().value() - 1);
+    oldestNeeded = Optional.empty();
+    startOn(SELF, stop(SELF), state);
+    assertContinuesFrom(state, SELF);
+  }
+
+  /**
+   * The members prune and change twice, and only observer 7 has the old blocks. Node 1, a former
+   * member, answers with the blocks of another chain that the first committee has certified.
+   */
+  @ParameterizedTest(name = "with a log: {0}, with the archive: {1}")
+  @CsvSource({"true, true", "false, true", "true, false", "false, false"})
+  void anObserverSuppliesEndedEpochsAndAFormerCommitteeCannotForgeThem(
+      boolean hasLog, boolean hasArchive) {
+    begin(4);
+    network.submit(1);
+    decide(100);
+    QuietNetwork.Ledger forged = network.machine(0).ledger;
+    network.close();
+
+    network = new QuietNetwork(1, 8, 4, Availability.ALL, 3);
+    network.machine(7).ledger = new Database(Optional.empty());
+    network.start(7);
+    retain(10);
+    begin(4);
+    retain(NodeOptions.RETAIN_ALL);
+    startOn(6, network.machine(7).copyDisk(), stateOf(7));
+    network.require("the start", () -> network.machine(6).node != null);
+    Platter disk = stop(6);
+    decide(5);
+    DurableState old = stateOf(0);
+    decide(100);
+    for (int epoch = 2; epoch <= 3; epoch++) {
+      int next = epoch;
+      network.name(epoch == 2 ? network.committee(0, 2, 3) : network.committee(0, 2));
+      network.require("the change", () -> network.epoch(0) == next);
+      decide(30);
+    }
+    DurableState state = hasLog ? stateOf(0) : old;
+    AtomicInteger lies = forgeRanges(1, 6, forged);
+    if (!hasArchive) {
+      network.kill(7);
+    }
+    startOn(6, hasLog ? disk : new Platter(), state);
+    if (hasArchive) {
+      network.require("the start", () -> network.machine(6).node != null);
+      assertEquals(
+          network.machine(0).ledger.blocks.get(state.height().value()),
+          network.node(6).decided(state.height()).orElseThrow().block());
+      if (hasLog) {
+        assertContinuesFrom(state, 6);
+        assertHasAllBlocks(6, state);
+      }
+    } else {
+      assertRefused(
+          6,
+          hasLog
+              ? "no peer has supplied the blocks above"
+              : "the peer that has supplied that block is not enough");
+    }
+    assertTrue(lies.get() > 0);
+  }
+
+  /** A peer may be on a branch that a recovery has abandoned, and have valid proofs. */
+  @ParameterizedTest(name = "node {0}")
+  @ValueSource(ints = {1, NEWCOMER})
+  void aPeersOtherBranchDoesNotGetIntoTheLog(int peer) {
+    begin(5);
+    network.submit(1);
+    decide(100);
+    QuietNetwork.Ledger abandoned = network.machine(0).ledger;
+    network.close();
+    network = new QuietNetwork(1, 8, 4, Availability.ALL, 3);
+    begin(5);
+    Platter disk = stop(SELF);
+    decide(90);
+    DurableState state = stateOf(0);
+    AtomicInteger lies = forgeRanges(peer, SELF, abandoned);
+    var forging = network.net.tap;
+    network.net.tap =
+        (from, to, frame) ->
+            lies.get() < 2
+                    && to == SELF
+                    && from != peer
+                    && WireCodec.isRangeResponse(Bytes.wrap(frame))
+                ? Optional.empty()
+                : forging.pass(from, to, frame);
+    startOn(SELF, disk, state);
+    assertContinuesFrom(state, SELF);
+    assertHasAllBlocks(SELF, state);
+    assertTrue(lies.get() > 0);
+  }
+
+  @Test
+  void anObserverSuppliesTheBlocksAboveTheDatabaseThatTheMembersHavePruned() {
+    network.machine(NEWCOMER).ledger = new Database(Optional.empty());
+    network.start(NEWCOMER);
+    retain(10);
+    begin(4);
+    DurableState state = stateOf(0);
+    decide(100);
+    startOn(5, new Platter(), state);
+    assertContinuesFrom(state, 5);
+  }
+
+  @Test
+  void aGapIsFetchedOnce() {
+    begin(4);
+    Platter disk = stop(SELF);
+    long last = stateOf(SELF).height().value();
+    decide(200);
+    DurableState state = stateOf(0);
+    var received = new AtomicInteger();
+    alterRanges(
+        SELF,
+        (from, range) -> {
+          received.addAndGet(range.blocks().size());
+          return Optional.of(range);
+        });
+    startOn(SELF, disk, state);
+    assertContinuesFrom(state, SELF);
+    // The ranges at the two ends overlap with others.
+    long most = state.height().value() - last + 2 * RangeResponse.MAX_BLOCKS;
+    assertTrue(received.get() <= most, received + " blocks, but at most " + most + " are needed");
+  }
+
+  /** Answers a node's requests to a peer with ranges of another chain, and counts those. */
+  private AtomicInteger forgeRanges(int peer, int node, QuietNetwork.Ledger chain) {
+    var codec = new WireCodec(WireLimits.of(network.genesis, network.crypto));
+    var lies = new AtomicInteger();
+    network.net.tap =
+        (from, to, frame) -> {
+          if (from == node
+              && to == peer
+              && !EpochChangeMessageCodec.holdsOne(Bytes.wrap(frame))
+              && assertDoesNotThrow(() -> codec.decode(Bytes.wrap(frame)))
+                  instanceof RangeRequest request
+              && chain.blocks.containsKey(request.from().value())) {
+            long height = request.from().value();
+            var entry =
+                new RangeResponse.Entry(
+                    Objects.requireNonNull(chain.blocks.get(height)),
+                    Objects.requireNonNull(chain.payloads.get(height)).encoded());
+            var range =
+                new RangeResponse(
+                    request.from(), List.of(entry), Optional.ofNullable(chain.proofs.get(height)));
+            lies.incrementAndGet();
+            network.net.carry(peer, node, codec.frame(range));
+            return Optional.empty();
+          }
+          return Optional.of(frame);
+        };
+    return lies;
+  }
+
+  @Test
+  void aLogOfAnotherChainIsNotExtended() {
+    begin(4);
+    network.submit(1);
+    decide(3);
+    Platter disk = stop(SELF);
+    network.close();
+    network = new QuietNetwork(1, 8, 4, Availability.ALL, 3);
+    begin(4);
+    decide(30);
+    startOn(SELF, disk, stateOf(0));
+    assertRefused(SELF, "does not extend");
   }
 
   @Test

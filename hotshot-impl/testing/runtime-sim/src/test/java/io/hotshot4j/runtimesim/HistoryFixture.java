@@ -59,11 +59,14 @@ abstract class HistoryFixture {
       network.machine(i).ledger = network.new SnapshotLedger();
       network.start(i);
     }
+    if (leavesAt == 0) {
+      network.require("the bootstrap", () -> network.node(NEW).status().rejoining().isEmpty());
+    }
     while (network.node(0).status().decidedHeight().value() < blocks) {
-      network.decide(0);
       if (network.node(0).status().decidedHeight().value() >= leavesAt) {
         network.kill(NEW);
       }
+      network.decide(0);
     }
     network.kill(NEW);
     // A snapshot that a member has offered at the start is served for a minute.
@@ -82,7 +85,12 @@ abstract class HistoryFixture {
 
   /** Restarts a member with its chain after the others have pruned the blocks that it needs. */
   void fallBehind(long retention) {
-    leavesAt = 20;
+    fallBehind(retention, 20);
+  }
+
+  /** A member that has left at height 0 has no blocks that its retention could make it keep. */
+  void fallBehind(long retention, long at) {
+    leavesAt = at;
     begin(150, 150, 150);
     network.options = network.options.withRetainedBlocks(retention);
     network.start(NEW);

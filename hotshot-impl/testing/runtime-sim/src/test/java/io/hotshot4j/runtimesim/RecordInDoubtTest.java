@@ -225,6 +225,7 @@ class RecordInDoubtTest {
     databases = SnapshotDatabase::new;
     network.options = network.options.withSnapshotEvery(1).withRetainedBlocks(1_000);
     long newer = haltWithSelfBehind();
+    network.options = network.options.withRetainedBlocks(1);
     long ahead = height(SELF) + 2;
     self().storageWrapper = RecordInDoubtTest::withUnreadableSnapshot;
     assertSignsNothingOn(ahead);
@@ -237,6 +238,25 @@ class RecordInDoubtTest {
     self().intactStorage = Optional.of(new DurableState(new BlockHeight(ahead), commitment));
     start(SELF, height(SELF));
     decide();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anUnreadableSnapshotDoesNotCostARetainedLog(boolean isDurable) {
+    reportsState = isDurable;
+    databases = SnapshotDatabase::new;
+    network.options = network.options.withSnapshotEvery(1);
+    haltWithSelfBehind();
+    long own = height(SELF);
+    self().storageWrapper = RecordInDoubtTest::withUnreadableSnapshot;
+    if (isDurable) {
+      assertSignsNothingOn(own + 2);
+      assertEquals(own + 3, self().ledger.blocks.firstKey(), "a snapshot is restored");
+    } else {
+      assertRefused(SELF, own + 2, "retention covers");
+      assertSignsNothingOn(own);
+    }
+    assertTrue(network.node(SELF).decided(new BlockHeight(1)).isPresent());
   }
 
   private static ConsensusStorage withUnreadableSnapshot(ConsensusStorage storage) {

@@ -18,6 +18,8 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
 import io.hotshot4j.runtimesim.disk.Platter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +54,7 @@ class RetainedHistoryTest extends HistoryFixture {
   @ParameterizedTest(name = "after a restart: {0}")
   @ValueSource(booleans = {false, true})
   void aMemberGivesUpAndTriesAgainWhenAnotherOneConnects(boolean restarts) {
-    leavesAt = 20;
+    leavesAt = 0;
     begin(100, 100, LONG);
     network.kill(2);
     network.start(NEW);
@@ -93,7 +95,7 @@ class RetainedHistoryTest extends HistoryFixture {
   @Test
   void anOrdinaryRestartFetchesNothing() {
     network.machine(NEW).history = Optional.of((block, latest) -> true);
-    fallBehind(150);
+    fallBehind(150, 0);
     awaitChain();
     assertRestartsWithoutFetching();
   }
@@ -176,6 +178,60 @@ class RetainedHistoryTest extends HistoryFixture {
     assertEquals(List.of(), losses());
   }
 
+  @ParameterizedTest(name = "the application retains them: {0}")
+  @ValueSource(booleans = {true, false})
+  void aSnapshotReplacesNoRetainedBlocksUntilTheRetentionIsShortened(boolean byApplication) {
+    network.machine(NEW).history = Optional.of((block, latest) -> byApplication);
+    fallBehind(byApplication ? 150 : LONG);
+    network.submit(0);
+    network.run(Duration.ofMinutes(2));
+    assertEquals(1, lowest(NEW));
+    assertTrue(network.node(NEW).status().decidedHeight().value() < 30);
+    assertTrue(troubles.toString().contains("start once with a retention below"), "" + troubles);
+
+    network.kill(NEW);
+    network.machine(NEW).history = Optional.empty();
+    network.options = network.options.withRetainedBlocks(150);
+    network.start(NEW);
+    awaitChain();
+  }
+
+  /** The members have pruned the next block, but their snapshot is within the retention. */
+  @Test
+  void aMemberWithTheRetentionOfTheOthersTakesASnapshotThatLagsBehindThem() {
+    snapshotEvery = 140;
+    fallBehind(150);
+    network.submit(0);
+    network.require("the chain", () -> network.node(NEW).status().appliedHeight().value() > height);
+    assertTrue(network.node(0).status().decidedHeight().value() < 2 * snapshotEvery);
+  }
+
+  @Test
+  void anUnreadableLastBlockDoesNotCostTheRetainedOnes() {
+    fallBehind(LONG);
+    long last = network.node(NEW).status().decidedHeight().value();
+    network.kill(NEW);
+    network.machine(NEW).storageWrapper =
+        storage ->
+            new ForwardingStorage(storage) {
+              @Override
+              public Optional<StoredBlock> decided(BlockHeight at) {
+                if (at.value() == last) {
+                  throw new UncheckedIOException(new IOException("bad sector"));
+                }
+                return super.decided(at);
+              }
+            };
+    network.machine(NEW).mayBeRefused = true;
+    network.machine(NEW).start();
+    network.require("the refusal", () -> network.machine(NEW).failure != null);
+    String refusal = String.valueOf(network.machine(NEW).failure);
+    assertTrue(refusal.contains("retention covers"), refusal);
+    network.machine(NEW).storageWrapper = storage -> storage;
+    network.start(NEW);
+    assertEquals(1, lowest(NEW));
+  }
+
   @Test
   void aMemberWithASafetyRecordContinuesItsFillAfterACrash() {
     fallBehind(150);
@@ -217,7 +273,7 @@ class RetainedHistoryTest extends HistoryFixture {
   @ParameterizedTest(name = "retention {0}")
   @ValueSource(longs = {LONG, NodeOptions.AUTOMATIC})
   void retainedBlocksThatNoMemberHasAreReported(long retention) {
-    fallBehind(retention);
+    fallBehind(retention, 0);
     awaitChain();
     assertEquals(1, losses().size());
     assertTrue(losses().get(0).contains("below height " + lowest(NEW) + ":"), troubles::toString);
@@ -227,7 +283,7 @@ class RetainedHistoryTest extends HistoryFixture {
   @ValueSource(booleans = {true, false})
   void blocksThatTheApplicationRetainsAreReported(boolean isSilent) {
     network.machine(NEW).history = Optional.of((block, latest) -> true);
-    fallBehind(150);
+    fallBehind(150, 0);
     alter((from, range) -> Optional.of(range).filter(any -> !isSilent || from != 2));
     awaitChain();
     assertEquals(1, losses().size());
@@ -331,7 +387,7 @@ class RetainedHistoryTest extends HistoryFixture {
             (block, latest) -> {
               throw new IllegalStateException("no database");
             });
-    fallBehind(150);
+    fallBehind(150, 0);
     awaitChain();
     assertEquals(1, losses().size());
     assertTrue(losses().get(0).contains("no database"), troubles::toString);

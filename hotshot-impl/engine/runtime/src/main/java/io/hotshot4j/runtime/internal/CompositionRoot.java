@@ -338,6 +338,7 @@ final class CompositionRoot {
           new SnapshotSync(
               node,
               base.startup,
+              base.log,
               application,
               applying.cursor,
               logWriter,

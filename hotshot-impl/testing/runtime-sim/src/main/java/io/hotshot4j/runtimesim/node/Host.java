@@ -354,7 +354,7 @@ public final class Host {
   boolean givesUpDatabase(RuntimeException why) {
     boolean isUseless =
         database.hasOutlivedLog
-            && String.valueOf(why.getMessage()).contains("no member has supplied that block");
+            && String.valueOf(why.getMessage()).contains("has supplied that block");
     if (isUseless) {
       universe.note(USELESS_DATABASES);
       database.begin(0, world.genesis().block().header().stateCommitment());

@@ -80,7 +80,8 @@ public final class PeerBlockRepair {
   public void begin(ComponentNotification.BlockUnreadable wanted) {
     Runnable wake = () -> loop.execute(() -> List.copyOf(requests).forEach(this::poll));
     var search =
-        new BlockSearch(node.net().ranges(), node::sources, wanted.height(), node.nanoTime(), wake);
+        new BlockSearch(
+            node.net().ranges(), node::sources, wanted.height(), true, node.nanoTime(), wake);
     Request request = new Request(wanted, search, FetchedBlockChainCheck.of(node, log));
     requests.add(request);
     tick(request, 0);

@@ -12,6 +12,7 @@ import io.hotshot4j.runtime.internal.context.ReadinessTracker;
 import io.hotshot4j.runtime.internal.history.HistoryBackfill;
 import io.hotshot4j.runtime.internal.loop.ComponentNotification;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
+import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotDownloadCoordinator;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotManager;
@@ -41,6 +42,7 @@ public final class SnapshotSync {
   private final Optional<String> objection;
   private final NodeContext node;
   private final ApplicationStartup startup;
+  private final BlockLogReader log;
   private final SnapshotManager snapshots;
   private final ApplicationLane application;
   private final DecidedBlockApplier cursor;
@@ -62,6 +64,7 @@ public final class SnapshotSync {
   public SnapshotSync(
       NodeContext node,
       ApplicationStartup startup,
+      BlockLogReader log,
       ApplicationLane application,
       DecidedBlockApplier cursor,
       BlockLogWriter logWriter,
@@ -72,6 +75,7 @@ public final class SnapshotSync {
     this.node = node;
     this.objection = node.components().objectionToSnapshots();
     this.startup = startup;
+    this.log = log;
     this.snapshots = startup.snapshots();
     this.application = application;
     this.cursor = cursor;
@@ -139,7 +143,9 @@ public final class SnapshotSync {
     underway = false;
     if (!found) {
       notBeforeNanos = node.nanoTime() + AGAIN_NANOS;
-      tell(decided, "has not obtained a later snapshot; it will keep trying");
+      tell(
+          decided,
+          "has not obtained a later snapshot; it will keep trying" + startup.ignoredOffer());
     }
   }
 
@@ -163,7 +169,7 @@ public final class SnapshotSync {
   // ---------------------------------------------------------------- on a thread of its own
 
   private void run(BlockHeight decided, CompletableFuture<?> needless) {
-    SnapshotDownloadCoordinator search = startup.fetch(decided, false);
+    SnapshotDownloadCoordinator search = startup.fetch(decided, false, log::lastDecided);
     fetch = search;
     boolean found = false;
     try {
@@ -213,6 +219,9 @@ public final class SnapshotSync {
     if (isFork(record)) {
       loop.execute(() -> restored(record));
       return true; // The replica halts on the fork, and the stored chain stays intact.
+    }
+    if (startup.objectionToOffer(log.lastDecided(), record.block()).isPresent()) {
+      return false; // The log has grown since the offer.
     }
     BlockHeight applied = await(cursor.pause());
     if (!height.isAfter(applied)) {

@@ -147,6 +147,14 @@ public record NodeContext(
     return new SourcePeers(stakes, committee.oneHonest());
   }
 
+  /** Returns the {@link #sources} and all other connected peers, whose stake is counted as 0. */
+  public SourcePeers allSources() {
+    SourcePeers members = sources();
+    Map<PeerId, Long> stakes = new LinkedHashMap<>(members.stakes());
+    net.peers().present().forEach(peer -> stakes.putIfAbsent(peer, 0L));
+    return new SourcePeers(stakes, members.oneHonest());
+  }
+
   /** Returns the topics that this node needs in the replica's epoch. */
   public Set<Topic> topics() {
     PayloadAssignment assignment = epochs.current().assignment();

@@ -95,11 +95,8 @@ final class LogBackfillBatchBuilder {
   }
 
   private boolean isKeptByOptions(long distance, long ageMillis, int margin) {
-    long blocks = own.options().retainedBlocks();
-    return blocks == NodeOptions.AUTOMATIC
-        ? snapshots.retainsAutomatically(
-            margin * distance, payloadBytes / distance(0), margin * ageMillis)
-        : distance <= blocks;
+    int factor = own.options().retainedBlocks() == NodeOptions.AUTOMATIC ? margin : 1;
+    return snapshots.retains(factor * distance, payloadBytes / distance(0), factor * ageMillis);
   }
 
   /**

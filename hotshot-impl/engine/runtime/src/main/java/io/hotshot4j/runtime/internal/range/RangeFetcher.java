@@ -121,6 +121,9 @@ public final class RangeFetcher {
     final List<Request> open = new ArrayList<>();
     long spentNanos;
 
+    /** The decided height that the peer has reported in its last answer to anyone. */
+    long reported;
+
     /**
      * The number of empty answers not yet matched to a request, and the decided height reported in
      * the last one.
@@ -292,6 +295,11 @@ public final class RangeFetcher {
     supplier(peer).spentNanos += timeoutNanos;
   }
 
+  /** Returns the decided height that a peer has claimed in its last answer, or 0. */
+  public synchronized long decidedBy(PeerId peer) {
+    return supplier(peer).reported;
+  }
+
   /** Returns whether a peer has an open request. Otherwise its answers need not be decoded. */
   public synchronized boolean awaits(PeerId peer) {
     Supplier supplier = suppliers.get(peer);
@@ -307,7 +315,8 @@ public final class RangeFetcher {
     boolean isForReplica;
     synchronized (this) {
       long now = nanoTime.getAsLong();
-      Supplier supplier = suppliers.getOrDefault(peer, new Supplier());
+      Supplier supplier = supplier(peer);
+      supplier.reported = range.decided().value();
       expire(supplier, now);
       isForReplica =
           range.blocks().isEmpty()

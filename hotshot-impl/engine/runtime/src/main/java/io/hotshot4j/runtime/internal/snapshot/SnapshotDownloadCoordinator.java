@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,7 @@ public final class SnapshotDownloadCoordinator {
   private final BiConsumer<PeerId, SnapshotRequest> outbound;
   private final Predicate<CommitProof> proofs;
   private volatile BooleanSupplier abandoned = () -> false;
+  private volatile Function<Block, Optional<String>> objections = any -> Optional.empty();
   private final SnapshotDownloads kind;
   private final Scheduling scheduling;
   private final Consumer<String> info;
@@ -153,6 +155,11 @@ public final class SnapshotDownloadCoordinator {
    */
   public void abandonIf(BooleanSupplier condition) {
     abandoned = condition;
+  }
+
+  /** Sets a further check of the offered blocks. Call this before {@link #start}. */
+  public void ignoreIf(Function<Block, Optional<String>> objection) {
+    objections = objection;
   }
 
   /** Returns whether the search has been abandoned. Any thread. */
@@ -418,6 +425,8 @@ public final class SnapshotDownloadCoordinator {
       objection = "its height is " + offer.block().height() + ", but this node is at " + above;
     } else if (!offer.proof().fits(offer.block()) || !proofs.test(offer.proof())) {
       objection = "its block has no valid commit proof";
+    } else {
+      objection = objections.apply(offer.block()).orElse(null);
     }
     if (objection != null) {
       info.accept("ignoring the snapshot offered by " + peer + ": " + objection);

@@ -169,10 +169,11 @@ public abstract sealed class SnapshotManager
         : Math.max(0, applied.value() - retainedBlocks);
   }
 
-  /** Estimates whether automatic retention keeps a block that is not in the log. Any thread. */
-  public final boolean retainsAutomatically(
-      long blocksAbove, long meanPayloadBytes, long ageMillis) {
-    return retention.covers(blocksAbove, meanPayloadBytes, ageMillis);
+  /** Estimates whether the configured retention keeps a block. Any thread. */
+  public final boolean retains(long blocksAbove, long meanPayloadBytes, long ageMillis) {
+    return retainedBlocks == NodeOptions.AUTOMATIC
+        ? retention.covers(blocksAbove, meanPayloadBytes, ageMillis)
+        : blocksAbove <= retainedBlocks;
   }
 
   /**

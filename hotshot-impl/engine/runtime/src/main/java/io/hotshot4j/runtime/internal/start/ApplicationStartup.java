@@ -1,7 +1,5 @@
 package io.hotshot4j.runtime.internal.start;
 
-import io.hotshot4j.api.ForkEvidence;
-import io.hotshot4j.api.ForkException;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DurableApplication;
@@ -13,6 +11,7 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.core.verify.PayloadCheck;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
@@ -20,6 +19,8 @@ import io.hotshot4j.runtime.internal.health.WatchedApplication;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.SnapshotWithBlockRecord;
+import io.hotshot4j.runtime.internal.repair.BlockSearch;
+import io.hotshot4j.runtime.internal.repair.FetchedBlockChainCheck;
 import io.hotshot4j.runtime.internal.snapshot.InMemorySnapshotManager;
 import io.hotshot4j.runtime.internal.snapshot.Restorer;
 import io.hotshot4j.runtime.internal.snapshot.SnapshotDownloadCoordinator;
@@ -31,11 +32,12 @@ import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.SettingName;
 import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.Topic;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 
 /**
  * The steps of a start that need the application or the peers. It asks the application for its
@@ -49,6 +51,7 @@ public final class ApplicationStartup {
   private final Lane applicationLane;
   private final SnapshotManager snapshots;
   private final Restorer restorer;
+  private final LogSkipCheck skips;
   private final StartupLoop loop;
   private final TransportStart transport;
   private boolean listening;
@@ -68,6 +71,9 @@ public final class ApplicationStartup {
    */
   private Optional<DurableState> database = Optional.empty();
 
+  /** The objection to the last offer that the latest search for a snapshot has checked. */
+  private volatile Optional<String> ignored = Optional.empty();
+
   /** Marks the storage for an application at a height above the log, and explains the mark. */
   private Function<BlockHeight, String> marker = height -> "";
 
@@ -80,6 +86,7 @@ public final class ApplicationStartup {
     this.components = node.components();
     this.applicationLane = applicationLane;
     this.snapshots = newSnapshots(io);
+    this.skips = new LogSkipCheck(node, snapshots);
     this.loop = new StartupLoop(node);
     this.transport = new TransportStart(node);
     this.restorer = new Restorer(snapshots, payloads(), applicationLane, node.reporter()::warn);
@@ -153,6 +160,14 @@ public final class ApplicationStartup {
         node.await(
             CompletableFuture.supplyAsync(durable::durableState, applicationLane::execute),
             "The node cannot start");
+    if (state.isEmpty() && !components.genesis().initialState().equals(Hash.ZERO)) {
+      node.reporter()
+          .warn(
+              "the genesis declares an initial state, but the application's durableState reports"
+                  + " none, so the node cannot check its database. Members that start on empty"
+                  + " databases can decide a wrong state. Load the agreed state before the start,"
+                  + " and report it at height 0");
+    }
     state
         .filter(it -> it.height().equals(BlockHeight.GENESIS))
         .ifPresent(
@@ -163,7 +178,7 @@ public final class ApplicationStartup {
         && !WatchedApplication.overrides(durable, "onStart", "stateCommitmentAtStart")) {
       database = state;
     }
-    return state.filter(it -> it.height().isAfter(last) && !mayBeRestoredUpTo(it.height()));
+    return state.filter(it -> it.height().isAfter(last) && !mayBeRestoredUpTo(it.height(), last));
   }
 
   /** Returns the application's state commitment, if it need not be asked for again. */
@@ -173,29 +188,62 @@ public final class ApplicationStartup {
 
   /**
    * Returns whether an interrupted snapshot restore may have brought the application to this
-   * height: the stored snapshot is at or above it. An unreadable one shows nothing.
+   * height: the stored snapshot is at or above it, and the log may skip to it. An unreadable one
+   * shows nothing.
    */
-  private boolean mayBeRestoredUpTo(BlockHeight height) {
-    return snapshots.load().filter(own -> !height.isAfter(own.block().height())).isPresent();
+  private boolean mayBeRestoredUpTo(BlockHeight height, BlockHeight last) {
+    return snapshots.load().map(SnapshotWithBlockRecord::block).stream()
+        .anyMatch(own -> !height.isAfter(own.height()) && skips.allowsStored(last, own));
   }
 
   /**
-   * Verifies a database that is ahead of the chain, and restarts the stored chain at its height,
-   * skipping the blocks below.
+   * Verifies a database that is ahead of the chain, and brings the stored chain to its height. It
+   * fetches the blocks in between if the log must be kept, and otherwise restarts the chain there.
+   *
+   * @return the height at which the chain then ends, which may be above the database's
    */
-  void beginAtDatabase(DurableState state, BlockHeight last) {
+  BlockHeight beginAtDatabase(DurableState state, BlockHeight last) {
     var join = new JoinAtDatabaseHeight(node, loop, state);
-    join.requireSupport(last.isAfter(BlockHeight.GENESIS));
+    join.requireSupport();
     loop.add(join);
     listenEarly(false);
-    BlockLogReader.Decided found =
-        join.verifiedBlock(new BlockLogReader(components.storage(), components.genesis().block()));
-    loop.remove(join);
-    SnapshotJoin chain = snapshotJoin(last);
-    chain.requireNoFork(found.record().block());
-    chain.install(found.beginning());
+    BlockLogReader.Decided found = join.verifiedBlock();
+    Block block = found.record().block();
+    snapshotJoin(last).requireNoFork(block);
+    if (objectionToDatabase(last, block, 0).isPresent()) {
+      last = join.extendLog(last, skips.readableBlock(last), found);
+    }
+    if (state.height().isAfter(last)) {
+      // The sizes of the missing blocks are unknown, so the database's block stands for them.
+      join.requireSkip(
+          last, found.proof(), objectionToDatabase(last, block, block.header().payloadLength()));
+      snapshotJoin(last).install(found.beginning());
+      begunAt = state.height();
+    }
     node.reporter().info("continuing from the application's database at height " + state.height());
-    begunAt = state.height();
+    last = join.reachMembers(block);
+    loop.remove(join);
+    return last;
+  }
+
+  /** Returns why the log must not skip from {@code last} to the database's block, if so. */
+  private Optional<String> objectionToDatabase(BlockHeight last, Block block, long payloadBytes) {
+    Optional<BlockHeight> needed =
+        last.equals(BlockHeight.GENESIS)
+            ? Optional.empty()
+            : node.await(
+                CompletableFuture.supplyAsync(
+                    components.application()::oldestNeededBlock, applicationLane::execute),
+                "The node cannot start");
+    // Pruning also keeps the parent of the oldest needed block.
+    if (needed.isPresent() && !needed.get().isAfter(last.next())) {
+      return Optional.of(
+          LogSkipCheck.refusal(
+              "the application's oldestNeededBlock is " + needed.get(),
+              "let that method return a height above " + last.next()));
+    }
+    return skips.objection(
+        last, block, block.height().value(), block.header().timestampMillis(), payloadBytes);
   }
 
   /**
@@ -274,7 +322,10 @@ public final class ApplicationStartup {
             : 0;
     long reached = kept.map(BlockHeight::value).orElse(0L) - 1;
     SnapshotDownloadCoordinator fetch =
-        fetch(new BlockHeight(Math.max(Math.max(stored, reached), last.value())), optional);
+        fetch(
+            new BlockHeight(Math.max(Math.max(stored, reached), last.value())),
+            optional,
+            () -> last);
     node.onClose(fetch::close);
     // Abandons the search when a later epoch becomes known: the members being asked may be about to
     // stop, and each would cost a minute's timeout.
@@ -296,17 +347,7 @@ public final class ApplicationStartup {
   }
 
   private SnapshotJoin snapshotJoin(BlockHeight last) {
-    return new SnapshotJoin(node, snapshots, this::restore, last, readableBlock(last));
-  }
-
-  /** The last decided block; if that is unreadable, its parent, or else genesis. */
-  private Block readableBlock(BlockHeight last) {
-    Block genesis = components.genesis().block();
-    BlockLogReader log = new BlockLogReader(components.storage(), genesis);
-    return log.readable(last)
-        .or(() -> log.readable(new BlockHeight(Math.max(0, last.value() - 1))))
-        .map(stored -> stored.record().block())
-        .orElse(genesis);
+    return new SnapshotJoin(node, snapshots, this::restore, last, skips.readableBlock(last));
   }
 
   /**
@@ -324,32 +365,50 @@ public final class ApplicationStartup {
                 + FailureText.describe(why)
                 + ". Check the disk, and verify the stored chain with "
                 + SettingName.CHECK);
-    StartupBlockFetcher repair = new StartupBlockFetcher(node, log, last, false, loop::wake);
-    loop.add(repair);
     listenEarly(false);
     node.lifecycle().waitFor("asking the members for the unreadable block at height " + last);
-    Optional<BlockLogReader.Decided> found =
-        repair.awaitPruned(loop) ? snapshotAbove(log, last) : Optional.empty();
-    found = found.or(() -> repair.awaitBlock(loop).map(this::requireNoFork));
-    loop.remove(repair);
-    repair.close();
-    return found.or(() -> snapshotAbove(log, last)).orElseThrow(() -> repair.failure(why));
+    try (var fetcher = new StartupBlockFetcher(node, loop, node::sources, last, true)) {
+      var check = FetchedBlockChainCheck.of(node, log);
+      BlockSearch search = fetcher.search;
+      LongPredicate isPruned = now -> search.isSnapshotDue(now) || search.isOverdue(now);
+      return repaired(fetcher, log, check, isPruned)
+          .or(() -> snapshotAbove(log, last))
+          .or(() -> repaired(fetcher, log, check, search::isOverdue))
+          .or(() -> snapshotAbove(log, last))
+          .orElseThrow(
+              () -> {
+                HotShotException failure = search.failure(why);
+                return ignored.isEmpty()
+                    ? failure
+                    : new HotShotException(failure.getMessage() + ignoredOffer(), why);
+              });
+    }
+  }
+
+  /** Waits until a member supplies a block, the storage can read it, or a condition holds. */
+  private Optional<BlockLogReader.Decided> repaired(
+      StartupBlockFetcher fetcher,
+      BlockLogReader log,
+      FetchedBlockChainCheck check,
+      LongPredicate isOver) {
+    BlockHeight height = fetcher.search.height;
+    while (true) {
+      var answer = fetcher.next(now -> isOver.test(now) || log.readable(height).isPresent());
+      if (answer.isEmpty()) {
+        return log.readable(height);
+      }
+      RangeResponse range = answer.get().range();
+      if (range.proof().isPresent() && check.count(answer.get().supplier(), range) > 0) {
+        SnapshotJoin.requireChild(range.blocks().get(0).block(), skips.readableBlock(height));
+        return Optional.of(JoinAtDatabaseHeight.decided(range, 0, range.proof().get()));
+      }
+    }
   }
 
   private Optional<BlockLogReader.Decided> snapshotAbove(BlockLogReader log, BlockHeight last) {
     return components.objectionToSnapshots().isPresent()
         ? Optional.empty()
         : begin(last, false).flatMap(log::decided);
-  }
-
-  private BlockLogReader.Decided requireNoFork(BlockLogReader.Decided supplied) {
-    Block block = supplied.record().block();
-    Block own = readableBlock(block.height());
-    if (own.height().next().equals(block.height()) && !block.leaf().isChildOf(own.leaf())) {
-      throw new ForkException(
-          new ForkEvidence(block + " has a commit proof but does not extend " + own, List.of()));
-    }
-    return supplied;
   }
 
   /**
@@ -402,18 +461,38 @@ public final class ApplicationStartup {
    * Creates a search for snapshots of blocks above a height. The caller must start it.
    *
    * @param optional whether the node can continue without one
+   * @param last gives the height at which the log ends
    */
-  public SnapshotDownloadCoordinator fetch(BlockHeight above, boolean optional) {
-    return new SnapshotDownloadCoordinator(
-        node.sources(),
-        optional,
-        above,
-        node.net().codec(),
-        node.net().outbound()::send,
-        node.epochs()::mayBeginAt,
-        snapshots.downloads(above, payloads(), components.genesis().maxBlockBytes()),
-        node.scheduling(),
-        node::announce);
+  public SnapshotDownloadCoordinator fetch(
+      BlockHeight above, boolean optional, Supplier<BlockHeight> last) {
+    ignored = Optional.empty();
+    var search =
+        new SnapshotDownloadCoordinator(
+            node.sources(),
+            optional,
+            above,
+            node.net().codec(),
+            node.net().outbound()::send,
+            node.epochs()::mayBeginAt,
+            snapshots.downloads(above, payloads(), components.genesis().maxBlockBytes()),
+            node.scheduling(),
+            node::announce);
+    search.ignoreIf(block -> objectionToOffer(last.get(), block));
+    return search;
+  }
+
+  /** Returns why the log must not skip from {@code last} to a peer's snapshot. Any thread. */
+  public Optional<String> objectionToOffer(BlockHeight last, Block snapshot) {
+    long claimed =
+        node.sources().members().stream().mapToLong(node.net().ranges()::decidedBy).max().orElse(0);
+    Optional<String> objection = skips.objectionToSnapshot(last, snapshot, claimed);
+    ignored = objection;
+    return objection;
+  }
+
+  /** Returns the sentences to append to a failure if an offer was ignored to keep the log. */
+  public String ignoredOffer() {
+    return ignored.map(why -> ". An offered snapshot was ignored, because " + why).orElse("");
   }
 
   /**
@@ -444,14 +523,16 @@ public final class ApplicationStartup {
               + kept
               + ", but the storage ends at "
               + lastDecided
-              + (snapshots.isUnreadable()
-                  ? ". The snapshot that bridges the gap is damaged, and no other member offered"
-                      + " one. Restart the node once other members are reachable"
-                  : ", and no member has offered a snapshot above that. Check that both belong to"
-                      + " this node, that the storage is mounted, and that the members are"
-                      + " reachable. To continue from the application's database, implement"
-                      + " DurableApplication")
-              + (mayBeRestoredUpTo(kept) ? "" : ". " + marker.apply(kept)));
+              + (ignored.isPresent()
+                  ? ignoredOffer()
+                  : snapshots.isUnreadable()
+                      ? ". The snapshot that bridges the gap is damaged, and no other member offered"
+                          + " one. Restart the node once other members are reachable"
+                      : ", and no member has offered a snapshot above that. Check that both belong to"
+                          + " this node, that the storage is mounted, and that the members are"
+                          + " reachable. To continue from the application's database, implement"
+                          + " DurableApplication")
+              + (mayBeRestoredUpTo(kept, lastDecided) ? "" : ". " + marker.apply(kept)));
     }
     // Checks whether the log lacks blocks that the application needs. Also compares with the height
     // at which this startup restarted the chain, because an application that was just restored may

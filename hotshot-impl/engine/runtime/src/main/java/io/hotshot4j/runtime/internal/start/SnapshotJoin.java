@@ -51,7 +51,10 @@ record SnapshotJoin(
             .filter(record -> record.proof().fits(record.block()))
             .filter(record -> node.epochs().mayBeginAt(record.proof()));
     own.ifPresent(record -> requireNoFork(record.block()));
-    return own.filter(this::restoreStored).map(this::install);
+    return own.filter(
+            record -> new LogSkipCheck(node, snapshots).allowsStored(height, record.block()))
+        .filter(this::restoreStored)
+        .map(this::install);
   }
 
   /**
@@ -139,6 +142,14 @@ record SnapshotJoin(
       throw new ForkException(
           new ForkEvidence(
               block + " has a commit proof but cannot descend from " + last, List.of()));
+    }
+  }
+
+  /** Throws a {@code ForkException} unless a decided block extends the stored one below it. */
+  static void requireChild(Block block, Block own) {
+    if (own.height().next().equals(block.height()) && !block.leaf().isChildOf(own.leaf())) {
+      throw new ForkException(
+          new ForkEvidence(block + " has a commit proof but does not extend " + own, List.of()));
     }
   }
 

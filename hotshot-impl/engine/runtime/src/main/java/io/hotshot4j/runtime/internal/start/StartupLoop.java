@@ -12,6 +12,7 @@ import io.hotshot4j.transport.InboundHandler;
 import io.hotshot4j.transport.PeerId;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +90,13 @@ final class StartupLoop implements InboundHandler {
    * Waits for a task's result. If any task has thrown, fails with the message {@code otherwise}.
    */
   <T> T await(CompletableFuture<T> result, String otherwise) {
-    var unused = ended.thenAccept(result::completeExceptionally);
+    // Unlike a callback on ended, anyOf is released with the result. A long fetch waits many times.
+    var unused =
+        CompletableFuture.anyOf(result, ended)
+            .thenRun(
+                () ->
+                    Optional.ofNullable(ended.getNow(null))
+                        .ifPresent(result::completeExceptionally));
     loop.wake();
     return node.await(result, otherwise);
   }

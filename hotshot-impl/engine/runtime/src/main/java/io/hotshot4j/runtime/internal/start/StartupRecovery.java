@@ -28,6 +28,7 @@ import io.hotshot4j.runtime.internal.epoch.EpochTable;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
 import io.hotshot4j.runtime.internal.record.BlockRecord;
 import io.hotshot4j.runtime.internal.record.StoredSafety;
+import io.hotshot4j.support.internal.chain.NoSkipAheadStorage;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.text.SettingName;
 import java.io.IOException;
@@ -117,6 +118,11 @@ public final class StartupRecovery {
         safety = store(Optional.empty(), true);
       }
       RecoveredState begun = begun(state, safety); // May mark the storage.
+      if (database.isPresent()
+          && database.get().height().isAfter(begun.lastDecided().orElse(BlockHeight.GENESIS))
+          && !(storage instanceof NoSkipAheadStorage)) {
+        return resumeAtDatabase(begun, database.get(), current.orElseThrow());
+      }
       return resume(begun, current.orElseThrow(), forced);
     } catch (IOException e) {
       throw new HotShotException("The storage cannot be used: " + e.getMessage(), e);
@@ -147,8 +153,9 @@ public final class StartupRecovery {
   /** Continues the stored chain up to the application's database, which is ahead of it. */
   private Resume resumeAtDatabase(
       RecoveredState state, DurableState database, StoredSafety marked) {
+    BlockHeight reached;
     try {
-      startup.beginAtDatabase(database, state.lastDecided().orElse(BlockHeight.GENESIS));
+      reached = startup.beginAtDatabase(database, state.lastDecided().orElse(BlockHeight.GENESIS));
     } catch (ForkException e) {
       node.reporter().warn("cannot start. " + doubt.explanation(marked)); // Its message is fixed.
       throw e;
@@ -157,7 +164,7 @@ public final class StartupRecovery {
     }
     var begun =
         new RecoveredState(
-            state.safetyRecord(), state.undecided(), Optional.of(database.height()), state.notes());
+            state.safetyRecord(), state.undecided(), Optional.of(reached), state.notes());
     return resume(begun, discardsRecord() ? begin(Optional.empty()) : marked, Optional.empty());
   }
 

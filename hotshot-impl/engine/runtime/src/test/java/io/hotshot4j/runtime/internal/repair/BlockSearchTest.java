@@ -44,7 +44,8 @@ class BlockSearchTest {
           peer -> !absent.contains(peer),
           1 << 20,
           () -> now);
-  private final BlockSearch search = new BlockSearch(fetcher, this::sources, HEIGHT, 0, () -> {});
+  private final BlockSearch search =
+      new BlockSearch(fetcher, this::sources, HEIGHT, true, 0, () -> {});
 
   private SourcePeers sources() {
     Map<PeerId, Long> stakes = new LinkedHashMap<>();
@@ -108,7 +109,7 @@ class BlockSearchTest {
   void membersThatHaveTakenTimeGiveWayToOthers() {
     search.poll(0);
     now = SECOND / 4;
-    new BlockSearch(fetcher, this::sources, HEIGHT.next(), now, () -> {}).poll(now);
+    new BlockSearch(fetcher, this::sources, HEIGHT.next(), true, now, () -> {}).poll(now);
     assertEquals(members.subList(0, 4), asked);
   }
 
