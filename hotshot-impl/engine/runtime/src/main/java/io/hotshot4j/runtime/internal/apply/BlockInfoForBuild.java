@@ -12,6 +12,7 @@ import io.hotshot4j.core.Effect;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The information that the application gets about the block that it is building. */
@@ -32,7 +33,7 @@ record BlockInfoForBuild(
 
   @Override
   public void reportFailure(Transaction transaction, Throwable cause) {
-    offer.name(transaction, cause);
+    offer.name(transaction, Objects.requireNonNull(cause, "cause"));
   }
 
   @Override

@@ -33,7 +33,7 @@ public final class CallbackFailureReporter {
   void onFailure(String call, @Nullable Throwable failure) {
     String cause = FailureText.describe(failure);
     report(
-        cause,
+        String.valueOf(failure),
         call
             + " failed: "
             + cause

@@ -14,10 +14,13 @@ import io.hotshot4j.runtime.internal.apply.BlockBuildOutcome.Failed;
 import io.hotshot4j.runtime.internal.pool.SuspectTransactions;
 import io.hotshot4j.runtime.internal.pool.SuspectTransactions.Group;
 import io.hotshot4j.runtime.internal.pool.TransactionPool;
+import io.hotshot4j.support.internal.text.CallbackFailureTagger;
+import io.hotshot4j.support.internal.text.FailureStackLog;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +57,7 @@ final class DraftRequester {
   private final LongSupplier nanoTime;
   private final CallbackFailureReporter failures;
   private final CallbackFailureReporter skips;
+  private final FailureStackLog stacks = new FailureStackLog();
 
   /** The drafts that the application has not completed. */
   private final List<Running> running = new ArrayList<>();
@@ -298,8 +302,10 @@ final class DraftRequester {
       List<Transaction> culprits =
           named.isEmpty() ? List.of() : offer.added().stream().filter(named::containsKey).toList();
       for (Transaction each : culprits) {
-        Failed failure = Failed.thrown("build", named.get(each));
-        onFailed(List.of(each), offer.group(), failure, nanos, false);
+        Throwable cause = Objects.requireNonNull(named.get(each));
+        String place = "in view %s for transaction %s".formatted(effect.view(), each.hash());
+        stacks.log(CallbackFailureTagger.blame("build", place, cause));
+        onFailed(List.of(each), offer.group(), Failed.thrown("build", cause), nanos, false);
       }
       return culprits;
     }
@@ -354,9 +360,9 @@ final class DraftRequester {
         pool.onBlamed(failed.get(0));
         context.onSkipped().accept(first);
         skips.report(
-            ("skipping transaction %s, for which %s. It is tried again at growing intervals; make"
-                    + " the application reject such a transaction when it is submitted")
-                .formatted(first, failure.describe()));
+            ("skipping transaction %s, for which %s. It is tried again at growing intervals after"
+                    + " view %s; make the application reject such a transaction when it is submitted")
+                .formatted(first, failure.describe(), effect.view()));
       }
     }
 

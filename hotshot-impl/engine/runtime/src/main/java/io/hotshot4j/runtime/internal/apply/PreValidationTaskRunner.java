@@ -2,8 +2,9 @@ package io.hotshot4j.runtime.internal.apply;
 
 import io.hotshot4j.api.app.Screening;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.internal.lane.Lane;
-import io.hotshot4j.support.internal.text.CallbackFailureTagger;
+import io.hotshot4j.support.internal.text.FailureStackLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +14,7 @@ import java.util.function.BooleanSupplier;
 /** Runs the tasks of {@link Screening#prepare} on other lanes. Used on the application lane. */
 public final class PreValidationTaskRunner {
   private final Screening screening;
+  private final FailureStackLog stacks = new FailureStackLog();
   private final Lane application;
   private final List<Lane> workers;
   private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
@@ -35,9 +37,12 @@ public final class PreValidationTaskRunner {
     if (payload.transactions().isEmpty()) {
       return CompletableFuture.completedStage(true);
     }
+    Transaction first = payload.transactions().get(0);
     List<Runnable> tasks =
-        CallbackFailureTagger.call(
-            "prepare", () -> CallbackFailureTagger.contain(() -> screening.prepare(payload)));
+        stacks.call(
+            "prepare",
+            () -> "for the block that begins with transaction " + first.hash(),
+            () -> screening.prepare(payload));
     if (!tasks.isEmpty() || !last.isDone()) {
       List<CompletableFuture<?>> all = new ArrayList<>(List.of(last));
       for (Runnable task : tasks) {

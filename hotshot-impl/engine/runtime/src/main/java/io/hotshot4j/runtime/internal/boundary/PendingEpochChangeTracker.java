@@ -1,7 +1,6 @@
 package io.hotshot4j.runtime.internal.boundary;
 
 import io.hotshot4j.api.EpochStatus;
-import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
@@ -169,7 +168,7 @@ public final class PendingEpochChangeTracker {
     Membership latest = node.epochs().history().latest();
     if (EpochTable.after(block).equals(latest.epoch())) {
       nextCommitteeQuery
-          .in(latest, StateRef.of(block.header().stateCommitment()))
+          .after(latest, block)
           .ifPresent(committee -> post(new Named(latest.epoch(), committee)));
     }
     appliedHeight = block.height().value();

@@ -11,6 +11,7 @@ import io.hotshot4j.runtime.internal.inbox.InboxLimits;
 import io.hotshot4j.runtime.internal.inbox.MessageInbox;
 import io.hotshot4j.runtime.internal.lane.Loop;
 import io.hotshot4j.runtime.internal.lane.Turn;
+import io.hotshot4j.support.internal.text.FailureStackLog;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.TokenBucket;
 import io.hotshot4j.support.internal.transport.SideChannels;
@@ -46,6 +47,7 @@ final class ApplicationChannel implements MessageChannel {
   private final BiConsumer<PublicKey, Bytes> receiver;
   private final MessageInbox inbox;
   private final CallbackFailureReporter failures;
+  private final FailureStackLog stacks = new FailureStackLog();
   private final TokenBucket own;
   private final TokenBucket observers;
   private final Map<PeerId, TokenBucket> members = new ConcurrentHashMap<>();
@@ -110,6 +112,7 @@ final class ApplicationChannel implements MessageChannel {
     } catch (Exception | StackOverflowError e) {
       // Failure policy: whatever the application's receiver throws is only reported, because a
       // peer's message must not stop the node. A Kotlin receiver can throw checked exceptions too.
+      stacks.log(e);
       failures.report(
           "the receiver of channel %s failed on a message from %s: %s"
                   .formatted(number, next.from(), FailureText.describe(e))

@@ -3,6 +3,7 @@ package io.hotshot4j.runtime.internal.epoch;
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.StateRef;
 import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
@@ -37,18 +38,27 @@ public final class NextCommitteeQuery {
 
   /** Returns the committee for a state in an epoch, or empty if the application has failed. */
   public Optional<Committee> in(Membership membership, StateRef state) {
+    return in(membership, state, null);
+  }
+
+  /** The same for the state after a decided block, and reports a failure. */
+  public Optional<Committee> after(Membership membership, Block decided) {
+    return in(membership, StateRef.of(decided.header().stateCommitment()), decided);
+  }
+
+  private Optional<Committee> in(Membership membership, StateRef state, @Nullable Block decided) {
     Committee named;
     try {
       named = application.committee(state).orElse(membership.committee());
     } catch (RuntimeException e) {
       // Failure policy: the current committee continues.
-      if (!failing) {
+      if (!failing && decided != null) {
+        failing = true;
         trouble.accept(
-            "the application failed to name the committee: "
-                + FailureText.describe(e)
+            "the application failed to name the committee: %s after height %s"
+                    .formatted(FailureText.describe(e), decided.height())
                 + ". The current committee continues; fix the application");
       }
-      failing = true;
       return Optional.empty();
     }
     failing = false;

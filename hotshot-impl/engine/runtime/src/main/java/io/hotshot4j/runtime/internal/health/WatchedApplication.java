@@ -2,15 +2,22 @@ package io.hotshot4j.runtime.internal.health;
 
 import io.hotshot4j.api.StepListener.Step;
 import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.app.DurableApplication;
+import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.app.SnapshotVerifier;
 import io.hotshot4j.api.app.StreamingSnapshotApplication;
+import io.hotshot4j.api.types.Block;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.support.internal.chain.SnapshotWithAttachment;
 import io.hotshot4j.support.internal.text.CallbackFailureTagger;
+import io.hotshot4j.support.internal.text.FailureStackLog;
 import io.hotshot4j.support.internal.thread.FutureFailures;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -23,11 +30,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports every call of an application to {@link CallbackTracker}. It is a dynamic proxy, because
- * it must implement exactly the interfaces that the application does, and must miss no method. Any
- * thread.
+ * Reports every call of an application to {@link CallbackTracker}, and tags every failure with its
+ * method and place. It is a dynamic proxy, because it must implement exactly the interfaces that
+ * the application does, and must miss no method. Any thread.
  */
-public record WatchedApplication(Object target, CallbackTracker callbacks, StepTimer steps)
+public record WatchedApplication(
+    Object target, CallbackTracker callbacks, StepTimer steps, FailureStackLog stacks)
     implements InvocationHandler {
   /** The methods that examine transactions and change no decided state. */
   private static final Set<String> READ_ONLY =
@@ -39,6 +47,10 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
           "objectionTo",
           "objectionToPending",
           "quotaKey");
+
+  /** The methods whose failure stops the node, which then logs the stack. */
+  private static final Set<String> FATAL =
+      Set.of("onStart", "oldestNeededBlock", "onDecide", "onDecideHeader", "onPayload");
 
   /**
    * Returns a proxy that implements those of the engine's application interfaces that the
@@ -55,7 +67,8 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
                 StreamingSnapshotApplication.class)
             .filter(kind -> kind.isInstance(application))
             .toArray(Class<?>[]::new);
-    return (Application) proxy(new WatchedApplication(application, callbacks, steps), kinds);
+    return (Application)
+        proxy(new WatchedApplication(application, callbacks, steps, new FailureStackLog()), kinds);
   }
 
   /**
@@ -82,6 +95,10 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
     return Proxy.newProxyInstance(Application.class.getClassLoader(), kinds, handler);
   }
 
+  private Object watched(Object result, Class<?> type) {
+    return proxy(new WatchedApplication(result, callbacks, steps, stacks), type);
+  }
+
   @Override
   public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
       throws Throwable {
@@ -97,8 +114,9 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
       result = method.invoke(target, arguments);
     } catch (InvocationTargetException e) {
       Throwable cause = e.getTargetException();
-      throw CallbackFailureTagger.blame(
-          method.getName(),
+      throw blame(
+          method,
+          arguments,
           cause instanceof StackOverflowError || READ_ONLY.contains(name(method))
               ? CallbackFailureTagger.contained(cause)
               : cause);
@@ -107,23 +125,23 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
       if (stage == null) {
         span.end();
       } else {
-        result = span.until(blaming(method, stage));
+        result = span.until(blaming(method, arguments, stage));
       }
       callbacks.end(call, stage);
     }
     Class<?> type = method.getReturnType();
     if (result == null && type != void.class) {
+      String wanted = type == CompletionStage.class ? "stage" : "value";
       throw new NullPointerException(
-          "the application's %s returned null instead of a %s"
-              .formatted(method.getName(), type == CompletionStage.class ? "stage" : "value"));
+          "the application's %s returned null instead of a %s %s"
+              .formatted(method.getName(), wanted, place(arguments))
+              .strip());
     }
     if (type == SnapshotChunks.class && result instanceof SnapshotChunks chunks) {
-      var watched = (SnapshotChunks) proxy(new WatchedApplication(chunks, callbacks, steps), type);
+      var watched = (SnapshotChunks) watched(chunks, type);
       return SnapshotWithAttachment.attach(SnapshotWithAttachment.of(chunks), watched);
     }
-    return result != null && type == SnapshotVerifier.class
-        ? proxy(new WatchedApplication(result, callbacks, steps), type)
-        : result;
+    return result != null && type == SnapshotVerifier.class ? watched(result, type) : result;
   }
 
   private StepTimer.Span begin(Method method) {
@@ -135,13 +153,39 @@ public record WatchedApplication(Object target, CallbackTracker callbacks, StepT
     };
   }
 
-  private static CompletionStage<?> blaming(Method method, CompletionStage<?> stage) {
+  private CompletionStage<?> blaming(
+      Method method, Object @Nullable [] arguments, CompletionStage<?> stage) {
     return stage.whenComplete(
         (value, failure) -> {
           if (failure != null) {
-            CallbackFailureTagger.blame(method.getName(), FutureFailures.cause(failure));
+            blame(method, arguments, FutureFailures.cause(failure));
           }
         });
+  }
+
+  private Throwable blame(Method method, Object @Nullable [] arguments, Throwable failure) {
+    CallbackFailureTagger.blame(method.getName(), place(arguments), failure);
+    if (!FATAL.contains(method.getName())) {
+      stacks.log(failure);
+    }
+    return failure;
+  }
+
+  /** Describes the block or transaction of a call, or returns an empty string if it has none. */
+  private static String place(Object @Nullable [] arguments) {
+    Object first = arguments == null ? null : arguments[0];
+    if (first instanceof BuildContext build) {
+      return "at height %s in view %s".formatted(build.parent().height().next(), build.view());
+    } else if (first instanceof Transaction transaction) {
+      return "for transaction " + transaction.hash();
+    } else if (first instanceof BlockHeight height) {
+      return "at height " + height;
+    }
+    first = first instanceof ProposedBlock proposed ? proposed.block() : first;
+    first = first instanceof DecidedBlock decided ? decided.block() : first;
+    return first instanceof Block block
+        ? "at height %s in view %s".formatted(block.height(), block.view())
+        : "";
   }
 
   /**

@@ -15,6 +15,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.runtime.internal.pool.SuspectTransactions.Group;
 import io.hotshot4j.support.internal.text.CallbackFailureTagger;
+import io.hotshot4j.support.internal.text.FailureStackLog;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import io.hotshot4j.transport.PeerId;
 import java.util.ArrayList;
@@ -67,6 +68,7 @@ public final class TransactionPool {
   private final UnretrievedPayloads unseen;
   private final AdaptivePayloadLimit window;
   private final SuspectTransactions suspects;
+  private final FailureStackLog stacks = new FailureStackLog();
 
   // All guarded by this.
   private final LinkedHashMap<Hash, PendingTransaction> pending = new LinkedHashMap<>();
@@ -332,13 +334,15 @@ public final class TransactionPool {
         });
   }
 
-  private static List<Transaction> admitted(Screening screening, List<Transaction> forwarded) {
+  private List<Transaction> admitted(Screening screening, List<Transaction> forwarded) {
     try {
       return List.copyOf(CallbackFailureTagger.contain(() -> screening.admitted(forwarded)));
     } catch (RuntimeException e) {
       // Failure policy: check the transactions one by one, so that one on which the application
       // throws does not keep out the others.
-      return passing(each -> !screening.admitted(List.of(each)).isEmpty(), forwarded);
+      return passing(
+          each -> !stacks.call("admitted", each, () -> screening.admitted(List.of(each))).isEmpty(),
+          forwarded);
     }
   }
 
@@ -445,7 +449,7 @@ public final class TransactionPool {
     synchronized (this) {
       all = List.copyOf(pending.values());
     }
-    List<PendingTransaction> sorted = TransactionPrioritySorter.sorted(all, screening);
+    List<PendingTransaction> sorted = TransactionPrioritySorter.sorted(all, screening, stacks);
     if (!sorted.equals(all)) {
       moveToEnd(sorted);
     }

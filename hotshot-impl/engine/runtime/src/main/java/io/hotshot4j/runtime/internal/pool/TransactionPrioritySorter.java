@@ -1,7 +1,8 @@
 package io.hotshot4j.runtime.internal.pool;
 
 import io.hotshot4j.api.app.Screening;
-import io.hotshot4j.support.internal.text.CallbackFailureTagger;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.support.internal.text.FailureStackLog;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,12 +31,13 @@ final class TransactionPrioritySorter {
    * Returns the transactions sorted by descending priority. Those that this leader has recently
    * skipped come last and keep their order, whatever their priority. Runs on the application lane.
    */
-  static List<PendingTransaction> sorted(List<PendingTransaction> all, Screening screening) {
+  static List<PendingTransaction> sorted(
+      List<PendingTransaction> all, Screening screening, FailureStackLog stacks) {
     List<Ranked> ranked = new ArrayList<>(all.size());
     Map<Sender, Integer> urgent = new HashMap<>();
     for (PendingTransaction each : all) {
       boolean isResting = each.takeRestingTurn();
-      long priority = isResting ? 0 : priority(screening, each);
+      long priority = isResting ? 0 : priority(screening, each.transaction, stacks);
       if (priority == Long.MAX_VALUE
           && urgent.merge(new Sender(each.quota, each.sender), 1, Integer::sum) > MAX_URGENT) {
         priority = 0;
@@ -46,9 +48,10 @@ final class TransactionPrioritySorter {
     return ranked.stream().map(Ranked::pending).toList();
   }
 
-  private static long priority(Screening screening, PendingTransaction pending) {
+  private static long priority(
+      Screening screening, Transaction transaction, FailureStackLog stacks) {
     try {
-      return CallbackFailureTagger.contain(() -> screening.priority(pending.transaction));
+      return stacks.call("priority", transaction, () -> screening.priority(transaction));
     } catch (RuntimeException e) {
       // Failure policy: one transaction must not stop the node, so it comes last.
       return Long.MIN_VALUE;

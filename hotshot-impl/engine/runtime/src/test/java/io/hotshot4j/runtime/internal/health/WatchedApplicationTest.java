@@ -9,6 +9,7 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DispersedApplication;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Payload;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.runtime.VirtualScheduling;
 import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.support.internal.text.FailureText;
@@ -19,6 +20,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -55,6 +57,29 @@ class WatchedApplicationTest {
                         .join()));
 
     assertTrue(message.contains("the application's onPayload"), message);
+    assertTrue(message.endsWith(" at height 0"), message);
+  }
+
+  @Test
+  void anExceptionThatIsThrownAgainNamesItsLatestTransaction() {
+    RuntimeException shared = new IllegalStateException("boom");
+    InvocationHandler broken =
+        (proxy, method, arguments) -> {
+          throw shared;
+        };
+    Class<?>[] kinds = {Application.class};
+    Application watched =
+        WatchedApplication.of(
+            (Application) Proxy.newProxyInstance(getClass().getClassLoader(), kinds, broken),
+            new CallbackTracker(new VirtualScheduling(), true),
+            new StepTimer("test", () -> 0));
+
+    for (Transaction each : List.of(Transaction.ofUtf8("a"), Transaction.ofUtf8("b"))) {
+      String message =
+          FailureText.describe(
+              assertThrows(RuntimeException.class, () -> watched.objectionTo(each)));
+      assertTrue(message.endsWith("objectionTo) for transaction " + each.hash()), message);
+    }
   }
 
   @ParameterizedTest

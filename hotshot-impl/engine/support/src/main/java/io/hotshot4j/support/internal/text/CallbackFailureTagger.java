@@ -2,13 +2,14 @@ package io.hotshot4j.support.internal.text;
 
 import java.lang.ref.Reference;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tags an exception with the application method that threw it, without changing the exception's
- * type.
+ * Tags an exception with the application method that threw it, and the block or transaction of that
+ * call, without changing the exception's type.
  */
 public final class CallbackFailureTagger {
   private CallbackFailureTagger() {}
@@ -16,8 +17,12 @@ public final class CallbackFailureTagger {
   private static final class Origin extends Exception {
     private static final long serialVersionUID = 1L;
 
-    Origin(String method) {
+    /** The place of the latest call, because an application may throw one exception repeatedly. */
+    private volatile String place;
+
+    Origin(String method, String place) {
       super("from the application's " + method, null, false, false);
+      this.place = place;
     }
   }
 
@@ -26,8 +31,16 @@ public final class CallbackFailureTagger {
    * returns the failure.
    */
   public static <T extends Throwable> T blame(String method, T failure) {
-    if (origin(failure).isEmpty()) {
-      failure.addSuppressed(new Origin(method));
+    return blame(method, "", failure);
+  }
+
+  /** Also tags a failure with a place, such as "at height 5", unless that is empty. */
+  public static <T extends Throwable> T blame(String method, String place, T failure) {
+    Optional<Origin> known = tag(failure);
+    if (known.isEmpty()) {
+      failure.addSuppressed(new Origin(method, place));
+    } else if (!place.isEmpty()) {
+      known.get().place = place;
     }
     return failure;
   }
@@ -87,14 +100,19 @@ public final class CallbackFailureTagger {
   }
 
   /**
-   * Returns a message suffix that names the application method that threw a failure, or an empty
-   * string if it is not tagged.
+   * Returns a message suffix that names the application method that threw a failure, and its place,
+   * or an empty string if it is not tagged.
    */
   static String origin(Throwable failure) {
+    return tag(failure)
+        .map(it -> " (" + it.getMessage() + ")" + (it.place.isEmpty() ? "" : " " + it.place))
+        .orElse("");
+  }
+
+  private static Optional<Origin> tag(Throwable failure) {
     return Stream.of(failure.getSuppressed())
         .filter(Origin.class::isInstance)
-        .map(note -> " (" + note.getMessage() + ")")
-        .findFirst()
-        .orElse("");
+        .map(Origin.class::cast)
+        .findFirst();
   }
 }

@@ -114,14 +114,18 @@ public final class FailureText {
     return failure.getCause() != null && failure.getCause().toString().equals(failure.getMessage());
   }
 
-  private static boolean isOrdinary(Throwable failure) {
+  static boolean isOrdinary(Throwable failure) {
     return failure instanceof RuntimeException
         ? failure instanceof UncheckedIOException
             || failure instanceof CancellationException
             || failure instanceof CompletionException
             || failure instanceof RejectedExecutionException
-            || failure.getClass().getName().startsWith("io.hotshot4j.")
+            || isOwn(failure)
         : failure instanceof Exception;
+  }
+
+  static boolean isOwn(Throwable failure) {
+    return failure.getClass().getName().startsWith("io.hotshot4j.");
   }
 
   /** Returns only the type of a failure in words, for when its message may hold a secret. */
