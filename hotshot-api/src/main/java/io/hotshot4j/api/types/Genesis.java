@@ -193,6 +193,18 @@ public record Genesis(
   }
 
   /**
+   * Returns a copy with the protocol version for a new network, unless it has a higher one: 2, or 3
+   * if payloads are dispersed. Later releases return the same.
+   */
+  public Genesis withRecommendedVersion() {
+    int least =
+        availability.isDispersed()
+            ? SigningDomain.DA_SETTLEMENT_VERSION
+            : SigningDomain.COMMIT_VOTES_VERSION;
+    return withProtocolVersion(Math.max(protocolVersion(), least));
+  }
+
+  /**
    * Returns a copy whose first epoch has this protocol version. The default is 1. Releases that
    * lack a version cannot read a genesis that names it.
    *

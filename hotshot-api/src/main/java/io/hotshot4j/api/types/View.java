@@ -12,6 +12,8 @@ public record View(long value) implements Comparable<View> {
   /** The view of the genesis leaf, in which no member proposes or votes. */
   public static final View GENESIS = new View(0);
 
+  private static final long RECOVERY_GAP = 1_000_000;
+
   /** Throws an {@link IllegalArgumentException} if a value is out of range. */
   public View {
     if (value < 0 || value > View.MAX_VALUE) {
@@ -37,6 +39,15 @@ public record View(long value) implements Comparable<View> {
   /** Returns whether this view immediately follows another. */
   public boolean follows(View other) {
     return value == other.value + 1;
+  }
+
+  /**
+   * Returns whether a recovery from backups or a forced rejoin lies between an earlier view and
+   * this one. Either makes the views jump further than failed views ever do. Honest members may
+   * have voted twice in the views before the jump.
+   */
+  public boolean hasRecoverySince(View earlier) {
+    return value - earlier.value > RECOVERY_GAP;
   }
 
   /** Returns the later of two views. */

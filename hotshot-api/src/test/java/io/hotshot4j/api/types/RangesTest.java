@@ -14,6 +14,14 @@ import org.junit.jupiter.api.Test;
 class RangesTest {
   /** B-15: nothing wraps. */
   @Test
+  void onlyAGapOfOverAMillionViewsIsARecovery() {
+    View before = new View(7);
+    assertEquals(false, before.plus(1_000_000).hasRecoverySince(before));
+    assertEquals(true, before.plus(1_000_001).hasRecoverySince(before));
+    assertEquals(false, before.hasRecoverySince(before.plus(1_000_001)));
+  }
+
+  @Test
   void countersEndBeforeTheyOverflow() {
     List<LongFunction<Object>> counters = List.of(View::new, Epoch::new, BlockHeight::new);
     for (LongFunction<Object> counter : counters) {

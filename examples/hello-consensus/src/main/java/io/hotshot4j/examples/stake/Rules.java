@@ -12,7 +12,8 @@ record Rules(EpochHistory epochs, Verifier verifier) {
     next.height = parent.height + 1;
     next.view = view.value();
     // Views jump at a recovery from backups, in which honest members may have voted twice.
-    next.pardonedView = next.view - parent.view > 1_000_000 ? next.view : parent.pardonedView;
+    next.pardonedView =
+        view.hasRecoverySince(new View(parent.view)) ? next.view : parent.pardonedView;
     if (parent.height == 0) {
       var first = epochs.latest().genesis().committee().members();
       first.forEach(member -> next.stakes.put(member.key(), member.stake()));

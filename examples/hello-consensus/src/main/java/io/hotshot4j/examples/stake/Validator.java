@@ -30,7 +30,8 @@ final class Validator {
   }
 
   static Genesis genesis(String database, List<PublicKey> members) throws Exception {
-    var genesis = Genesis.of(Committee.ofEqualStake(members)).withChainId(7).withProtocolVersion(2);
+    var genesis =
+        Genesis.of(Committee.ofEqualStake(members)).withChainId(7).withRecommendedVersion();
     return genesis.withInitialState(Database.open(database).load().commitment());
   }
 

@@ -69,7 +69,7 @@ class StateStartTest {
     List<PublicKey> keys = homes.stream().limit(4).map(StateStartTest::keyOf).toList();
     // snippet:genesis
     Genesis genesis = Genesis.of(Committee.ofEqualStake(keys)).withChainId(7);
-    GenesisFile.write(genesisFile, StateRules.third(genesis, 1));
+    GenesisFile.write(genesisFile, StateRules.third(genesis.withRecommendedVersion(), 1));
     // end:genesis
     Committee next =
         Committee.ofEqualStake(homes.stream().skip(1).map(StateStartTest::keyOf).toList());
@@ -232,7 +232,7 @@ class StateStartTest {
     StateBuilder<Long> builder =
         ReplicatedState.builder(machine, Backend.memory())
             .home(home)
-            .genesis(genesisFile)
+            .recommended(GenesisFile.read(genesisFile))
             .options(options -> options.withStartMode(mode));
     // end:builder
     return builder;

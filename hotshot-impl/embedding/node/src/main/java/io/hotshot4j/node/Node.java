@@ -356,6 +356,15 @@ public final class Node implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Sets the network with its {@linkplain Genesis#withRecommendedVersion recommended protocol
+     * version}, and turns on commit votes. Use it in place of {@link #genesis(Genesis)} from a
+     * network's first start on, because it changes the hash of a genesis that has a lower version.
+     */
+    public Builder recommended(Genesis network) {
+      return genesis(network.withRecommendedVersion()).engine(it -> it.commitVotes(true));
+    }
+
     /** Sets the node's Ed25519 key, in place of the one in its data directory. */
     public Builder key(KeyPair own) {
       key = Optional.of(own);

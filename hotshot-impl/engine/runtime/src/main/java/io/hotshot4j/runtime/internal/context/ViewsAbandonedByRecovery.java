@@ -26,12 +26,6 @@ import java.util.Optional;
  */
 public record ViewsAbandonedByRecovery(View block, View floor) {
   /**
-   * A recovery from backups skips more than this many views after the block from which the chain
-   * continues. Ordinary failed views never leave such a gap.
-   */
-  private static final long JUMP = 1_000_000;
-
-  /**
    * The last three decimal digits of a signing floor (the view up to which a member signs nothing)
    * that a recovery from backups has set. They distinguish it from the floor of a forced rejoin,
    * which ends in 000.
@@ -52,10 +46,6 @@ public record ViewsAbandonedByRecovery(View block, View floor) {
     return new View(1000 * wallMillis + RESET_MICROS);
   }
 
-  public static boolean isJump(View from, View to) {
-    return to.value() - from.value() > JUMP;
-  }
-
   /**
    * Returns the record's last vote if a recovery from backups has written it, for the block from
    * which the chain continues. No other vote is at or below the record's signing floor.
@@ -73,7 +63,7 @@ public record ViewsAbandonedByRecovery(View block, View floor) {
     // A recovery from backups is recognized by the special vote that it puts in the safety record.
     // Once a new vote has replaced that one, only the recovery plan shows that the chain was reset
     // to this block.
-    return isJump(decided.view(), record.floor())
+    return record.floor().hasRecoverySince(decided.view())
             && record.lastVote().isPresent()
             && (resetVote(record).isPresent()
                 || plan.filter(it -> it.isFromBackups() && it.leaf().equals(decided.commitment()))
@@ -95,7 +85,7 @@ public record ViewsAbandonedByRecovery(View block, View floor) {
             && committee.indexOf(node.components().self()).stream()
                 .anyMatch(committee::isInEveryQuorum);
     boolean hasJumped = decided.isAfter(floorAt(YEAR_2001_MILLIS));
-    return hasJumped && !mayBeForced && isJump(view, decided)
+    return hasJumped && !mayBeForced && decided.hasRecoverySince(view)
         || of(status.record(), status.decided(), node.components().recovery())
             .filter(lost -> lost.contain(view))
             .isPresent();

@@ -5,7 +5,6 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.core.safety.SafetyRecord;
-import io.hotshot4j.runtime.internal.context.ViewsAbandonedByRecovery;
 import io.hotshot4j.runtime.internal.joint.SafetyRecordSummary.Kind;
 import io.hotshot4j.support.internal.text.SettingName;
 import java.time.Duration;
@@ -125,8 +124,7 @@ final class RecoveryRule {
       Map<Integer, SafetyRecordSummary> previous,
       Map<Integer, SafetyRecordSummary> round) {
     Predicate<SafetyRecordSummary> needsReset =
-        it ->
-            it.kind() == Kind.LOST || !ViewsAbandonedByRecovery.isJump(block.view(), it.reached());
+        it -> it.kind() == Kind.LOST || !it.reached().hasRecoverySince(block.view());
     if (!needsReset.test(own)) {
       if (record.lastVote().isEmpty()) {
         return new Refuse(
@@ -143,7 +141,7 @@ final class RecoveryRule {
           "members with a third of the stake have their safety records, so no block need be lost; use %s instead"
               .formatted(SettingName.RECOVER_FROM));
     }
-    if (!ViewsAbandonedByRecovery.isJump(View.max(block.view(), own.reached()), clock)) {
+    if (!clock.hasRecoverySince(View.max(block.view(), own.reached()))) {
       return new Refuse(
           "the clock is behind the time of an earlier recovery or forced rejoin; correct it, or wait");
     }
