@@ -16,12 +16,11 @@ import io.hotshot4j.sim.kit.Dice;
 import io.hotshot4j.sim.kit.VirtualTime;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * The last phase of a run with dispersed payloads or snapshots, in which no random fault excuses a
+ * A late phase of a run with dispersed payloads or snapshots, in which no random fault excuses a
  * repeated transaction or a lost payload. With dispersed payloads, a member returns from an outage
  * on a slow link. Then the members' disks are replaced one at a time, each when all are ready.
  */
@@ -63,13 +62,26 @@ final class Maintenance {
   void play() {
     world.net().setMostLatencyNanos(20 * MILLI);
     List<Host> dispensable = members.stream().filter(this::isDispensable).toList();
-    List<Host> mayBeAway = dispensable.stream().filter(this::isDispensableForPayloads).toList();
+    List<Host> mayBeAway = mayBeAway();
     if (world.options().snapshotEvery() > 0) {
       lengthenRetention();
     } else if (!mayBeAway.isEmpty()) {
       returnFromOutage(dice.pick(mayBeAway));
     }
     dispensable.stream().limit(MAX_DISKS).forEach(this::replaceDisk);
+  }
+
+  List<Host> members() {
+    return members;
+  }
+
+  /** Returns the members without which the others can decide blocks and let it rejoin. */
+  List<Host> mayBeAway() {
+    return members.stream()
+        .filter(this::isDispensable)
+        .filter(
+            host -> !world.genesis().availability().isDispersed() || isDispensableForPayloads(host))
+        .toList();
   }
 
   /** The run's own retention is so short that it has passed a snapshot before a member is ready. */
@@ -86,14 +98,8 @@ final class Maintenance {
   /** The member has more payloads to retrieve than its link carries in several of its turns. */
   private void returnFromOutage(Host host) {
     universe.note(RETURNS);
-    universe.log(() -> host.index() + " loses its link");
     SimNet net = world.net();
-    SimNet.Tap before = net.tap;
-    net.tap =
-        (from, to, frame) ->
-            from == host.index() || to == host.index()
-                ? Optional.empty()
-                : before.pass(from, to, frame);
+    host.cutOff();
     List<Host> others = members.stream().filter(other -> !other.equals(host)).toList();
     long decided = world.watch().delivery().decidedTransactions() + dice.between(50, 250);
     submitUntil(
@@ -102,7 +108,7 @@ final class Maintenance {
         LARGE_BYTES,
         10 * MILLI,
         "decisions without node " + host.index());
-    net.tap = before;
+    host.reconnect();
     net.setBandwidth(host.index(), dice.pick(List.of(1, 1, 2, 10)) * Links.MEGABIT);
     long height = world.watch().height();
     submitUntil(
@@ -125,7 +131,7 @@ final class Maintenance {
       host.replaceDisk(dice.chance(0.7));
     }
     if (dice.chance(0.5)) {
-      submitUntil(host::isBack, members, Long.BYTES, 200 * MILLI, "the rejoin of " + host.index());
+      runUntil(host::isBack, "the rejoin of " + host.index());
       host.crash(dice.chance(0.5));
     }
     awaitReadiness();
@@ -133,13 +139,13 @@ final class Maintenance {
     universe.guard(() -> host.requireOwnParts(first, height));
   }
 
-  private void awaitReadiness() {
-    submitUntil(
-        () -> members.stream().allMatch(Host::isReady),
-        members,
-        Long.BYTES,
-        200 * MILLI,
-        "all members to be ready");
+  void awaitReadiness() {
+    runUntil(() -> members.stream().allMatch(Host::isReady), "all members to be ready");
+  }
+
+  /** Submits a few small transactions a second until a condition holds. */
+  void runUntil(BooleanSupplier condition, String what) {
+    submitUntil(condition, members, Long.BYTES, 200 * MILLI, what);
   }
 
   /** Checks the condition once per transaction, as an operator polls. */

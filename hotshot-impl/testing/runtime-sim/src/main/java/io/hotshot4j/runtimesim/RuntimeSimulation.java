@@ -99,6 +99,7 @@ public final class RuntimeSimulation {
     for (int i = 0; i < config.nodes(); i++) {
       hosts.add(new Host(world, i, root.split()));
     }
+    hosts.forEach(host -> host.setPeers(hosts));
     hosts.forEach(host -> host.setPacing(PacingPlan.of(config.seed())));
     List<Long> rates = LinkPlan.of(Math.abs(config.seed()), config.nodes());
     hosts.forEach(host -> world.net().setBandwidth(host.index(), rates.get(host.index())));
@@ -279,6 +280,10 @@ public final class RuntimeSimulation {
         succession.availability().isDispersed() || world.options().snapshotEvery() > 0;
     if (mayLose && !tooManyLost && universe.violation().isEmpty()) {
       new Maintenance(world, hosts, dice.split(), this::run).play();
+      awaitDelivery();
+    }
+    if (!tooManyLost && universe.violation().isEmpty()) {
+      new Repairs(world, hosts, dice.split(), this::run).play();
       awaitDelivery();
     }
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.hotshot4j.runtimesim.node.Incarnation;
+import io.hotshot4j.runtimesim.node.Refusal;
 import io.hotshot4j.sim.kit.FreshSeeds;
 import java.util.List;
 import java.util.function.Function;
@@ -165,6 +166,16 @@ class WholeNodesTest {
     for (ChangingRun run : change(List.of(71L, 60L), ChangingRun::ofEitherVersion)) {
       assertTrue(run.notes().containsKey(Maintenance.RETURNS), run::summary);
       assertTrue(run.notes().containsKey(Maintenance.DISKS), run::summary);
+    }
+  }
+
+  /** In seed 7 a database ahead of the log erased it, and in seed 208 a peer's snapshot did. */
+  @Test
+  @Tag("slow")
+  void repairsLoseNoRetainedBlock() throws InterruptedException {
+    List<ChangingRun> runs = change(List.of(7L, 208L), ChangingRun::ofEitherVersion);
+    for (String note : List.of(Repairs.ROLLED_BACK, Repairs.REFUSED + Refusal.IGNORED_SNAPSHOT)) {
+      assertTrue(runs.stream().anyMatch(run -> run.notes().containsKey(note)), note);
     }
   }
 

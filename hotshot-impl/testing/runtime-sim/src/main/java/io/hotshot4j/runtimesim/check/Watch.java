@@ -9,6 +9,7 @@ import io.hotshot4j.api.types.DaCertificate;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.EpochEnd;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Leaf;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
@@ -71,6 +72,7 @@ public final class Watch {
   private final List<PublicKey> keys;
   private final BitSet tampered = new BitSet();
   private final BitSet wiped = new BitSet();
+  private final BitSet repaired = new BitSet();
   private final BitSet vouched = new BitSet();
   private final BitSet signed = new BitSet();
   private final List<Set<Statement>> checked = new ArrayList<>();
@@ -147,6 +149,11 @@ public final class Watch {
     return Objects.requireNonNull(blocks.get(height));
   }
 
+  /** Returns the application's state after a decided height. */
+  public Hash stateAfter(long height) {
+    return decided(height).header().stateCommitment();
+  }
+
   /** Statements whose durability was checked. */
   public long statements() {
     return statements;
@@ -213,6 +220,11 @@ public final class Watch {
     wiped.set(node);
     vouched.clear(node);
     boundary.onWiped(node);
+  }
+
+  /** An operator repairs a node, which may therefore mark or discard its safety record. */
+  public void onRepair(int node) {
+    repaired.set(node);
   }
 
   public boolean isWiped(int node) {
@@ -407,7 +419,10 @@ public final class Watch {
     String whose = "the disk of node " + node + ", which lost power,";
     DurableImage before = DurableImage.open(durable, UnaryOperator.identity(), whose);
     if (before.safety().isPresent()) {
-      DurableImage.open(found, disks, whose).requireAllOf(before, whose);
+      DurableImage after = DurableImage.open(found, disks, whose);
+      if (after.safety().isPresent() || !repaired.get(node)) {
+        after.requireAllOf(before, whose);
+      }
     }
   }
 

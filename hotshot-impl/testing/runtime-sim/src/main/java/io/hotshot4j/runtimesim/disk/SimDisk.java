@@ -5,12 +5,16 @@ import io.hotshot4j.storage.internal.StorageFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A process's hold on a disk: ends with the process, whatever it still tries to do. */
 public final class SimDisk implements Disk {
   private final Platter platter;
   private final @Nullable DiskFaults faults;
+  private @Nullable BiConsumer<Map<String, byte[]>, Map<String, byte[]>> deletions;
   private boolean stopped;
   private boolean closed;
 
@@ -18,6 +22,11 @@ public final class SimDisk implements Disk {
   public SimDisk(Platter platter, @Nullable DiskFaults faults) {
     this.platter = platter;
     this.faults = faults;
+  }
+
+  /** Gives the watcher all files before and after each deletion. */
+  public void watchDeletions(BiConsumer<Map<String, byte[]>, Map<String, byte[]>> watcher) {
+    deletions = watcher;
   }
 
   /** The process or the machine is gone. */
@@ -81,6 +90,12 @@ public final class SimDisk implements Disk {
   public void delete(String name) throws IOException {
     change(false, null);
     inode(name);
+    if (deletions != null) {
+      Map<String, byte[]> before = platter.contents();
+      Map<String, byte[]> after = new TreeMap<>(before);
+      after.remove(name);
+      deletions.accept(before, after);
+    }
     platter.names().remove(name);
     platter.namesChanged();
   }

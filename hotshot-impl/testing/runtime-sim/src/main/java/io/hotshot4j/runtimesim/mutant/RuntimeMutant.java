@@ -50,7 +50,11 @@ public enum RuntimeMutant {
   /** Keeps the old epoch's safety record in place of the first one of the next. */
   OLD_RECORD_KEPT,
   /** Tells nobody how an epoch ended. */
-  SILENT_END(Fault.LOSS);
+  SILENT_END(Fault.LOSS),
+  /** Does not mark its safety record as in doubt when the database is ahead of the log. */
+  NO_MARK,
+  /** Prunes one block more than it may. */
+  PRUNES_RETAINED;
 
   private final List<Fault> faults;
 
@@ -95,6 +99,7 @@ public enum RuntimeMutant {
           new BrokenStorage(storage, this, time);
       case LOST_END, ENDING_BLOCK_NOT_DURABLE, OLD_RECORD_KEPT ->
           new BoundaryStorage(storage, this);
+      case NO_MARK, PRUNES_RETAINED -> new CarelessStorage(storage, this);
       default -> storage;
     };
   }

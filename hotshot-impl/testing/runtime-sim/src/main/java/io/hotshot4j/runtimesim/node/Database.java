@@ -11,8 +11,8 @@ final class Database {
   /** The heights whose payloads have not been delivered. */
   final NavigableSet<Long> missing = new TreeSet<>();
 
-  /** Whether it was kept when the node's log was lost. */
-  boolean hasOutlivedLog;
+  /** Whether {@code durableState} reports it: it has outlived the node's log, or is a copy. */
+  boolean reportsState;
 
   private final List<Hash> states = new ArrayList<>();
 

@@ -4,6 +4,7 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.Termination;
+import io.hotshot4j.api.app.DurableState;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.runtime.internal.epoch.EpochSettings;
 import io.hotshot4j.runtimesim.check.PayloadWatch;
@@ -12,11 +13,14 @@ import io.hotshot4j.runtimesim.disk.Platter;
 import io.hotshot4j.runtimesim.kit.Fault;
 import io.hotshot4j.runtimesim.kit.NodeClock;
 import io.hotshot4j.runtimesim.kit.Universe;
+import io.hotshot4j.runtimesim.net.SimNet;
 import io.hotshot4j.sim.internal.pacing.PacingPlan;
 import io.hotshot4j.sim.kit.Dice;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A machine with a disk, a clock and a key, on which a node runs, dies and is started again. */
@@ -38,11 +42,20 @@ public final class Host {
   private @Nullable Incarnation running;
   private TreeMap<String, byte[]> backup = new TreeMap<>();
   private NodeOptions options;
+
+  /** The options that replace the usual ones until a start succeeds. */
+  private @Nullable NodeOptions once;
+
+  private Optional<DurableState> statement = Optional.empty();
+  private @Nullable BiConsumer<Refusal, String> operator;
+  private List<Host> peers = List.of();
+  private SimNet.@Nullable Tap tapBeforeCut;
   private PacingPlan pacing = PacingPlan.NONE;
   private EpochSettings settings = EpochSettings.defaults();
   private Runnable boundaryWatcher = () -> {};
   private boolean restarting;
   private boolean dead;
+  private boolean isInRepair;
   private int burials;
   private long starts;
 
@@ -106,7 +119,20 @@ public final class Host {
   }
 
   NodeOptions options() {
-    return options.withTiming(pacing.timing(index, options.timing()));
+    return nextOptions().withTiming(pacing.timing(index, options.timing()));
+  }
+
+  private NodeOptions nextOptions() {
+    return once == null ? options : once;
+  }
+
+  /** Sets the machines whose nodes could supply blocks to this one. */
+  public void setPeers(List<Host> hosts) {
+    peers = List.copyOf(hosts);
+  }
+
+  StartConditions conditions() {
+    return new StartConditions(this, peers, tapBeforeCut != null);
   }
 
   EpochSettings settings() {
@@ -172,7 +198,7 @@ public final class Host {
   /** Starts a node unless one runs. */
   public void start() {
     restarting = false;
-    if (running == null && !dead) {
+    if (running == null && !dead && !isInRepair) {
       starts++;
       universe.log(() -> index + " starts");
       Incarnation incarnation = new Incarnation(this);
@@ -346,21 +372,124 @@ public final class Host {
       universe.note(LOST_LOGS);
       universe.log(() -> index + " keeps its database at height " + height);
       database.begin(height, state);
-      database.hasOutlivedLog = true;
+      database.reportsState = true;
     }
   }
 
-  /** Empties a kept database whose block no member has supplied, and returns whether it did. */
-  boolean givesUpDatabase(RuntimeException why) {
-    boolean isUseless =
-        database.hasOutlivedLog
-            && String.valueOf(why.getMessage()).contains("has supplied that block");
-    if (isUseless) {
+  /** Empties a kept database whose block no peer has supplied. */
+  private void giveUpDatabase(Refusal refusal) {
+    if (refusal == Refusal.NO_BLOCK) {
       universe.note(USELESS_DATABASES);
       database.begin(0, world.genesis().block().header().stateCommitment());
-      database.hasOutlivedLog = false;
+      database.reportsState = false;
     }
-    return isUseless;
+  }
+
+  /** Sets the operator who reads the refusals and warnings, from the next start. */
+  public void adviseBy(BiConsumer<Refusal, String> reader) {
+    operator = reader;
+  }
+
+  boolean hasOperator() {
+    return operator != null;
+  }
+
+  /** Kills the node if it has started, so that it starts with the present settings. */
+  public void restart() {
+    if (node() != null) {
+      crash(false);
+    }
+  }
+
+  void advise(Refusal refusal, String message) {
+    if (operator != null) {
+      operator.accept(refusal, message);
+    } else {
+      giveUpDatabase(refusal);
+    }
+  }
+
+  /** Kills the node, which stays down until {@link #startAfterRepair}. */
+  public void stopForRepair() {
+    isInRepair = true;
+    crash(false);
+    world.watch().onRepair(index);
+  }
+
+  public void startAfterRepair() {
+    isInRepair = false;
+    start();
+  }
+
+  public long databaseHeight() {
+    return database.height();
+  }
+
+  /** Replaces the database of a stopped node with a copy. */
+  public void replaceDatabase(long height, Hash state) {
+    universe.log(() -> index + " gets a database at height " + height + " with " + state);
+    database.begin(height, state);
+    database.reportsState = true;
+  }
+
+  /** Returns the files as a snapshot of the volume would have them. */
+  public Map<String, byte[]> copyDirectory() {
+    return platter.contents();
+  }
+
+  /** Puts a copy back. The node must still not contradict what it has signed since. */
+  public void rollBack(Map<String, byte[]> copy) {
+    universe.log(() -> index + " is rolled back");
+    platter = Platter.of(copy);
+    world.watch().onEmptied(index);
+    world.watch().onWiped(index);
+  }
+
+  /** Sets {@code REJOINING} until a start succeeds. */
+  public void rejoinOnce() {
+    universe.log(() -> index + " is set to rejoin");
+    once = nextOptions().withStartMode(StartMode.REJOINING);
+  }
+
+  /** Sets a retention until a start succeeds. */
+  public void retainOnce(long blocks) {
+    universe.log(() -> index + " is set to retain " + blocks + " blocks");
+    once = nextOptions().withRetainedBlocks(blocks);
+  }
+
+  /** States until a start succeeds that only the database was replaced, with this one. */
+  public void confirmIntactOnce(DurableState copy) {
+    universe.log(() -> index + " is stated to be intact with " + copy);
+    statement = Optional.of(copy);
+  }
+
+  Optional<DurableState> statement() {
+    return statement;
+  }
+
+  void onStarted() {
+    once = null;
+    statement = Optional.empty();
+  }
+
+  /** Drops all frames from and to this machine. */
+  public void cutOff() {
+    universe.log(() -> index + " loses its link");
+    SimNet.Tap before = world.net().tap;
+    tapBeforeCut = before;
+    world.net().tap =
+        (from, to, frame) ->
+            from == index || to == index ? Optional.empty() : before.pass(from, to, frame);
+  }
+
+  /** Ends {@link #cutOff}, and returns whether the link was down. */
+  public boolean reconnect() {
+    SimNet.Tap before = tapBeforeCut;
+    if (before != null) {
+      world.net().tap = before;
+      tapBeforeCut = null;
+    }
+    return before != null;
   }
 
   /** Its operator replaces the disk as the recovery guide describes, and sets the retrieval. */
@@ -377,7 +506,7 @@ public final class Host {
 
   private void empty() {
     platter = new Platter();
-    database.hasOutlivedLog = false;
+    database.reportsState = false;
     database.begin(0, world.genesis().block().header().stateCommitment());
     world.watch().onEmptied(index);
   }

@@ -9,7 +9,6 @@ import io.hotshot4j.api.Termination;
 import io.hotshot4j.api.app.BuildContext;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.crypto.CryptoSuite;
-import io.hotshot4j.api.storage.ConsensusStorage;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
@@ -42,6 +41,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One life of a node: the real one, on parts that are not. */
@@ -61,7 +61,9 @@ public final class Incarnation
   private final SimTransport transport;
   private final SimDisk disk;
   private final SimWriting writing;
+  private final LogWatch log;
   private final FaultyStorage storage;
+  private final StartConditions conditions;
   private final SimApp application;
   private final Map<Hash, Transaction> submitted = new HashMap<>();
   private @Nullable HotShotNode node;
@@ -83,15 +85,17 @@ public final class Incarnation
     disk = new SimDisk(host.platter(), host.disk);
     writing = new SimWriting(universe, host.disk::latencyNanos);
     Dice salts = dice.split();
-    ConsensusStorage real =
+    DiskStorage real =
         DiskStorage.open(
             world.mutant().disk(disk),
             world.segmentBytes(),
             () -> (int) salts.number(),
             () -> writing);
+    log = new LogWatch(host, real);
+    disk.watchDeletions(log::onDeleted);
     storage =
-        new FaultyStorage(
-            universe, dice.split(), world.mutant().storage(real, universe.time), this);
+        new FaultyStorage(universe, dice.split(), world.mutant().storage(log, universe.time), this);
+    conditions = host.conditions();
     if (world.genesis().availability().isDispersed()) {
       application = new DispersedSimApp(world, dice.split(), host.database, this);
     } else if (world.options().snapshotEvery() > 0) {
@@ -119,7 +123,8 @@ public final class Incarnation
                 new VoteBroadcastPolicy(VoteBroadcastPolicy.DEFAULT.broadcastLimit(), commitVotes),
                 false,
                 host.settings())
-            .withPacing(host.pacing().spacing(host.index), host.pacing().trails(host.index));
+            .withPacing(host.pacing().spacing(host.index), host.pacing().trails(host.index))
+            .withIntactStorage(host.statement());
     scheduling.onHostThread("start-" + host.index, () -> start(parts));
   }
 
@@ -129,6 +134,12 @@ public final class Incarnation
       HotShotNode started = DefaultHotShotNode.start(parts, scheduling);
       if (!killed) {
         node = started;
+        host.onStarted();
+        if (host.hasOperator()) {
+          started
+              .events()
+              .subscribe(new Warnings(text -> universe.time.after(0, () -> onWarning(text))));
+        }
         startedAt = started.status().decidedHeight();
         var unused = started.termination().thenAccept(this::onTermination);
         started.addStepListener(
@@ -147,9 +158,13 @@ public final class Incarnation
     }
   }
 
+  LogWatch log() {
+    return log;
+  }
+
   boolean isUp() {
     HotShotNode up = node;
-    return up != null && up.status().state() == NodeState.RUNNING;
+    return up != null && !killed && up.status().state() == NodeState.RUNNING;
   }
 
   /** The node's own words. */
@@ -196,7 +211,9 @@ public final class Incarnation
       return;
     }
     boolean excused = hasExcuse();
-    excused |= host.givesUpDatabase(why);
+    String message = String.valueOf(why.getMessage());
+    Optional<Refusal> refusal = Refusal.of(message);
+    excused |= refusal.filter(it -> conditions.cause(it, log)).isPresent();
     // Closing takes a while on a disk that hangs, so all may be well again by now.
     boolean misread =
         host.disk.takeMisread()
@@ -205,8 +222,19 @@ public final class Incarnation
     if (!excused && !misread) {
       universe.found("start", "node " + host.index + " did not start: " + why.getMessage(), why);
     }
+    refusal.ifPresent(it -> host.advise(it, message));
     checkLeftovers(true);
     host.onRefused(this, why);
+  }
+
+  private void onWarning(String message) {
+    if (isUp() && Refusal.of(message).equals(Optional.of(Refusal.IGNORED_SNAPSHOT))) {
+      universe.log(() -> host.index + " warns: " + message);
+      if (!conditions.cause(Refusal.IGNORED_SNAPSHOT, log)) {
+        universe.found("advice", "node " + host.index + " warns without cause: " + message, null);
+      }
+      host.advise(Refusal.IGNORED_SNAPSHOT, message);
+    }
   }
 
   private void onTermination(Termination termination) {
@@ -375,6 +403,7 @@ public final class Incarnation
   @Override
   public void onRestored(Block block) {
     if (!killed) {
+      log.onRestored();
       HotShotNode up = node;
       boolean jumps =
           up != null && !up.epochStatus().membership().epoch().equals(block.leaf().epoch());

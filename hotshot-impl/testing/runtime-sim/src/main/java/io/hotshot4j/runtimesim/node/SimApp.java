@@ -73,7 +73,7 @@ class SimApp implements DurableApplication {
   @Override
   public Optional<DurableState> durableState() {
     return Optional.of(database)
-        .filter(it -> it.hasOutlivedLog && !it.last().equals(Hash.ZERO))
+        .filter(it -> it.reportsState && !it.last().equals(Hash.ZERO))
         .map(it -> new DurableState(new BlockHeight(it.height()), it.last()));
   }
 
