@@ -214,6 +214,17 @@ public interface HotShotNode extends AutoCloseable {
   default void requestBlock() {}
 
   /**
+   * Takes a snapshot now, whatever the {@linkplain NodeOptions#snapshotEvery interval}, and even if
+   * the network has halted. Does not block. The stage completes on the application thread with the
+   * snapshot's height, once it is stored. Calls share a pending request. The stage fails if the
+   * snapshot does, if the node stops, and if the node lacks support for snapshots or has a DA
+   * committee.
+   */
+  default CompletionStage<BlockHeight> takeSnapshot() {
+    return CompletableFuture.failedStage(new UnsupportedOperationException("takeSnapshot"));
+  }
+
+  /**
    * Returns the first equivocation proof that this node has found for each member and epoch since
    * its start, oldest first. A {@link NodeEvent.Equivocation} event follows each proof. Unlike that
    * event, a proof is never dropped.

@@ -16,9 +16,9 @@ import org.jspecify.annotations.NullUnmarked;
  */
 public interface SnapshotApplication extends Application {
   /**
-   * Serializes the state after a block. Called right after {@link #onDecide} for that block; the
-   * next block is not applied until the stage completes. If it fails, the node reports the error
-   * and tries again at a later block, usually the next.
+   * Serializes the state after a block. Called before any later {@link #onDecide}; the next block
+   * is not applied until the stage completes. If it fails, the node reports the error and tries
+   * again at a later block, usually the next.
    *
    * <p>With a DA committee, it is called only from protocol version 3 on, right after {@link
    * DispersedApplication#onDecideHeader} and with an empty payload. It must then capture the state

@@ -27,11 +27,10 @@ public interface StreamingSnapshotApplication extends Application {
   int MAX_CHUNK_BYTES = 2 << 20;
 
   /**
-   * Opens the state after a block for reading. Called on the application thread, right after {@link
-   * #onDecide} for that block. The node reads and closes the result on another thread while it
-   * applies later blocks, which must not affect the chunks. The node reports any failure. If
-   * opening fails, it tries again at a later block, usually the next. If reading fails, it skips
-   * this snapshot.
+   * Opens the state after a block for reading. Called on the application thread, before any later
+   * {@link #onDecide}. The node reads and closes the result on another thread while it applies
+   * later blocks, which must not affect the chunks. The node reports any failure. If opening fails,
+   * it tries again at a later block, usually the next. If reading fails, it skips this snapshot.
    */
   SnapshotChunks openSnapshot(DecidedBlock at) throws IOException;
 

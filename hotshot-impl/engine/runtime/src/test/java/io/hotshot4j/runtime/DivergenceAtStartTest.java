@@ -94,7 +94,7 @@ class DivergenceAtStartTest {
     assertEquals(expected, refusal.expected());
     assertEquals(Optional.of(wrong.state.commitment()), refusal.actual());
     String message = String.valueOf(refusal.getMessage());
-    for (Object part : List.of("height " + height, expected, wrong.state.commitment(), "reset")) {
+    for (Object part : List.of("height " + height, expected, wrong.state.commitment(), "aside")) {
       assertTrue(message.contains(part.toString()), message);
     }
     assertEquals(height, wrong.height);

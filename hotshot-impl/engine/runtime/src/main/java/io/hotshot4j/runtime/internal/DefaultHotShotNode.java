@@ -45,6 +45,7 @@ import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
 import io.hotshot4j.runtime.internal.pool.PendingReceipts;
 import io.hotshot4j.runtime.internal.record.BlockLogReader;
+import io.hotshot4j.runtime.internal.snapshot.RequestedSnapshot;
 import io.hotshot4j.runtime.internal.verify.EpochContext;
 import io.hotshot4j.support.internal.text.FailureText;
 import io.hotshot4j.support.internal.time.ProposeDelayCheck;
@@ -57,6 +58,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -66,6 +68,7 @@ import java.util.stream.Collectors;
 public final class DefaultHotShotNode implements HotShotNode {
   private static final int MAX_LAG_BLOCKS = 32;
   private static final long LAG_POLL_NANOS = 50_000_000;
+  private static final long SNAPSHOT_POLL_NANOS = 250_000_000;
 
   private final NodeContext node;
   private final Lifecycle lifecycle;
@@ -79,6 +82,8 @@ public final class DefaultHotShotNode implements HotShotNode {
   private final OfflineSubmissionGate offlineGate;
   private final SigningHoldPoller holdPoller;
   private final AtomicBoolean requesting = new AtomicBoolean();
+  private final AtomicReference<CompletableFuture<BlockHeight>> snapshot =
+      new AtomicReference<>(CompletableFuture.completedFuture(BlockHeight.GENESIS));
 
   private DefaultHotShotNode(
       NodeComponents given,
@@ -417,6 +422,46 @@ public final class DefaultHotShotNode implements HotShotNode {
     } else {
       requesting.set(false);
       applying.change.requestBlocks(1);
+    }
+  }
+
+  @Override
+  public CompletionStage<BlockHeight> takeSnapshot() {
+    if (!node.components().supportsSnapshots() || node.components().assignment().isDispersed()) {
+      return CompletableFuture.failedStage(
+          new UnsupportedOperationException(
+              "This needs an application and a storage with snapshots, and no DA committee"));
+    }
+    var fresh = new CompletableFuture<BlockHeight>();
+    var result = snapshot.updateAndGet(last -> last.isDone() ? fresh : last);
+    if (result.equals(fresh)) {
+      var unused =
+          lifecycle
+              .halted()
+              .thenRun(
+                  () -> result.completeExceptionally(new HotShotException("The node has stopped")));
+      base.applicationLane.execute(
+          () ->
+              poll(
+                  new RequestedSnapshot(base.startup.snapshots(), applying.applied.get()), result));
+    }
+    return result.minimalCompletionStage();
+  }
+
+  private void poll(RequestedSnapshot request, CompletableFuture<BlockHeight> result) {
+    if (request.isWaiting()) {
+      applying.cursor.runIfIdle(() -> request.tryAt(applying.applied.get(), base.log));
+    }
+    if (request.isWaiting()) {
+      requestBlock(); // The application may refuse a snapshot after some blocks.
+    }
+    request.report(result);
+    if (!result.isDone()) {
+      base.loop.execute(
+          () ->
+              base.loop.after(
+                  SNAPSHOT_POLL_NANOS,
+                  () -> base.applicationLane.execute(() -> poll(request, result))));
     }
   }
 

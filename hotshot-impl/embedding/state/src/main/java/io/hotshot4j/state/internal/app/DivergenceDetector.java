@@ -6,6 +6,7 @@ import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.state.internal.exec.DeliveredL1Batch;
 import io.hotshot4j.state.internal.exec.SpeculativeState;
+import io.hotshot4j.support.internal.text.FailureText;
 import java.util.Optional;
 
 /** Compares this node's execution of a decided block with the network's. */
@@ -37,8 +38,8 @@ final class DivergenceDetector {
     Hash expected = block.header().stateCommitment();
     return new DivergenceException(
         ("The state has diverged at height %s: the network has decided %s, but this node %s. Check"
-                + " that the state machine is deterministic and the same on all nodes")
-            .formatted(block.height(), expected, how),
+                + " that the state machine is deterministic and the same on all nodes. %s")
+            .formatted(block.height(), expected, how, FailureText.COPY_A_STATE),
         block.height(),
         expected,
         computed);

@@ -514,7 +514,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     if (!leaf.equals(versions.current().leaf())) {
       throw new HotShotException(
           ("The state at height %s in %s belongs to another chain: it follows block %s, but the"
-                  + " network has decided %s. It is unchanged. Give this node an empty database")
+                  + " network has decided %s. It is unchanged. Keep it, and give this node an empty database")
               .formatted(decided.height(), versions, versions.current().leaf(), leaf));
     }
     isAhead = false;

@@ -28,8 +28,9 @@ public final class ApplicationDivergenceCheck implements BlockExecutionStrategy 
   /** The advice to the operator of a node whose state has diverged. */
   public static final String REMEDY =
       "Check that this node runs the same application version as the other members and that"
-          + " validation is deterministic. Then reset the application's state or restore it from a"
-          + " backup, keep the consensus storage, and restart the node";
+          + " validation is deterministic. Then move the application's state aside, restore it from a"
+          + " backup if you have one, keep the consensus storage, and restart the node. "
+          + FailureText.COPY_A_STATE;
 
   private final BlockExecutionStrategy execution;
   private final ApplicationStatesByBlock states;

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -164,6 +165,14 @@ public final class DecidedBlockApplier {
           }
           advance();
         });
+  }
+
+  /** Runs a task that the next block waits for, unless the application is busy. On the lane. */
+  public void runIfIdle(Supplier<CompletionStage<Void>> task) {
+    if (!pending && !failed) {
+      pending = true;
+      afterwards(CompletionStages.called(task), done -> goOn(applied));
+    }
   }
 
   private void advance() {

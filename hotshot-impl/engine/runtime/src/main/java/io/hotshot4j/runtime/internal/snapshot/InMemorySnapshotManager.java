@@ -149,7 +149,7 @@ public final class InMemorySnapshotManager extends SnapshotManager {
     SnapshotApplication able = application;
     boolean urgent = isUrgent(block);
     if (able == null
-        || pending.get() != NONE
+        || isTaking()
         || !isDue(block, decided, urgent)
         || !able.canSnapshot(block.block())) {
       return CompletableFuture.completedFuture(null);
@@ -168,6 +168,11 @@ public final class InMemorySnapshotManager extends SnapshotManager {
           taken.complete(null);
         });
     return taken;
+  }
+
+  @Override
+  boolean isTaking() {
+    return pending.get() != NONE;
   }
 
   private void onTaken(DecidedBlock block, @Nullable Bytes state, @Nullable Throwable failure) {

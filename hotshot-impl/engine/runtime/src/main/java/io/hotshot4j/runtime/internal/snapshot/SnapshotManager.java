@@ -101,6 +101,12 @@ public abstract sealed class SnapshotManager
   /** The height at which a failed snapshot is tried again. Used on the application lane. */
   private long retry = Long.MAX_VALUE;
 
+  /** The lowest height of a requested snapshot that has not begun. On the application lane. */
+  long requested = NONE;
+
+  /** The last problem that was reported, which explains why a requested snapshot has failed. */
+  volatile String lastTrouble = "the snapshot was discarded";
+
   private final AtomicBoolean isStorageChecked = new AtomicBoolean();
 
   /**
@@ -119,12 +125,12 @@ public abstract sealed class SnapshotManager
     this.storage = storage;
     this.application = application;
     this.every = options.snapshotEvery();
-    this.due = every == NodeOptions.AUTOMATIC ? Long.MAX_VALUE : 0;
+    this.due = every == 0 || every == NodeOptions.AUTOMATIC ? Long.MAX_VALUE : 0;
     this.retainedBlocks = options.retainedBlocks();
     this.retention = new LogRetention(this::freeBytes, every > 0);
     this.chunkBytes = chunkBytes;
     this.nanoTime = nanoTime;
-    this.trouble = trouble;
+    this.trouble = trouble.andThen(text -> lastTrouble = text);
   }
 
   /**
@@ -214,6 +220,15 @@ public abstract sealed class SnapshotManager
   }
 
   abstract CompletionStage<Void> takeIfDue(DecidedBlock block, BlockHeight decided);
+
+  /** Returns whether a snapshot is being taken or stored. */
+  abstract boolean isTaking();
+
+  /** Makes a snapshot of this height or above due at once, and returns its lowest height. */
+  final long request(BlockHeight applied) {
+    requested = Math.max(Math.max(1, applied.value()), lost ? keptHeight + 1 : 0);
+    return requested;
+  }
 
   /** Returns the answer to a peer. Any thread. */
   public abstract SnapshotResponse answer(SnapshotRequest request, BlockLogReader log);
@@ -490,9 +505,9 @@ public abstract sealed class SnapshotManager
     lost = true;
   }
 
-  /** Returns whether a snapshot after this block would replace one that cannot be offered. */
+  /** Returns whether a snapshot after this block is requested, or replaces a lost one. */
   final boolean isUrgent(DecidedBlock block) {
-    return lost && block.height().value() > keptHeight;
+    return (lost || requested > keptHeight) && block.height().value() > keptHeight;
   }
 
   /**
@@ -503,7 +518,7 @@ public abstract sealed class SnapshotManager
   final boolean isDue(DecidedBlock block, BlockHeight decided, boolean urgent) {
     long height = block.height().value();
     long interval = every == NodeOptions.AUTOMATIC ? SnapshotSchedule.BLOCKS : every;
-    if (every == 0 || decided.value() - height >= interval) {
+    if (requested <= keptHeight && (every == 0 || decided.value() - height >= interval)) {
       return false;
     }
     if (due == 0) { // Computes the first due height since the node started.
@@ -525,7 +540,11 @@ public abstract sealed class SnapshotManager
     // An urgent attempt replaces a lost snapshot. Clears that flag now, so that if the attempt
     // fails, the next one waits for its scheduled height.
     lost &= !urgent;
-    due = every == NodeOptions.AUTOMATIC ? Long.MAX_VALUE : (height / every + 1) * every;
+    requested = urgent ? NONE : requested;
+    due =
+        every == 0 || every == NodeOptions.AUTOMATIC
+            ? Long.MAX_VALUE
+            : (height / every + 1) * every;
     return isRetry;
   }
 

@@ -212,7 +212,8 @@ public final class StreamedSnapshotManager extends SnapshotManager {
     return CompletableFuture.completedFuture(null);
   }
 
-  private boolean isTaking() {
+  @Override
+  boolean isTaking() {
     return inProgress.get() != null;
   }
 

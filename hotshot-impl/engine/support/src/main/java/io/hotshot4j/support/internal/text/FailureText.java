@@ -21,6 +21,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats failures for the log and for status pages. */
 public final class FailureText {
+  /** The advice to a diverged node whose blocks no code can replay. */
+  public static final String COPY_A_STATE =
+      "If the blocks cannot be replayed, restart no other member: make one take a snapshot now, with"
+          + " takeSnapshot() or a rollup's snapshot command, and follow"
+          + " doc/embedding/bugs.md#copy-a-state-that-cannot-be-replayed";
+
   private static final int MAX_LENGTH = 1000;
 
   private FailureText() {}

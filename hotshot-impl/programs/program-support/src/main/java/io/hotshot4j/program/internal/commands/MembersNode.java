@@ -129,12 +129,12 @@ public final class MembersNode {
     return send(request(route)).asText();
   }
 
-  /** Sends a request that has a bearer token and no body. */
-  public void post(String route, String token) {
-    send(
-        request(route)
+  /** Sends a request that has a bearer token and no body, and returns the answer's string. */
+  public String post(String route, String token) {
+    return send(request(route)
             .header("Authorization", "Bearer " + token)
-            .POST(HttpRequest.BodyPublishers.noBody()));
+            .POST(HttpRequest.BodyPublishers.noBody()))
+        .asText();
   }
 
   private HttpRequest.Builder request(String route) {

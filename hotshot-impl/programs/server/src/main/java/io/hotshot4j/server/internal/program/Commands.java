@@ -42,6 +42,7 @@ import picocli.CommandLine.Parameters;
       "  members    show or change the members",
       "  stakes     manage the stake table on L1",
       "  approve    consent to an upgrade, or to the refund of a stuck deposit",
+      "  snapshot   make a running node take a snapshot now",
       "  backup     back up a node's home, even while the node runs",
       "  restore    create a home from a backup",
       "  check      verify the chain in a home",
@@ -88,6 +89,9 @@ public final class Commands extends Program {
           case "approve" ->
               Programs.commandLine(
                   new ConsentProgram(), names, MemberKey.variables(names), environment);
+          case "snapshot" ->
+              Programs.commandLine(
+                  new SnapshotProgram(), names, MemberKey.variables(names), environment);
           case "backup" -> plain.apply(new BackupProgram(ReplicatedState::chainTools));
           case "restore" -> plain.apply(new RestoreProgram(ReplicatedState::chainTools));
           case "check" -> plain.apply(new CheckProgram(ReplicatedState::chainTools));
@@ -117,6 +121,6 @@ public final class Commands extends Program {
   public Integer call() {
     throw noSuchCommand(
         words,
-        "dev, keys, genesis, deploy, run, members, stakes, approve, backup, restore, check, recover, export, import, bundle or types");
+        "dev, keys, genesis, deploy, run, members, stakes, approve, snapshot, backup, restore, check, recover, export, import, bundle or types");
   }
 }

@@ -1,6 +1,7 @@
 package io.hotshot4j.server.internal.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
@@ -36,10 +37,12 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 
 /**
  * The routes for operators and their commands. They have their own port on loopback. Reaching it
- * gives no power: a change carries its approvals, and a consent needs the node's key.
+ * gives no power: a change carries its approvals, and a consent or a snapshot needs the node's key.
  *
  * @param nonce differs for each start, so that nobody can repeat a consent that a restart has ended
  */
@@ -84,6 +87,7 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
     routes.get(BASE + "/status/l1", this::l1);
     routes.get(BASE + "/consent/nonce", context -> Json.write(context, nonce));
     routes.post(BASE + "/consent/{what}/{number}", this::consent);
+    routes.post(BASE + "/snapshot", this::snapshot);
   }
 
   private void l1(Context context) throws IOException {
@@ -109,17 +113,33 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
         Consent.parse(context.pathParam("what"))
             .orElseThrow(() -> ApiError.badRequest("unknown_consent", Consent.EXPECTED));
     long number = Parameters.number(context.pathParam("number"), "number", consent.limit());
-    String expected = "Bearer " + consent.token(key, nonce, number);
-    String given = String.valueOf(context.header("Authorization"));
-    if (!MessageDigest.isEqual(expected.getBytes(UTF_8), given.getBytes(UTF_8))) {
-      throw ApiError.of(403, "wrong_key", "--key must be this node's key, " + key.publicKey());
-    }
+    requireToken(context, consent.token(key, nonce, number));
     try {
       consent.giveAt(rollup.state(), number);
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw ApiError.of(409, "refused", FailureText.message(e));
     }
     Json.write(context, Map.of());
+  }
+
+  /** Answers with the snapshot's height, or with an empty string if the caller must ask again. */
+  private void snapshot(Context context) throws IOException, InterruptedException {
+    requireToken(context, SnapshotProgram.token(key, nonce));
+    var height = rollup.state().engine().takeSnapshot().thenApply(Object::toString);
+    try {
+      Json.write(context, height.toCompletableFuture().get(10, SECONDS));
+    } catch (TimeoutException e) {
+      Json.write(context, "");
+    } catch (ExecutionException e) {
+      throw ApiError.of(409, "refused", FailureText.describe(e.getCause()));
+    }
+  }
+
+  private void requireToken(Context context, String token) {
+    String given = String.valueOf(context.header("Authorization"));
+    if (!MessageDigest.isEqual(("Bearer " + token).getBytes(UTF_8), given.getBytes(UTF_8))) {
+      throw ApiError.of(403, "wrong_key", "--key must be this node's key, " + key.publicKey());
+    }
   }
 
   private Genesis genesis() {

@@ -86,7 +86,7 @@ class CommandsTest {
 
   @Test
   void everyCommandHasHelpInTheProgramsOwnWords() {
-    assertEquals(1 + 16 + 5 + 7, checkHelp(""));
+    assertEquals(1 + 17 + 5 + 7, checkHelp(""));
   }
 
   /** Returns the number of commands that it has checked. */
@@ -323,6 +323,8 @@ class CommandsTest {
       refused(1, "must be this node's key", "approve rules 3" + options + "other.pem");
       assertTrue(
           succeed("approve rules 3" + options + "a?b/key.pem").startsWith("rules 3 approved"));
+      refused(1, "must be this node's key", "snapshot" + options + "other.pem");
+      assertTrue(succeed("snapshot" + options + "a?b/key.pem").matches("(?s).* at height [1-9].*"));
       refused(1, "version", "approve upgrade 2" + options + "a?b/key.pem");
       refused(1, "message", "approve refund 0" + options + "a?b/key.pem");
       refused(1, "from 0 to 2147483647", "approve upgrade 4294967297" + options + "a?b/key.pem");
