@@ -81,7 +81,7 @@ final class SqlFailures {
   private static String remedy(SQLException failure) {
     if (isMissingTable(failure)) {
       return "check the database and schema in the URL; if only one of the two tables is left,"
-          + " drop both tables, so that the node rebuilds its state";
+          + " keep it and choose another table prefix, under which the node rebuilds its state";
     }
     return switch (String.valueOf(failure.getSQLState())) {
       case "28000", "28P01", REJECTED -> "check the user and the password";

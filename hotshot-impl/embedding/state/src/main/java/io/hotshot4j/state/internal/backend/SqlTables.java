@@ -155,8 +155,8 @@ final class SqlTables {
 
   IOException headless() {
     return new IOException(
-        ("%s has no head for the rows of %s. If the tables are this node's, drop both and restart"
-                + " it to rebuild the state; otherwise choose another table prefix")
+        ("%s has no head for the rows of %s. Keep both tables, and choose another table prefix,"
+                + " under which the node rebuilds its state")
             .formatted(head, records));
   }
 
