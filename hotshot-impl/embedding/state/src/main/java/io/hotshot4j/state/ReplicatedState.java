@@ -1,17 +1,22 @@
 package io.hotshot4j.state;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.NodeReadiness;
 import io.hotshot4j.api.storage.StateBackend;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Status;
 import io.hotshot4j.light.CertifiedStateProof;
 import io.hotshot4j.node.NodeHome;
 import io.hotshot4j.node.chain.ChainTools;
+import io.hotshot4j.state.internal.exec.ReadOnlyStateView;
+import io.hotshot4j.state.internal.store.StateVersion;
+import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.internal.trie.SnapshotChunkVerifier;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
@@ -59,6 +64,22 @@ public interface ReplicatedState<R> extends AutoCloseable {
   /** Returns the tools that back up, restore and check a home, and verify its snapshots. */
   static ChainTools chainTools(Path home) {
     return ChainTools.of(NodeHome.of(home)).snapshotVerifier(SnapshotChunkVerifier::new);
+  }
+
+  /**
+   * Runs a query on the state in a stopped node's backend, without its blocks, and changes nothing.
+   * Nothing confirms that state, and it may be in the middle of a migration. The caller closes the
+   * backend.
+   *
+   * @throws HotShotException if the backend has no state of this genesis and owner
+   */
+  static <T> T readStored(
+      StateBackend backend, Genesis genesis, PublicKey owner, Function<StateView, T> query) {
+    StateVersion stored = new VersionedStore(backend, genesis, owner, 32 << 20).current();
+    if (stored.height().equals(BlockHeight.GENESIS)) {
+      throw new HotShotException(backend + " has no state after any block; check its address");
+    }
+    return ReadOnlyStateView.run(stored.trie(), stored.height(), query);
   }
 
   /**
