@@ -252,6 +252,43 @@ class EmbedderServicesTest {
   }
 
   @Test
+  void aBroadcastIsRepeatedWithGrowingPausesWhileItsConditionHolds() {
+    open(0, 0, 1_024);
+    MessageChannel channel = open(1, 0, 1_024);
+    channel.broadcastWhile(Bytes.EMPTY, () -> received.get(-1).isEmpty());
+    channel.broadcastWhile(HELLO, () -> received.size() < 7);
+    List<Integer> seconds = new ArrayList<>();
+    for (int second = 0; second < 100; second++) {
+      run(second == 0 ? 500 : 1_000);
+      if (Collections.frequency(received, "1>0 hello") > seconds.size()) {
+        seconds.add(second);
+      }
+    }
+
+    List<Integer> expected = List.of(0, 2, 6, 14, 30, 60);
+    assertEquals(expected.size(), seconds.size(), seconds::toString);
+    for (int i = 0; i < expected.size(); i++) {
+      assertEquals(expected.get(i), seconds.get(i), 1.0, "the node's clock drifts: " + seconds);
+    }
+    assertEquals(1, Collections.frequency(received, "1>0 "), "its condition throws");
+  }
+
+  @Test
+  void repeatsTakeTurnsWithinHalfOfTheRateEvenBesideAFlood() {
+    open(0, 0, 2_048);
+    MessageChannel channel = open(1, 0, 2_048);
+    IntStream.range(0, 50).forEach(i -> channel.broadcastWhile(Bytes.ofUtf8("" + i), () -> true));
+    for (int i = 0; i < 200; i++) {
+      channel.broadcast(HELLO);
+      run(100);
+    }
+
+    assertEquals(51, Set.copyOf(received).size());
+    assertTrue(Collections.frequency(received, "1>0 hello") >= 70, received::toString);
+    assertTrue(received.size() <= 22 * 8, received::toString);
+  }
+
+  @Test
   void aReceiverThatThrowsGetsTheNextMessage() {
     nodes.get(0).openChannel(0, 1_024, (from, message) -> received.add("" + message.get(0)));
     MessageChannel channel = open(1, 0, 1_024);
