@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.Claim;
+import io.hotshot4j.api.crypto.CryptoSuite;
 import io.hotshot4j.api.crypto.EquivocationProof;
 import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.crypto.Verifier;
@@ -20,6 +21,7 @@ import io.hotshot4j.api.types.Statement;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Secp256k1;
+import io.hotshot4j.crypto.Secp256k1Key;
 import io.hotshot4j.runtimesim.app.ApplicationSimulation;
 import io.hotshot4j.testkit.ApplicationTck;
 import io.hotshot4j.testkit.CommitteeTck;
@@ -31,10 +33,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -96,6 +100,22 @@ class ProofOfStakeTest extends ApplicationTck {
   }
 
   // end:kit
+
+  // snippet:keys
+  @Override
+  protected CryptoSuite memberCrypto(int member) {
+    byte[] secret = Bytes.ofHex("%064x".formatted(member + 1)).toByteArray();
+    return Secp256k1.suite(Secp256k1Key.of(secret));
+  }
+
+  // end:keys
+
+  @Test
+  void theKitsMembersHaveTheGivenKeys() {
+    assertEquals(
+        IntStream.range(0, 4).mapToObj(i -> memberCrypto(i).signer().publicKey()).toList(),
+        memberCommittee().members().stream().map(Member::key).toList());
+  }
 
   @Nested
   class Deposits extends CommitteeTck {

@@ -13,15 +13,12 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.BlockHeight;
 import io.hotshot4j.api.types.Bytes;
-import io.hotshot4j.api.types.CanonicalWriter;
 import io.hotshot4j.api.types.CommitProof;
-import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.NextEpoch;
 import io.hotshot4j.api.types.Payload;
-import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.QuorumCertificate;
 import io.hotshot4j.api.types.SignerSet;
 import io.hotshot4j.api.types.Transaction;
@@ -35,18 +32,9 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 
 /** Drives an application through a chain, as an engine would. */
 final class ApplicationDriver {
-  static final Genesis GENESIS =
-      Genesis.of(
-          Committee.ofEqualStake(
-              IntStream.range(0, 4)
-                  .mapToObj(i -> Statements.hash(i + 1))
-                  .map(hash -> new PublicKey(new CanonicalWriter(Hash.LENGTH).hash(hash).toBytes()))
-                  .toList()));
-
   /** A block with what it is judged on, and the driver that made it. */
   record Step(Block block, Payload payload, StateRef parentState, ApplicationDriver leader) {
     Step on(StateRef state) {
@@ -77,7 +65,7 @@ final class ApplicationDriver {
     this.chain = chain;
     this.application = chain.scheduled(application);
     this.waiting = waiting;
-    this.parent = GENESIS.withInitialState(initialState).block();
+    this.parent = chain.genesis().withInitialState(initialState).block();
     this.state = StateRef.of(initialState);
     application.onStart(BlockHeight.GENESIS);
   }
@@ -316,7 +304,10 @@ final class ApplicationDriver {
   private static DecidedBlock decided(Step step) {
     Block child =
         Block.extending(
-            step.block().leaf(), step.block().view().next(), Epoch.FIRST, GENESIS.header());
+            step.block().leaf(),
+            step.block().view().next(),
+            Epoch.FIRST,
+            step.leader().chain.genesis().header());
     QuorumCertificate qc =
         new QuorumCertificate(
             child.commitment(), child.view(), Epoch.FIRST, SignerSet.of(0), Bytes.EMPTY);

@@ -65,7 +65,7 @@ public abstract class ApplicationTck extends ApplicationFixture {
   }
 
   private Application fresh() throws Exception {
-    return known.scheduled(application());
+    return known().scheduled(application());
   }
 
   private void requireSameState(
@@ -456,7 +456,7 @@ public abstract class ApplicationTck extends ApplicationFixture {
       Application before = fresh();
       before.onStart(BlockHeight.GENESIS);
       chain.subList(0, crash).forEach(block -> plain.apply(before, block));
-      Application after = known.scheduled(restarted(before));
+      Application after = known().scheduled(restarted(before));
       BlockHeight resumed = after.onStart(new BlockHeight(crash));
       Rule.Subject last =
           new Rule.Subject(crash, crash == 0 ? List.of() : chain.get(crash - 1).transactions());

@@ -37,15 +37,15 @@ public abstract class CommitteeTck extends ApplicationFixture {
   }
 
   private ApplicationDriver.Step changing(ApplicationDriver leader, int number) {
-    return leader.build(change(number, ApplicationDriver.GENESIS));
+    return leader.build(change(number, known().genesis()));
   }
 
   /** As on a node, no answer means the current committee. */
-  private static Committee named(ApplicationDriver node, StateRef state) {
-    return node.application().committee(state).orElse(ApplicationDriver.GENESIS.committee());
+  private Committee named(ApplicationDriver node, StateRef state) {
+    return node.application().committee(state).orElse(known().genesis().committee());
   }
 
-  private static Committee applied(ApplicationDriver node) {
+  private Committee applied(ApplicationDriver node) {
     return named(node, StateRef.of(node.state().commitment()));
   }
 

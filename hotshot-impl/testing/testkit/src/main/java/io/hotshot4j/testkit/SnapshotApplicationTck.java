@@ -134,7 +134,7 @@ public abstract class SnapshotApplicationTck extends ApplicationFixture {
     List<Checkpoint> chain = chain(PER_BLOCK);
     SnapshotApplication before = fresh();
     restore(before, chain.get(OFFERED - 1));
-    SnapshotApplication after = known.scheduled(restarted(before));
+    SnapshotApplication after = known().scheduled(restarted(before));
     long kept = after.onStart(new BlockHeight(OFFERED)).value();
     assertTrue(
         kept <= OFFERED, "onStart returned " + kept + ", above the last decided height " + OFFERED);
@@ -296,7 +296,7 @@ public abstract class SnapshotApplicationTck extends ApplicationFixture {
   }
 
   private SnapshotApplication fresh() throws Exception {
-    return known.scheduled(application());
+    return known().scheduled(application());
   }
 
   private Hash restore(SnapshotApplication application, Checkpoint at) {

@@ -66,6 +66,7 @@ public final class ApplicationSimulation<A extends Application> {
   BiConsumer<A, HotShotNode> attach = (own, engine) -> {};
   Optional<BiConsumer<A, Transaction>> ownPool = Optional.empty();
   Optional<Function<Transaction, Duration>> transactionCost = Optional.empty();
+  Optional<IntFunction<CryptoSuite>> crypto = Optional.empty();
   Duration commitTime = Duration.ZERO;
   int nodes = 4;
   int protocolVersion = SigningDomain.PROTOCOL_VERSION;
@@ -112,8 +113,8 @@ public final class ApplicationSimulation<A extends Application> {
 
   /**
    * Like {@link #of}, for an application that uses its engine, which is {@linkplain
-   * ManagedApplication#attach attached} at each start. The function gets the node's suite, whose
-   * scheme is a fast, simulated one.
+   * ManagedApplication#attach attached} at each start. The function gets the node's {@linkplain
+   * #crypto suite}.
    */
   public static <A extends ManagedApplication> ApplicationSimulation<A> ofManaged(
       Function<CryptoSuite, A> application) {
@@ -259,6 +260,16 @@ public final class ApplicationSimulation<A extends Application> {
       throw new IllegalArgumentException("protocolVersion is " + version + "; it must be 1 to 3");
     }
     protocolVersion = version;
+    return this;
+  }
+
+  /**
+   * Sets the function that returns each member's key and signature scheme, given its index from 0.
+   * The default is a simulated scheme, which is much faster. A signer must answer at once, and a
+   * seed reproduces a run only with the same keys and deterministic signatures.
+   */
+  public ApplicationSimulation<A> crypto(IntFunction<CryptoSuite> byMember) {
+    crypto = Optional.of(byMember);
     return this;
   }
 

@@ -98,7 +98,7 @@ final class Member<A extends Application> {
             checked,
             backend,
             run.genesis,
-            PaddedSignatures.accepting(crypto),
+            run.settings.crypto.isPresent() ? crypto : PaddedSignatures.accepting(crypto),
             CACHE_BYTES,
             universe.time::nowNanos);
     // The backends lag by different amounts, so that a restart executes blocks again.

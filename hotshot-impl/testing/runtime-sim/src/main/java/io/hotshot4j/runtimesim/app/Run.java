@@ -2,6 +2,7 @@ package io.hotshot4j.runtimesim.app;
 
 import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.PublicKey;
@@ -19,6 +20,7 @@ import io.hotshot4j.state.internal.app.SimulatedL1Inbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,8 +55,11 @@ final class Run<A extends Application> {
     universe = new Universe(dice.split(), settings.log);
     universe.faults.only(List.of(), dice);
     FakeCrypto crypto = new FakeCrypto();
-    List<PublicKey> keys =
-        IntStream.range(0, settings.nodes).mapToObj(i -> crypto.createKey(i, dice)).toList();
+    IntFunction<CryptoSuite> simulated =
+        i -> new CryptoSuite(new FakeSigner(crypto, crypto.createKey(i, dice)), crypto, crypto);
+    List<CryptoSuite> suites =
+        IntStream.range(0, settings.nodes).mapToObj(settings.crypto.orElse(simulated)).toList();
+    List<PublicKey> keys = suites.stream().map(suite -> suite.signer().publicKey()).toList();
     Genesis plain =
         Genesis.of(Committee.ofEqualStake(keys))
             .withInitialState(settings.initialState)
@@ -64,12 +69,13 @@ final class Run<A extends Application> {
             .machine
             .map(it -> StateRules.third(plain, it.get().machineVersion()))
             .orElse(plain);
-    inbox =
-        new SimulatedL1Inbox(
-            genesis, keys.stream().map(key -> PaddedSignatures.signer(crypto, key)).toList());
+    List<Signer> followers =
+        settings.crypto.isPresent()
+            ? suites.stream().map(CryptoSuite::signer).toList()
+            : keys.stream().map(key -> PaddedSignatures.signer(crypto, key)).toList();
+    inbox = new SimulatedL1Inbox(genesis, followers);
     net = new SimNet(universe, dice.split(), keys.stream().map(PublicKey::toPeerId).toList());
-    for (PublicKey key : keys) {
-      CryptoSuite suite = new CryptoSuite(new FakeSigner(crypto, key), crypto, crypto);
+    for (CryptoSuite suite : suites) {
       members.add(new Member<>(this, members.size(), suite, dice.split()));
     }
   }
