@@ -32,11 +32,10 @@ final class Ledger {
     accounts.put(key, new Account(old.balance + balance, old.nonce + nonce, old.reward + reward));
   }
 
-  /** Returns whether the sender has the amount, and the nonce is among its next few. */
-  boolean covers(Order order, int nonces) {
+  /** Returns how many orders must come first. Negative for a used nonce or a lack of funds. */
+  long ahead(Order order) {
     var from = accounts.getOrDefault(order.from(), NONE);
-    long ahead = order.nonce() - from.nonce;
-    return order.amount() <= from.balance && ahead >= 0 && ahead < nonces;
+    return order.amount() <= from.balance ? order.nonce() - from.nonce : -1;
   }
 
   List<Member> members() {

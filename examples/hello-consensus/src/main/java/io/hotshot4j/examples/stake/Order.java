@@ -26,11 +26,10 @@ record Order(PublicKey from, PublicKey to, long nonce, long amount, Bytes memo) 
     }
   }
 
-  boolean verify(Transaction transaction, Verifier verifier, long chainId) {
-    int length = write().toBytes().length();
-    var signature = transaction.bytes().slice(length, transaction.bytes().length() - length);
-    return verifier.isValidKey(from)
-        && verifier.verify(from, statement(chainId), new Signature(signature));
+  boolean verify(Transaction signed, Verifier verifier, long chainId) {
+    int start = write().toBytes().length();
+    var signature = new Signature(signed.bytes().slice(start, signed.bytes().length() - start));
+    return verifier.isValidKey(from) && verifier.verify(from, statement(chainId), signature);
   }
 
   /** Names the chain ID and no genesis, so that wallets sign as they did on the old chain. */

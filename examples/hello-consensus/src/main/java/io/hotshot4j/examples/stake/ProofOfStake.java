@@ -17,11 +17,11 @@ public final class ProofOfStake implements DurableApplication, ManagedApplicatio
   volatile Ledger ledger = new Ledger();
   private final Verifier verifier;
   private final Consumer<String> output;
-  private final Map<String, Transaction> pool = new LinkedHashMap<>();
+  private final Map<String, Transaction> pool = Collections.synchronizedMap(new LinkedHashMap<>());
   private @Nullable Database database;
   private @Nullable Rules rules;
   private @Nullable HotShotNode engine;
-  private Consumer<Bytes> gossip = message -> {};
+  private @Nullable MessageChannel channel;
   private boolean mayHaveWork;
 
   /** Starts an empty chain that is kept only in memory. */
@@ -44,19 +44,21 @@ public final class ProofOfStake implements DurableApplication, ManagedApplicatio
   @Override
   public synchronized void attach(HotShotNode node) {
     engine = node;
-    gossip = node.openChannel(0, 100_000, (from, bytes) -> add(Transaction.of(bytes)))::broadcast;
+    channel = node.openChannel(0, 100_000, (from, bytes) -> add(Transaction.of(bytes)));
+    pool.values().forEach(this::submit); // These arrived while the node was starting.
   }
 
   synchronized void submit(Transaction transaction) {
-    if (add(transaction)) {
-      gossip.accept(transaction.bytes());
+    if (add(transaction) && channel != null) {
+      String slot = slot(transaction).orElseThrow();
+      channel.broadcastWhile(transaction.bytes(), () -> transaction.equals(pool.get(slot)));
     }
   }
 
   /** Returns a transaction's place in the pool. Each sender has 64, so none can fill it alone. */
   private Optional<String> slot(Transaction transaction) {
     return Order.of(transaction)
-        .filter(order -> ledger.covers(order, 64))
+        .filter(order -> ledger.ahead(order) >= 0 && ledger.ahead(order) < 64)
         .map(order -> order.from() + " " + order.nonce())
         .or(() -> rules().culprit(ledger, transaction).map(PublicKey::toString));
   }
@@ -76,7 +78,8 @@ public final class ProofOfStake implements DurableApplication, ManagedApplicatio
   @Override
   public synchronized CompletionStage<BlockDraft> build(BuildContext context, BlockStamp stamp) {
     Ledger next = rules().begin(ledger(context.parentState()), context.view());
-    var fresh = context.fit(stamp.withoutUndecided(pool.values()));
+    var byTurn = Comparator.comparing((Transaction it) -> Order.of(it).map(next::ahead).orElse(0L));
+    var fresh = context.fit(stamp.withoutUndecided(pool.values().stream().sorted(byTurn).toList()));
     var payload = Payload.of(fresh.stream().filter(each -> rules().execute(next, each)).toList());
     // An undecided block may be abandoned, so its transactions count too.
     var undecided = stamp.undecided().orElse(List.of()).stream().map(Payload::transactions);

@@ -38,9 +38,8 @@ record Rules(EpochHistory epochs, Verifier verifier) {
     if (votes.isPresent() && votes.get().view().value() > next.rewardedView) {
       next.rewardedView = votes.get().view().value(); // Two blocks may have the same votes.
       Committee members = epochs.membership(votes.get().epoch()).orElseThrow().committee();
-      for (int signer : votes.get().signers().indices()) {
-        next.add(members.member(signer).key(), 0, 0, 1);
-      }
+      var signers = Arrays.stream(votes.get().signers().indices()).mapToObj(members::member);
+      signers.forEach(signer -> next.add(signer.key(), 0, 0, 1));
     }
   }
 
@@ -54,7 +53,7 @@ record Rules(EpochHistory epochs, Verifier verifier) {
     Long stake = next.stakes.get(order.from());
     // A certificate of 381 members would outgrow the header, so deposits stop well before that.
     boolean hasSeat = stake == null ? next.members().size() < 100 : stake > 0;
-    if (!next.covers(order, 1) || (isDeposit && !hasSeat) || !isAuthentic(transaction)) {
+    if (next.ahead(order) != 0 || (isDeposit && !hasSeat) || !isAuthentic(transaction)) {
       return false;
     }
     next.add(order.from(), -order.amount(), 1, 0);
