@@ -30,9 +30,8 @@ final class Validator {
   }
 
   static Genesis genesis(String database, List<PublicKey> members) throws Exception {
-    var genesis =
-        Genesis.of(Committee.ofEqualStake(members)).withChainId(7).withRecommendedVersion();
-    return genesis.withInitialState(Database.open(database).load().commitment());
+    var genesis = Genesis.of(Committee.ofEqualStake(members)).withRecommendedVersion();
+    return genesis.withChainId(7).withInitialState(Database.open(database).load().commitment());
   }
 
   /** The arguments are: run HOME KEY_FILE GENESIS MODE URL. */
@@ -40,9 +39,8 @@ final class Validator {
     Timing timing = Timing.defaults().withBlockPeriod(Duration.ofSeconds(1));
     return Node.builder(NodeHome.of(Path.of(args[1])))
         .crypto(Secp256k1.suite(key(args[2])))
-        .genesis(Path.of(args[3]))
+        .recommended(GenesisFile.read(Path.of(args[3])))
         .options(options -> options.withStartMode(StartMode.valueOf(args[4])).withTiming(timing))
-        .engine(engine -> engine.commitVotes(true))
         .transport(run -> CdnClient.connect(run, args[5]));
   }
 

@@ -5,10 +5,10 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.hotshot4j.query.QueryException;
 import io.hotshot4j.support.internal.file.DirectoryLock;
+import io.hotshot4j.support.internal.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -187,10 +187,10 @@ final class DatabaseFile implements Pool {
     if (Files.exists(aside.resolve(PageSums.DATABASE))) {
       deleteFiles(aside);
     }
-    Files.createDirectories(aside);
+    DurableFiles.createDirectories(aside);
     for (String name : FILES) {
       if (Files.exists(directory.resolve(name))) {
-        Files.move(directory.resolve(name), aside.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.rename(directory.resolve(name), aside.resolve(name));
       }
     }
     LOG.warn(
