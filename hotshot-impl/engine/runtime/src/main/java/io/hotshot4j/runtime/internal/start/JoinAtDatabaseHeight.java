@@ -136,12 +136,15 @@ final class JoinAtDatabaseHeight extends StartupEpochEndExchange {
     return decided(supplied.range(), 0, supplied.range().proof().orElseThrow());
   }
 
-  /** Returns a block with its proof, or with that of a later block if the range has none. */
+  /**
+   * Returns a block with its own proof, or else with {@code later}. The range's proof may be about
+   * an unconfirmed block on another branch.
+   */
   static BlockLogReader.Decided decided(RangeResponse range, int index, CommitProof later) {
     RangeResponse.Entry entry = range.blocks().get(index);
     return new BlockLogReader.Decided(
         new BlockRecord(entry.block(), Optional.empty(), entry.payload()),
-        BlockProofDeriver.of(range, index).orElse(later));
+        BlockProofDeriver.of(range, index).filter(it -> it.fits(entry.block())).orElse(later));
   }
 
   /**
