@@ -9,8 +9,10 @@ import io.hotshot4j.api.NodeOptions;
 import io.hotshot4j.api.StartMode;
 import io.hotshot4j.api.app.BlockDraft;
 import io.hotshot4j.api.app.BuildContext;
+import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.DurableApplication;
 import io.hotshot4j.api.app.DurableState;
+import io.hotshot4j.api.app.SnapshotApplication;
 import io.hotshot4j.api.storage.Durability;
 import io.hotshot4j.api.storage.ForwardingStorage;
 import io.hotshot4j.api.storage.WriteBatch;
@@ -21,6 +23,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.CommitProof;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.StatementType;
+import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.core.message.RangeRequest;
 import io.hotshot4j.core.message.RangeResponse;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessageCodec;
@@ -57,7 +60,7 @@ class DatabaseAheadTest {
   private Optional<BlockHeight> oldestNeeded = Optional.empty();
 
   /** A ledger without snapshots, which fails if it gets a block twice. */
-  private final class Database extends QuietNetwork.Ledger implements DurableApplication {
+  private class Database extends QuietNetwork.Ledger implements DurableApplication {
     private Optional<DurableState> state;
     private final Optional<BlockHeight> needed = oldestNeeded;
 
@@ -98,6 +101,27 @@ class DatabaseAheadTest {
     }
   }
 
+  /** Automatic retention keeps 10,000 blocks of an application without snapshots. */
+  private final class SnapshotDatabase extends Database implements SnapshotApplication {
+    SnapshotDatabase(Optional<DurableState> state) {
+      super(state);
+    }
+
+    @Override
+    public CompletionStage<Bytes> snapshot(DecidedBlock at) {
+      return CompletableFuture.completedStage(Bytes.EMPTY);
+    }
+
+    @Override
+    public CompletionStage<Hash> restore(Block at, Bytes snapshot) {
+      throw new AssertionError("it has restored a snapshot");
+    }
+  }
+
+  private Database database(Optional<DurableState> state) {
+    return network.options.snapshotEvery() > 0 ? new SnapshotDatabase(state) : new Database(state);
+  }
+
   private static Hash marked(Hash state, int mark) {
     return Hash.of(ByteBuffer.wrap(state.toByteArray()).putInt(4, mark).array());
   }
@@ -109,7 +133,7 @@ class DatabaseAheadTest {
 
   private void begin(int nodes) {
     for (int i = 0; i < nodes; i++) {
-      network.machine(i).ledger = new Database(Optional.empty());
+      network.machine(i).ledger = database(Optional.empty());
       network.start(i);
     }
     decide(20);
@@ -127,7 +151,7 @@ class DatabaseAheadTest {
   private void startOn(int node, Platter disk, DurableState state) {
     network.machine(node).mayBeRefused = true;
     network.machine(node).replaceDisk(disk);
-    network.machine(node).ledger = new Database(Optional.of(state));
+    network.machine(node).ledger = database(Optional.of(state));
     network.machine(node).start();
   }
 
@@ -320,6 +344,26 @@ class DatabaseAheadTest {
           network.machine(0).ledger.blocks.get(height),
           network.node(SELF).decided(new BlockHeight(height)).orElseThrow().block());
     }
+  }
+
+  /** The last block of an idle chain is empty, and says nothing about the size of the others. */
+  @Test
+  void aMemberWithTheAutomaticRetentionOfTheOthersSkipsWhatTheyHavePruned() {
+    network.options = network.options.withSnapshotEvery(8);
+    retain(NodeOptions.AUTOMATIC);
+    begin(4);
+    Platter disk = stop(SELF);
+    BlockHeight next = stateOf(SELF).height().next();
+    decide(1);
+    for (int i = 0; network.node(0).decided(next).isPresent(); i++) {
+      assertTrue(i < 100, "nothing is pruned");
+      var unused = network.node(0).submit(Transaction.ofUtf8(i + "x".repeat(1_000_000)));
+      network.decide(0);
+    }
+    decide(3);
+    DurableState state = stateOf(0);
+    startOn(SELF, disk, state);
+    assertContinuesFrom(state, SELF);
   }
 
   /** Replaces the ranges with blocks that a node receives, given their senders. */

@@ -214,9 +214,9 @@ public final class ApplicationStartup {
       last = join.extendLog(last, skips.readableBlock(last), found);
     }
     if (state.height().isAfter(last)) {
-      // The sizes of the missing blocks are unknown, so the database's block stands for them.
-      join.requireSkip(
-          last, found.proof(), objectionToDatabase(last, block, block.header().payloadLength()));
+      // Counts the missing blocks as full, or peers with the same retention could strand this node.
+      long full = components.genesis().maxBlockBytes();
+      join.requireSkip(last, found.proof(), objectionToDatabase(last, block, full));
       snapshotJoin(last).install(found.beginning());
       begunAt = state.height();
     }
