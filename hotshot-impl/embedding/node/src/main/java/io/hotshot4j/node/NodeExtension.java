@@ -118,6 +118,12 @@ public interface NodeExtension {
   default void onLeave(String reason) {}
 
   /**
+   * Called when the engine has stopped because of a failure, before the node reports that. The
+   * run's other resources are still open. It must not throw.
+   */
+  default void onEngineFailure(Throwable cause) {}
+
+  /**
    * Frees disk space, after the node has left the network because its disk is full. The consensus
    * storage is closed meanwhile. After a failure, the node calls this again about every 10 seconds.
    */

@@ -325,6 +325,9 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
 
   private void terminated(Termination termination) {
     if (!isClosed()) {
+      termination
+          .cause()
+          .ifPresent(cause -> plan.extensions().forEach(it -> it.onEngineFailure(cause)));
       outcome.stopped(
           termination.state() == NodeState.FAILED
               ? termination

@@ -267,6 +267,13 @@ final class ChainFileReader {
     }
   }
 
+  /** Discards the blocks below a height, which is at most one above the last. */
+  void skipTo(long height) {
+    while (next < height) {
+      next().orElseThrow();
+    }
+  }
+
   /** Reads the rest of the file after the blocks: the chunks of a streamed snapshot, if any. */
   void finish(StoredSnapshot.Sink chunks) throws IOException {
     Bytes snapshot = extras.get(ChainFileFormat.SNAPSHOT);
@@ -278,7 +285,7 @@ final class ChainFileReader {
     }
   }
 
-  private Bytes nextChunk() {
+  Bytes nextChunk() {
     record(genesis);
     if (type != ChainFileFormat.CHUNK) {
       throw misplaced("a chunk of the snapshot");

@@ -67,6 +67,7 @@ final class HomeFileBackupPolicy {
         "query/",
         "machine-state.db*",
         HomeFileNames.MACHINE_SCHEMA,
+        HomeFileNames.DIVERGENCE + "*",
         "latest-tree",
         "peers",
         "timing.json",

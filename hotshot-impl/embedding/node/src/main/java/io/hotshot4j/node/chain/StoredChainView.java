@@ -205,7 +205,7 @@ final class StoredChainView implements Closeable {
     }
   }
 
-  private Bytes nextChunk() throws IOException, DecodeException {
+  Bytes nextChunk() throws IOException, DecodeException {
     try {
       int length = chunks.readInt();
       if (length < 1 || length > StreamingSnapshotApplication.MAX_CHUNK_BYTES) {

@@ -1,5 +1,6 @@
 package io.hotshot4j.node.chain;
 
+import io.hotshot4j.api.app.SnapshotChunks;
 import io.hotshot4j.api.app.SnapshotVerifier;
 import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.Bytes;
@@ -10,6 +11,7 @@ import io.hotshot4j.node.internal.CertifiedSettlementTree;
 import io.hotshot4j.runtime.StoredRecords;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A snapshot record. It contains the state, or names a file that holds the state as length-prefixed
@@ -40,27 +42,41 @@ record StoredSnapshot(Bytes encoded, Block block, Optional<StoredRecords.Streame
 
   /** Copies the chunks, if there are any, and verifies them if the application has a verifier. */
   void copyChunks(ChainToolSettings settings, Source source, Sink sink) throws IOException {
+    SnapshotChunks chunks = chunks(settings, source);
+    long offset = 0;
+    for (Optional<Bytes> next = chunks.next(); next.isPresent(); next = chunks.next()) {
+      sink.accept(offset, next.get());
+      offset += Integer.BYTES + next.get().length();
+    }
+  }
+
+  /** Like {@link #copyChunks}, for a reader that asks for each chunk. */
+  SnapshotChunks chunks(ChainToolSettings settings, Source source) {
     long length = file.map(StoredRecords.Streamed::length).orElse(0L);
     Optional<SnapshotVerifier> verifier =
         settings.verifiers.map(each -> each.apply(block.header().stateCommitment()));
-    for (long offset = 0; offset < length; ) {
+    AtomicLong offset = new AtomicLong();
+    return () -> {
+      if (offset.get() >= length) {
+        return Optional.empty();
+      }
       try {
         Bytes chunk = source.next();
-        long end = offset + Integer.BYTES + chunk.length();
+        long end = offset.get() + Integer.BYTES + chunk.length();
         if (end > length
             || verifier.isPresent() && verifier.get().accept(chunk) != (end == length)) {
           throw new DecodeException("its chunks do not end at offset " + length);
         }
-        sink.accept(offset, chunk);
-        offset = end;
+        offset.set(end);
+        settings.progress.at("MiB of the snapshot read", end >> 20, length >> 20);
+        return Optional.of(chunk);
       } catch (DecodeException e) {
         throw new NodeException(
             "the snapshot of block %s is damaged at offset %s: %s"
                 .formatted(block.height(), offset, e.getMessage()),
             e);
       }
-      settings.progress.at("MiB of the snapshot read", offset >> 20, length >> 20);
-    }
+    };
   }
 
   /**

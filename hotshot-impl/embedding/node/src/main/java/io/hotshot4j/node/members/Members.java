@@ -13,7 +13,9 @@ import io.hotshot4j.api.types.Block;
 import io.hotshot4j.api.types.BlockHeader;
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Epoch;
+import io.hotshot4j.api.types.EpochHistory;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.Membership;
@@ -250,6 +252,16 @@ public final class Members implements NodeExtension {
    */
   public Bytes applicationData(BlockHeader header) {
     return format.ownData(header);
+  }
+
+  /**
+   * Returns the application's part of a stored snapshot that is not streamed.
+   *
+   * @throws DecodeException if the snapshot lacks valid membership data
+   */
+  public Bytes applicationSnapshot(Block at, Bytes snapshot, EpochHistory epochs)
+      throws DecodeException {
+    return MembersSnapshotCodec.split(format, at, snapshot, epochs).own();
   }
 
   /** Returns the committee after the latest applied block, or empty if the node has not started. */

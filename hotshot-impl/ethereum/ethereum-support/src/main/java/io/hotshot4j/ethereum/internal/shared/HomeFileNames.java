@@ -14,6 +14,9 @@ public final class HomeFileNames {
   /** The file that records the types with which a state machine last started. */
   public static final String MACHINE_SCHEMA = "machine-schema.json";
 
+  /** The start of the name of the report that a diverged state machine leaves. */
+  public static final String DIVERGENCE = "divergence-";
+
   /** The content of {@code unfinished-import} during a restore. */
   public static final String RESTORE_MARK = "restore";
 

@@ -1,0 +1,86 @@
+package io.hotshot4j.node.chain;
+
+import io.hotshot4j.api.DivergenceException;
+import io.hotshot4j.api.app.Application;
+import io.hotshot4j.api.crypto.QuorumScheme;
+import io.hotshot4j.api.crypto.Verifier;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.node.NodeException;
+import io.hotshot4j.node.members.Members;
+import io.hotshot4j.support.internal.text.FailureText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Replays a stored chain through an application, and compares each state with the network's. It
+ * needs no network and no key, and only reads the source. It verifies no certificates, as {@link
+ * ChainTools#check} does. Not thread-safe.
+ */
+public final class Replay {
+  private final Path source;
+  private final ChainToolSettings settings = new ChainToolSettings();
+  private Optional<BlockHeight> to = Optional.empty();
+  private Optional<Members> members = Optional.empty();
+
+  private Replay(Path source) {
+    this.source = Objects.requireNonNull(source, "source");
+    // The node's limit is unknown here, so accept any snapshot that the heap can hold.
+    settings.maxSnapshotBytes = (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 2);
+  }
+
+  /** Returns the replay of a data directory, whose node may be running, a backup or an export. */
+  public static Replay of(Path source) {
+    return new Replay(source);
+  }
+
+  /** Ends the replay with the block at this height. The default is the last stored one. */
+  public Replay to(BlockHeight height) {
+    to = Optional.of(height);
+    return this;
+  }
+
+  /** Declares that the network's nodes have this extension, whose data is in their snapshots. */
+  public Replay members(Members extension) {
+    members = Optional.of(extension);
+    return this;
+  }
+
+  /** Sets the network's signature scheme. The default is Ed25519. */
+  public Replay crypto(Verifier verifier, QuorumScheme quorums) {
+    settings.verifier = Objects.requireNonNull(verifier, "verifier");
+    settings.quorums = Objects.requireNonNull(quorums, "quorums");
+    return this;
+  }
+
+  /** Sets the receiver of progress reports. */
+  public Replay progress(Progress receiver) {
+    settings.progress = Objects.requireNonNull(receiver, "receiver");
+    return this;
+  }
+
+  /**
+   * Validates and applies the blocks on this thread. <b>All effects of {@code onDecide} happen
+   * again.</b> A pruned chain begins with its snapshot.
+   *
+   * @param scratch creates an application with a new, empty state. Only a pruned chain without a
+   *     snapshot takes a copy of a node's state
+   * @return the blocks that were replayed
+   * @throws DivergenceException for the first block that the application rejects, or after which it
+   *     has another state
+   * @throws NodeException if the source cannot be replayed, or the application fails
+   */
+  public ChainReport run(Function<Genesis, ? extends Application> scratch) {
+    try (ReplaySource chain = ReplaySource.open(source, settings)) {
+      Application application = Objects.requireNonNull(scratch.apply(chain.genesis()));
+      return new ReplayRun(chain, application, settings, members).run(to);
+    } catch (BlockPrunedException e) {
+      throw new NodeException(e.getMessage() + ", or replay a backup", e);
+    } catch (IOException e) {
+      throw new NodeException("cannot replay " + source + ": " + FailureText.describe(e), e);
+    }
+  }
+}
