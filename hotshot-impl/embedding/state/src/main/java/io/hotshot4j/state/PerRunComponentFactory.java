@@ -165,6 +165,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
   private final BridgeAccess bridge = new BridgeReads(() -> latest().frontend().reads());
   private volatile RetryingBackend.@Nullable Shared shared;
   private volatile Optional<EndSigning> endSigning = Optional.empty();
+  private volatile Optional<DivergenceReportWriter> divergence = Optional.empty();
   private volatile @Nullable PublicKey self;
   private volatile @Nullable Opened<R> opened;
   private volatile @Nullable Started<R> started;
@@ -415,6 +416,10 @@ final class PerRunComponentFactory<R> implements NodeExtension {
             parts.lifetime(),
             run.options().pool());
     parts.waiter().engine = Optional.of(engine);
+    // Write the report on close too, in case the host closes the node before onEngineFailure.
+    divergence =
+        Optional.of(
+            run.own(new DivergenceReportWriter(run, engine, parts.application().reporter())));
     RequestFrontend<R> frontend = RequestFrontend.start(context);
     Optional.ofNullable(started).ifPresent(last -> frontend.inheritApproval(last.frontend()));
     frontend.refuseWhile(() -> outage.reason(SHORT_OUTAGE));
@@ -423,6 +428,11 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     if (run.genesis().initialState().equals(Hash.ZERO)) {
       requestFirstBlock(context);
     }
+  }
+
+  @Override
+  public void onEngineFailure(Throwable cause) {
+    divergence.ifPresent(DivergenceReportWriter::close);
   }
 
   /**

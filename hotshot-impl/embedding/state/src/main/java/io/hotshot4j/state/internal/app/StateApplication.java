@@ -51,9 +51,11 @@ import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.typed.Query;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -98,6 +100,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private final RequestQuarantine quarantine;
   private final L1EntrySelector l1;
   private final RulesUpgradeProposer upgradeProposer = new RulesUpgradeProposer();
+  private final BlockReporter reporter = new BlockReporter();
   private final StateMachine<R> machine;
   private final Verifier verifier;
   private final VersionedStore versions;
@@ -119,6 +122,9 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
 
   /** Whether the network has the Members extension, which all of its nodes must agree on. */
   private boolean hasMembers;
+
+  /** The file for the report of a block, by its height. */
+  private Map<BlockHeight, Path> reports = Map.of();
 
   /**
    * Opens the state in a backend, which may be empty.
@@ -143,13 +149,14 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     SpeculativeExecutor.RunFactory<R> runs =
         (parent, blockContext, interrupts) ->
             new BlockExecutor<>(
-                machine,
-                verifier,
-                parent,
-                blockContext,
-                () -> blockContext.missedLeaders(Objects.requireNonNull(epochs)),
-                hasMembers,
-                interrupts);
+                    machine,
+                    verifier,
+                    parent,
+                    blockContext,
+                    () -> blockContext.missedLeaders(Objects.requireNonNull(epochs)),
+                    hasMembers,
+                    interrupts)
+                .reportingTo(reporter.listener());
     this.speculation =
         new SpeculativeExecutor<>(
             runs,
@@ -249,6 +256,15 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
    */
   public boolean implementsNext(ExecutionVersions current) {
     return current.next().machineVersion() <= machine.machineVersion();
+  }
+
+  public BlockReporter reporter() {
+    return reporter;
+  }
+
+  /** Writes a report when the block at a height is validated. Call it before the first block. */
+  public void reportAt(BlockHeight height, Path file) {
+    reports = Map.of(height, file);
   }
 
   public RulesUpgradeProposer switches() {
@@ -475,7 +491,23 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         new BlockContext(
             leaf.parent(), leaf.height(), millis, membership(leaf.epoch()), leaf.view());
     ValidationBudget budget = vote.map(it -> new ValidationBudget(it, nanoTime)).orElse(null);
-    return speculation.execute(block, blockContext, payload, ownData, budget);
+    BlockReporter.Execution again =
+        () -> speculation.execute(block, blockContext, payload, ownData, null);
+    if (reports.containsKey(leaf.height())) {
+      reporter.write(block, again, reports.get(leaf.height()));
+      reports = Map.of();
+    }
+    try {
+      SpeculativeState<R> after =
+          speculation.execute(block, blockContext, payload, ownData, budget);
+      if (!after.trie().commitment().equals(block.header().stateCommitment())) {
+        reporter.onDisputed(block, again);
+      }
+      return after;
+    } catch (DecodeException e) {
+      reporter.onDisputed(block, again);
+      throw e;
+    }
   }
 
   private Membership membership(Epoch epoch) {
@@ -535,6 +567,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
         records ->
             versions.commit(decision, layer.trie(), layer.replaced(), layer.writes(), records));
     speculation.prune();
+    reporter.onApplied(block.height());
     if (layer.delivery().isPresent() || !regime().equals(before) || l1.awaitsOperators()) {
       onChanged(before);
     }

@@ -3,6 +3,7 @@ package io.hotshot4j.state.internal.exec;
 import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.crypto.Verifier;
 import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Membership;
@@ -81,6 +82,7 @@ public final class BlockExecutor<R> {
   private Optional<DeliveredL1Batch> deliveredBatch = Optional.empty();
   private ExecutionVersions nextRegime;
   private long lastMessage;
+  private @Nullable StepListener listener;
 
   private record Info(
       BlockHeight height,
@@ -170,6 +172,21 @@ public final class BlockExecutor<R> {
     return initial;
   }
 
+  /** Sets the listener for this block's steps, if there is one. Call it before any of them. */
+  public BlockExecutor<R> reportingTo(@Nullable StepListener steps) {
+    listener = steps;
+    return this;
+  }
+
+  private <T> CallResult<T> reported(
+      Object what, @Nullable Transaction call, CallResult<T> result) {
+    if (listener != null) {
+      Optional<Bytes> input = Optional.ofNullable(call).map(Transaction::bytes);
+      listener.onStep(what.toString(), input, result, state.writesSinceBegin());
+    }
+    return result;
+  }
+
   /** Switches to other state rules after this block, or returns why it cannot. */
   public Optional<String> switchRules(int rules) {
     if (!MemberUpgradeOrSkipConsent.allowRules(
@@ -203,7 +220,11 @@ public final class BlockExecutor<R> {
       L1Batch batch = entry.batch();
       L1ProgressTable.advance(state, batch.position());
       List<CallResult<Boolean>> results = new ArrayList<>();
-      batch.messages().forEach(message -> results.add(deliver(message)));
+      batch
+          .messages()
+          .forEach(
+              message ->
+                  results.add(reported("L1 message " + message.index(), null, deliver(message))));
       deliveredBatch = Optional.of(new DeliveredL1Batch(batch, results));
     }
     return objection;
@@ -216,6 +237,7 @@ public final class BlockExecutor<R> {
 
   private CallResult<Boolean> deliver(L1Message message) {
     lastMessage = message.index();
+    state.begin(); // A message that is skipped must not report the writes of the step before.
     if (L1ProgressTable.takeSkip(state, message.index())) {
       return fail(message, new HotShotException("the operators have agreed to fail this message"));
     }
@@ -357,7 +379,7 @@ public final class BlockExecutor<R> {
     CallResult<R> result =
         run(request, info, limits.perCall(), block -> machine.execute(store, call, block));
     work = WorkMeter.sum(work, meter.used());
-    return result;
+    return reported(request, call, result);
   }
 
   private <T> CallResult<T> run(Object what, Info info, long workLimit, Step<T> step) {
@@ -404,7 +426,7 @@ public final class BlockExecutor<R> {
               blockContext.height(),
               result.reason());
     }
-    return result.events();
+    return reported(name, null, result).events();
   }
 
   /**
@@ -432,7 +454,7 @@ public final class BlockExecutor<R> {
     nextRegime =
         new ExecutionVersions(
             regime.rules(), regime.machineVersion(), !Objects.equals(result.result(), true));
-    return result.events();
+    return reported("migrate", null, result).events();
   }
 
   /** Returns whether the block's limits allow a request to begin. */

@@ -170,6 +170,13 @@ final class WriteOverlay {
     }
   }
 
+  /** Returns the writes since {@code begin} that have not been rolled back. */
+  SortedMap<Bytes, Optional<Bytes>> writesSinceBegin() {
+    SortedMap<Bytes, Optional<Bytes>> own = new TreeMap<>();
+    undo.forEach(each -> own.put(each.key(), writes.getOrDefault(each.key(), Optional.empty())));
+    return own;
+  }
+
   long bytesSinceBegin() {
     return bytesWritten - bytesAtBegin;
   }

@@ -1,0 +1,368 @@
+package io.hotshot4j.state;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.DivergenceException;
+import io.hotshot4j.api.HotShotException;
+import io.hotshot4j.api.storage.StateBackend;
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Committee;
+import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.node.NodeHome;
+import io.hotshot4j.node.chain.ChainReport;
+import io.hotshot4j.node.members.Members;
+import io.hotshot4j.state.machine.Outcome;
+import io.hotshot4j.state.machine.StateMachine;
+import io.hotshot4j.transport.memory.MemoryNetwork;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Replays the chains of real nodes, and finds what a machine with another locale does. */
+@Timeout(120)
+class StateReplayTest {
+  private static final StateMachine<Long> MACHINE = words(Locale.ROOT);
+  private static final StateMachine<Long> TURKISH = words(Locale.forLanguageTag("tr"));
+
+  private final Path directory;
+  private final Path home;
+  private final MemoryNetwork network = MemoryNetwork.create();
+
+  StateReplayTest(@TempDir Path directory) {
+    this.directory = directory;
+    home = directory.resolve("home");
+    createHomes(List.of(home));
+  }
+
+  private static StateMachine<Long> words(Locale locale) {
+    return (state, call, block) -> {
+      state.add("calls", 1);
+      return Outcome.done(state.add(call.utf8().toUpperCase(locale), 1));
+    };
+  }
+
+  private static void createHomes(List<Path> homes) {
+    var keys = homes.stream().map(it -> NodeHome.of(it).publicKey()).toList();
+    Genesis genesis = StateRules.third(Genesis.of(Committee.ofEqualStake(keys)), 1);
+    homes.forEach(it -> NodeHome.of(it).store(genesis));
+  }
+
+  private StateBuilder<Long> node(Path at, StateMachine<Long> machine, StateBackend backend) {
+    return ReplicatedState.builder(machine, backend)
+        .home(at)
+        .transport(local -> network.endpoint(local.id()));
+  }
+
+  private StateBackend sqlite(String name) {
+    return Backend.jdbc("jdbc:sqlite:" + directory.resolve(name));
+  }
+
+  private static BlockHeight call(ReplicatedState<Long> node, String word) {
+    return node.execute(Transaction.ofUtf8(word)).join().height();
+  }
+
+  /** Returns the height of the last word. */
+  private BlockHeight decide(String... words) {
+    try (ReplicatedState<Long> node = node(home, MACHINE, Backend.memory()).start()) {
+      return Stream.of(words).map(it -> call(node, it)).reduce((a, b) -> b).orElseThrow();
+    }
+  }
+
+  private Path report(StateMachine<?> machine, BlockHeight height, String name) {
+    Path file = directory.resolve(name);
+    try {
+      StateReplay.of(home, machine).to(height).report(file).run(Backend.memory());
+    } catch (DivergenceException e) {
+      assertEquals(height, e.height());
+    }
+    return file;
+  }
+
+  private static void assertContains(String text, String... parts) {
+    Stream.of(parts).forEach(part -> assertTrue(text.contains(part), part + " in " + text));
+  }
+
+  private static void assertRefused(String why, Executable job) {
+    assertContains(String.valueOf(assertThrows(HotShotException.class, job).getMessage()), why);
+  }
+
+  private Map<Path, Bytes> contents() throws IOException {
+    Map<Path, Bytes> contents = new HashMap<>();
+    try (Stream<Path> files = Files.walk(home)) {
+      for (Path file : files.toList()) {
+        contents.put(
+            file, Files.isDirectory(file) ? Bytes.EMPTY : Bytes.wrap(Files.readAllBytes(file)));
+      }
+    }
+    return contents;
+  }
+
+  @Test
+  @Tag("slow")
+  void aDivergedMemberShowsTheCallAndTheKeyAndIsRepaired() throws IOException {
+    List<Path> homes = IntStream.range(0, 4).mapToObj(i -> directory.resolve("n" + i)).toList();
+    createHomes(homes);
+    Path diverged = homes.get(3);
+    StateMachine<Long> machine = MACHINE;
+    try (var first = node(homes.get(0), machine, Backend.memory()).start();
+        var second = node(homes.get(1), machine, Backend.memory()).start();
+        var third = node(homes.get(2), machine, Backend.memory()).start()) {
+      BlockHeight height;
+      Path theirs;
+      try (var odd = node(diverged, TURKISH, sqlite("odd.db")).start()) {
+        call(odd, "word");
+        height = call(first, "title");
+        Throwable end =
+            assertThrows(CompletionException.class, odd.ended().toCompletableFuture()::join);
+        assertEquals(height, assertInstanceOf(DivergenceException.class, end.getCause()).height());
+        theirs = diverged.resolve("divergence-" + height + ".txt");
+        assertTrue(Files.exists(theirs));
+      }
+      call(second, "more");
+      Path healthy = homes.get(1);
+      Path good = directory.resolve("good.txt");
+      // snippet:compare
+      StateReplay.of(healthy, machine).to(height).report(good).run(Backend.memory());
+      StateReplay.compare(good, theirs).ifPresent(System.out::println);
+      // end:compare
+      String shown = Files.readString(Path.of("../../../doc/embedding/bugs.md"));
+      assertEquals(
+          shown.replaceAll("(?s).*```text\\R(.*?)\\R```.*", "$1").lines().toList(),
+          StateReplay.compare(good, theirs)
+              .orElseThrow()
+              .replace("" + good, "good.txt")
+              .replace("" + theirs, "divergence-7.txt")
+              .replaceFirst("request \\w+", "request 5d1f09c2")
+              .lines()
+              .toList());
+      assertEquals(List.of(), ReplicatedState.chainTools(diverged).unknownFiles());
+      try (var repaired = node(diverged, machine, sqlite("odd.db")).start()) {
+        assertEquals(2, repaired.execute(Transaction.ofUtf8("title")).join().result());
+        assertEquals(2, third.read(Consistency.LINEARIZABLE, it -> it.getLong("TITLE")).join());
+      }
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aReplayFindsTheFirstBlockThatDiffers() throws IOException {
+    BlockHeight height = decide("word", "title");
+    decide("it");
+    Path source = directory.resolve("backup");
+    Path report = directory.resolve("report.txt");
+    ReplicatedState.chainTools(home).backupWithKey(source);
+    StateMachine<Long> newCode = TURKISH;
+    Executable replay =
+        () -> {
+          // snippet:replay
+          StateReplay.of(source, newCode)
+              .progress(
+                  (step, done, total) -> System.out.println(step + ": " + done + " of " + total))
+              .report(report)
+              .run(Backend.memory());
+          // end:replay
+        };
+    assertEquals(height, assertThrows(DivergenceException.class, replay).height());
+    assertEquals(Optional.empty(), StateReplay.compare(report, report(TURKISH, height, "again")));
+    Path other = directory.resolve("other.txt");
+    assertThrows(
+        DivergenceException.class,
+        () -> StateReplay.of(home, TURKISH).report(other).run(sqlite("scratch.db")));
+    assertEquals(Files.readString(report), Files.readString(other));
+
+    Path good = report(MACHINE, height, "good");
+    StateMachine<Long> postponing =
+        (state, call, block) ->
+            call.utf8().equals("title") ? Outcome.later() : MACHINE.execute(state, call, block);
+    Path rejected = report(postponing, height, "rejected");
+    assertContains(Files.readString(rejected), "is postponed by the state machine");
+    assertContains(StateReplay.compare(good, rejected).orElseThrow(), "\"title\"", "status LATER");
+    StateMachine<Bytes> otherResults =
+        (state, call, block) -> {
+          MACHINE.execute(state, call, block);
+          return Outcome.done(call.bytes());
+        };
+    assertContains(
+        StateReplay.compare(good, report(otherResults, height, "results")).orElseThrow(),
+        "states are equal",
+        "result \"title\"");
+
+    assertRefused(
+        "different blocks",
+        () -> StateReplay.compare(good, report(MACHINE, height.next(), "next")));
+    assertRefused("not a complete report", () -> StateReplay.compare(good, source));
+    Path cut = Files.write(directory.resolve("cut"), Files.readAllLines(good).subList(0, 5));
+    assertRefused("not a complete report", () -> StateReplay.compare(good, cut));
+  }
+
+  @Test
+  void aReportIsPlainTextWithShortLines() throws IOException {
+    BlockHeight height = decide("\u001b[2J\"\nend: é");
+    List<Path> reports = new ArrayList<>();
+    for (byte last = 0; last < 2; last++) {
+      byte[] large = new byte[100_000];
+      large[large.length - 1] = last;
+      StateMachine<String> machine =
+          (state, call, block) -> {
+            state.put(call.bytes(), Bytes.wrap(large));
+            return Outcome.done(call.utf8());
+          };
+      reports.add(report(machine, height, "report" + last));
+    }
+    String text = Files.readString(reports.get(0));
+    assertTrue(
+        text.length() < 4_000 && text.chars().allMatch(c -> c == '\n' || c >= ' ' && c <= '~'),
+        text);
+    assertContains(
+        StateReplay.compare(reports.get(0), reports.get(1)).orElseThrow(),
+        "put \"\\x1b[2J\\x22\\x0aend: \\xc3\\xa9\" = ",
+        "100000 bytes");
+  }
+
+  @Test
+  void aHomeWithATornLogAndNoKeyStaysUnchanged() throws IOException {
+    BlockHeight height = decide("word");
+    Files.delete(home.resolve("key.pem"));
+    try (var logs = Files.newDirectoryStream(home.resolve("consensus"), "log-*[0-9]")) {
+      Path log = logs.iterator().next();
+      byte[] bytes = Files.readAllBytes(log);
+      int end = bytes.length;
+      while (bytes[end - 1] == 0) {
+        end--;
+      }
+      Files.write(log, Arrays.copyOf(bytes, end));
+      Files.write(log, new byte[] {0, 0, 1, 7, 7, 7}, StandardOpenOption.APPEND);
+    }
+    List<String> repairs = new ArrayList<>();
+    ReplicatedState.chainTools(home).check(repairs::add);
+    assertFalse(repairs.isEmpty());
+    Map<Path, Bytes> before = contents();
+    assertTrue(StateReplay.of(home, MACHINE).run(Backend.memory()).last() >= height.value());
+    assertEquals(before, contents());
+  }
+
+  @Test
+  @Tag("slow")
+  void aPrunedChainBeginsWithItsSnapshot() throws IOException {
+    Path backup = directory.resolve("backup");
+    Path export = directory.resolve("export");
+    try (var node =
+        node(home, MACHINE, Backend.memory())
+            .with(Members.create())
+            .options(it -> it.withSnapshotEvery(20).withRetainedBlocks(5))
+            .start()) {
+      while (ReplicatedState.chainTools(home).check(repair -> {}).first() == 1) {
+        call(node, "word");
+      }
+      do {
+        call(node, "title");
+      } while (StateReplay.of(home, MACHINE)
+              .members(Members.create())
+              .run(Backend.memory())
+              .blocks()
+          < 4);
+    }
+    ReplicatedState.chainTools(home).backup(backup);
+    ReplicatedState.chainTools(home).export(export, OptionalLong.empty(), OptionalLong.empty());
+    Map<Path, Bytes> before = contents();
+    for (Path source : List.of(home, backup, export)) {
+      StateReplay replay = StateReplay.of(source, MACHINE).members(Members.create());
+      ChainReport done = replay.run(Backend.memory());
+      assertTrue(done.first() > 20 && done.blocks() >= 4, done.toString());
+      assertRefused(
+          "begins after block", () -> replay.to(new BlockHeight(1)).run(Backend.memory()));
+      assertThrows(
+          DivergenceException.class,
+          () -> StateReplay.of(source, TURKISH).members(Members.create()).run(Backend.memory()));
+    }
+    assertEquals(before, contents());
+  }
+
+  @Test
+  void badInputIsRefused() throws IOException {
+    StateBackend used = Backend.memory();
+    try (var node = node(home, MACHINE, used).start()) {
+      call(node, "word");
+    }
+    Path key = home.resolve("key.pem");
+    Path backup = directory.resolve("backup");
+    ReplicatedState.chainTools(home).backup(backup);
+    byte[] whole = Files.readAllBytes(backup);
+    Path cut = Files.write(directory.resolve("cut"), Arrays.copyOf(whole, whole.length - 9));
+    Map.of(
+            key,
+            "is not a backup",
+            cut,
+            "truncated at block",
+            directory,
+            "consensus/ is missing",
+            directory.resolve("none"),
+            "does not exist")
+        .forEach(
+            (source, why) ->
+                assertRefused(why, () -> StateReplay.of(source, MACHINE).run(Backend.memory())));
+    assertRefused("needs an empty backend", () -> StateReplay.of(home, MACHINE).run(used));
+    assertRefused(
+        "the last block is",
+        () -> StateReplay.of(home, MACHINE).to(new BlockHeight(999)).run(Backend.memory()));
+    for (Path report : List.of(key, directory.resolve("none/report"))) {
+      assertRefused(
+          "must be a new file",
+          () -> StateReplay.of(home, MACHINE).report(report).run(Backend.memory()));
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aReplayTakesNoMoreCpuTimeThanThatOfAStart() {
+    BlockHeight height =
+        decide(IntStream.range(0, 150).mapToObj(i -> "word " + i).toArray(String[]::new));
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long replay = Long.MAX_VALUE;
+    long start = Long.MAX_VALUE;
+    for (int round = 0; round < 3; round++) {
+      long begun = threads.getCurrentThreadCpuTime();
+      StateReplay.of(home, MACHINE).to(height).run(Backend.memory());
+      long replayed = threads.getCurrentThreadCpuTime();
+      replay = Math.min(replay, replayed - begun);
+      Set<Thread> older = Thread.getAllStackTraces().keySet();
+      try (var node = node(home, MACHINE, Backend.memory()).start()) {
+        node.read(Consistency.LINEARIZABLE, state -> true).join();
+        long others =
+            Thread.getAllStackTraces().keySet().stream()
+                .filter(it -> !older.contains(it))
+                .mapToLong(it -> Math.max(0, threads.getThreadCpuTime(it.getId())))
+                .sum();
+        start = Math.min(start, others + threads.getCurrentThreadCpuTime() - replayed);
+      }
+    }
+    System.out.println("CPU time of a replay over that of a start: " + (double) replay / start);
+    assertTrue(replay <= start, replay + " ns against " + start);
+  }
+}
