@@ -46,6 +46,8 @@ import picocli.CommandLine.Parameters;
       "  backup     back up a node's home, even while the node runs",
       "  restore    create a home from a backup",
       "  check      verify the chain in a home",
+      "  replay     execute a stored chain, and find the first block that differs",
+      "  compare    find the first call and key that differ in two reports",
       "  recover    print the next step of a node's recovery, and what it loses",
       "  export     write the chain in a home to a file that anyone can verify",
       "  import     create a home from an exported chain",
@@ -95,6 +97,8 @@ public final class Commands extends Program {
           case "backup" -> plain.apply(new BackupProgram(ReplicatedState::chainTools));
           case "restore" -> plain.apply(new RestoreProgram(ReplicatedState::chainTools));
           case "check" -> plain.apply(new CheckProgram(ReplicatedState::chainTools));
+          case "replay" -> plain.apply(new ReplayProgram(rollup.machine()));
+          case "compare" -> plain.apply(new ReplayProgram.Compare());
           case "recover" ->
               Programs.commandLine(
                   new RecoverProgram(
@@ -121,6 +125,6 @@ public final class Commands extends Program {
   public Integer call() {
     throw noSuchCommand(
         words,
-        "dev, keys, genesis, deploy, run, members, stakes, approve, snapshot, backup, restore, check, recover, export, import, bundle or types");
+        "dev, keys, genesis, deploy, run, members, stakes, approve, snapshot, backup, restore, check, replay, compare, recover, export, import, bundle or types");
   }
 }

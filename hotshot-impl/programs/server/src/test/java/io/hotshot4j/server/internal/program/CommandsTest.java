@@ -86,7 +86,7 @@ class CommandsTest {
 
   @Test
   void everyCommandHasHelpInTheProgramsOwnWords() {
-    assertEquals(1 + 17 + 5 + 7, checkHelp(""));
+    assertEquals(1 + 19 + 5 + 7, checkHelp(""));
   }
 
   /** Returns the number of commands that it has checked. */
@@ -110,7 +110,9 @@ class CommandsTest {
   @Tag("slow")
   void theGuideUsesOnlyCommandsAndOptionsThatExist() throws IOException {
     String page =
-        Files.readString(Path.of("../../../doc/rollups/rollup-program.md")).replace("\\\n", "");
+        (Files.readString(Path.of("../../../doc/rollups/rollup-program.md"))
+                + Files.readString(Path.of("../../../doc/embedding/bugs.md")))
+            .replace("\\\n", "");
     List<MatchResult> calls =
         Pattern.compile("exchange ((?:members |stakes )?[a-z]+)([^`\n]*)")
             .matcher(page)
@@ -383,6 +385,29 @@ class CommandsTest {
   @Timeout(900)
   void anArchiveKeepsWhatTheMembersPrune() throws IOException {
     replayArchive(true);
+  }
+
+  @Test
+  @Tag("slow")
+  void aReplayReportsABlockAndChangesNothing() throws IOException {
+    setUp("a");
+    BlockHeight height;
+    try (RollupNode node = start("--home ~/a --genesis ~/genesis.json --first-start")) {
+      height = node.rollup().state().execute(Transaction.ofUtf8("pay")).join().height();
+      succeed("replay ~/a --to " + height + " --report ~/good");
+    }
+    Map<Path, Bytes> before = contents();
+    assertTrue(succeed("replay ~/a").startsWith("good: blocks 1 to"));
+    assertEquals(before, contents());
+    succeed("compare ~/good ~/good");
+    Files.writeString(
+        directory.resolve("bad"),
+        Files.readString(directory.resolve("good")).replace("calls", "Calls"));
+    refused(1, "the reports differ", "compare ~/good ~/bad");
+    assertTrue(run("compare ~/good ~/bad").out().contains("\"pay\""));
+    refused(1, "not a complete report", "compare ~/good ~/genesis.json");
+    refused(1, "is not a backup", "replay ~/genesis.json");
+    refused(1, "--to must be at least 1", "replay ~/a --to -1");
   }
 
   private void replayArchive(boolean untilPruned) throws IOException {

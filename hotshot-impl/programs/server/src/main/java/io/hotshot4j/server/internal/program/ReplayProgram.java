@@ -1,0 +1,95 @@
+package io.hotshot4j.server.internal.program;
+
+import io.hotshot4j.api.types.BlockHeight;
+import io.hotshot4j.node.chain.ChainReport;
+import io.hotshot4j.node.members.Members;
+import io.hotshot4j.program.internal.ProgramException;
+import io.hotshot4j.program.internal.cli.LogLevel;
+import io.hotshot4j.program.internal.cli.SqliteLibrary;
+import io.hotshot4j.program.internal.cli.Subcommand;
+import io.hotshot4j.program.internal.commands.ProgressLines;
+import io.hotshot4j.state.Backend;
+import io.hotshot4j.state.StateReplay;
+import io.hotshot4j.state.machine.StateMachine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Replays a stored chain through the program's machine. */
+@Command(
+    name = "${bundle:program} replay",
+    description =
+        "Executes a stored chain with this program's code, on a database in the temporary directory."
+            + " Needs no key or network, and only reads the source. Exits with 0 if every state is the"
+            + " network's; otherwise names the first block that differs and exits with 1.")
+final class ReplayProgram extends Subcommand {
+  private final StateMachine<?> machine;
+
+  @Parameters(paramLabel = "SOURCE", description = "A node's home, a backup or an export.")
+  private @Nullable Path source;
+
+  @Option(
+      names = "--to",
+      paramLabel = "HEIGHT",
+      description = "Last block to execute. [default: the last stored]")
+  private @Nullable Long to;
+
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description =
+          "New file for the calls, results and writes of the first block that differs, or else of block --to.")
+  private @Nullable Path report;
+
+  ReplayProgram(StateMachine<?> machine) {
+    this.machine = machine;
+  }
+
+  @Override
+  protected void run() throws IOException {
+    if (to != null && to < 1) {
+      throw new ProgramException("--to must be at least 1, not " + to);
+    }
+    LogLevel.ERROR.apply();
+    SqliteLibrary.place(Optional.empty());
+    StateReplay replay =
+        StateReplay.of(Objects.requireNonNull(source), machine)
+            .members(Members.create())
+            .progress(new ProgressLines(program().getErr(), System::nanoTime));
+    Optional.ofNullable(to).map(BlockHeight::new).ifPresent(replay::to);
+    Optional.ofNullable(report).ifPresent(replay::report);
+    try (Scratch scratch = Scratch.create()) {
+      String database = "jdbc:sqlite:" + scratch.path().resolve("state.db").toUri();
+      ChainReport done = replay.run(Backend.jdbc(database + "?synchronous=OFF"));
+      if (done.blocks() == 0) {
+        throw new ProgramException("there is no block to replay after height " + done.last());
+      }
+      say("good: blocks %s to %s have the network's states".formatted(done.first(), done.last()));
+    }
+  }
+
+  /** Compares two reports of a block. */
+  @Command(
+      name = "${bundle:program} compare",
+      description =
+          "Compares two reports of a block, from replay or from the home of a diverged node. Exits with"
+              + " 0 if they agree; otherwise prints the first call and key that differ and exits with 1.")
+  static final class Compare extends Subcommand {
+    @Parameters(paramLabel = "REPORT", arity = "2", description = "The two files.")
+    private Path[] reports = {};
+
+    @Override
+    protected void run() {
+      Optional<String> difference = StateReplay.compare(reports[0], reports[1]);
+      say(difference.orElse("the reports have the same calls, results, writes and state"));
+      if (difference.isPresent()) {
+        throw new ProgramException("the reports differ");
+      }
+    }
+  }
+}
