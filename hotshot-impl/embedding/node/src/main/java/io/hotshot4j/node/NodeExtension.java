@@ -118,8 +118,8 @@ public interface NodeExtension {
   default void onLeave(String reason) {}
 
   /**
-   * Called when the engine has stopped because of a failure, before the node reports that. The
-   * run's other resources are still open. It must not throw.
+   * Called when the engine fails, also during its start, before the node reports that. The run's
+   * other resources are still open. It must not throw.
    */
   default void onEngineFailure(Throwable cause) {}
 

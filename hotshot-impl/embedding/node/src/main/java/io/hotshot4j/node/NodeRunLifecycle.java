@@ -1,5 +1,6 @@
 package io.hotshot4j.node;
 
+import io.hotshot4j.api.HotShotException;
 import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.api.ManagedApplication;
 import io.hotshot4j.api.NodeOptions;
@@ -266,6 +267,9 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
     replace(frames, frames); // Registers the transport again, so that it is closed first.
     try {
       return builder.storage(open.handOver(stored)).start();
+    } catch (HotShotException e) {
+      onEngineFailure(e);
+      throw e;
     } finally {
       open.handOver(frames);
     }
@@ -323,11 +327,13 @@ final class NodeRunLifecycle implements NodeRun, AutoCloseable {
     return options;
   }
 
+  private void onEngineFailure(Throwable cause) {
+    plan.extensions().forEach(extension -> extension.onEngineFailure(cause));
+  }
+
   private void terminated(Termination termination) {
     if (!isClosed()) {
-      termination
-          .cause()
-          .ifPresent(cause -> plan.extensions().forEach(it -> it.onEngineFailure(cause)));
+      termination.cause().ifPresent(this::onEngineFailure);
       outcome.stopped(
           termination.state() == NodeState.FAILED
               ? termination

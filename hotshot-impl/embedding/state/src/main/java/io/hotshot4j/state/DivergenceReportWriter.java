@@ -1,7 +1,6 @@
 package io.hotshot4j.state;
 
 import io.hotshot4j.api.DivergenceException;
-import io.hotshot4j.api.HotShotNode;
 import io.hotshot4j.ethereum.internal.shared.HomeFileNames;
 import io.hotshot4j.node.NodeRun;
 import io.hotshot4j.state.internal.app.BlockReporter;
@@ -11,26 +10,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Leaves the report of a block in the home, if the engine has stopped because it has diverged. */
-final class DivergenceReportWriter implements AutoCloseable {
+final class DivergenceReportWriter {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog(DivergenceReportWriter.class);
 
   private final NodeRun run;
-  private final HotShotNode engine;
   private final BlockReporter reporter;
   private boolean isWritten;
 
-  DivergenceReportWriter(NodeRun run, HotShotNode engine, BlockReporter reporter) {
+  DivergenceReportWriter(NodeRun run, BlockReporter reporter) {
     this.run = run;
-    this.engine = engine;
     this.reporter = reporter;
   }
 
-  @Override
-  public synchronized void close() {
-    var end = engine.termination().toCompletableFuture();
-    if (!isWritten
-        && end.isDone()
-        && end.join().cause().orElse(null) instanceof DivergenceException diverged) {
+  synchronized void onFailure(Throwable cause) {
+    if (!isWritten && cause instanceof DivergenceException diverged) {
       isWritten = true;
       run.file(HomeFileNames.DIVERGENCE + diverged.height() + ".txt")
           .ifPresent(file -> write(diverged, file));

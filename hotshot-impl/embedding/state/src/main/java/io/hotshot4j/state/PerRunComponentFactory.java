@@ -220,6 +220,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
         new StateApplication<>(
             machine, retrying, run.genesis(), run.crypto(), settings.cacheBytes(), clock);
     run.own(application::close);
+    divergence = Optional.of(new DivergenceReportWriter(run, application.reporter()));
     if (!run.hasRun() && application.decided().height().equals(BlockHeight.GENESIS)) {
       warnAtFirstStart(run.genesis(), machine);
     }
@@ -417,9 +418,12 @@ final class PerRunComponentFactory<R> implements NodeExtension {
             run.options().pool());
     parts.waiter().engine = Optional.of(engine);
     // Write the report on close too, in case the host closes the node before onEngineFailure.
-    divergence =
-        Optional.of(
-            run.own(new DivergenceReportWriter(run, engine, parts.application().reporter())));
+    var end = engine.termination().toCompletableFuture();
+    run.own(
+        () ->
+            Optional.ofNullable(end.getNow(null))
+                .flatMap(it -> it.cause())
+                .ifPresent(this::onEngineFailure));
     RequestFrontend<R> frontend = RequestFrontend.start(context);
     Optional.ofNullable(started).ifPresent(last -> frontend.inheritApproval(last.frontend()));
     frontend.refuseWhile(() -> outage.reason(SHORT_OUTAGE));
@@ -432,7 +436,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
 
   @Override
   public void onEngineFailure(Throwable cause) {
-    divergence.ifPresent(DivergenceReportWriter::close);
+    divergence.ifPresent(it -> it.onFailure(cause));
   }
 
   /**

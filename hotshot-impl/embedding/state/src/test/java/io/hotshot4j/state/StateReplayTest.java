@@ -222,6 +222,15 @@ class StateReplayTest {
   }
 
   @Test
+  void aNodeThatDivergesWhileItStartsLeavesAReport() throws IOException {
+    BlockHeight height = decide("title");
+    assertThrows(DivergenceException.class, () -> node(home, TURKISH, Backend.memory()).start());
+    assertEquals(
+        Files.readString(report(TURKISH, height, "replayed")),
+        Files.readString(home.resolve("divergence-" + height + ".txt")));
+  }
+
+  @Test
   void aReportIsPlainTextWithShortLines() throws IOException {
     BlockHeight height = decide("\u001b[2J\"\nend: é");
     List<Path> reports = new ArrayList<>();

@@ -493,8 +493,9 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
     ValidationBudget budget = vote.map(it -> new ValidationBudget(it, nanoTime)).orElse(null);
     BlockReporter.Execution again =
         () -> speculation.execute(block, blockContext, payload, ownData, null);
-    if (reports.containsKey(leaf.height())) {
-      reporter.write(block, again, reports.get(leaf.height()));
+    Path report = reports.get(leaf.height());
+    if (report != null) {
+      reporter.write(block, again, report);
       reports = Map.of();
     }
     try {
