@@ -17,8 +17,8 @@ import java.util.function.Function;
 
 /**
  * Replays a stored chain through an application, and compares each state with the network's. It
- * needs no network and no key, and only reads the source. It verifies no certificates, as {@link
- * ChainTools#check} does. Not thread-safe.
+ * needs no network and no key, and only reads the source. It leaves certificates to {@link
+ * ChainTools#check}. Not thread-safe.
  */
 public final class Replay {
   private final Path source;
