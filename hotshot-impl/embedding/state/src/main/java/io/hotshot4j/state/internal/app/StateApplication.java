@@ -49,6 +49,7 @@ import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.state.typed.Query;
+import io.hotshot4j.support.internal.text.FailureStackLog;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -101,6 +102,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private final L1EntrySelector l1;
   private final RulesUpgradeProposer upgradeProposer = new RulesUpgradeProposer();
   private final BlockReporter reporter = new BlockReporter();
+  private final FailureStackLog stacks = new FailureStackLog();
   private final StateMachine<R> machine;
   private final Verifier verifier;
   private final VersionedStore versions;
@@ -156,7 +158,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
                     () -> blockContext.missedLeaders(Objects.requireNonNull(epochs)),
                     hasMembers,
                     interrupts)
-                .reportingTo(reporter.listener());
+                .reportingTo(reporter.listener(), stacks);
     this.speculation =
         new SpeculativeExecutor<>(
             runs,

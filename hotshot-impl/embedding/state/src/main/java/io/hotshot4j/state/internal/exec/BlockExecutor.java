@@ -24,6 +24,7 @@ import io.hotshot4j.state.machine.Event;
 import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.WorkLimits;
+import io.hotshot4j.support.internal.text.FailureStackLog;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -83,6 +84,7 @@ public final class BlockExecutor<R> {
   private ExecutionVersions nextRegime;
   private long lastMessage;
   private @Nullable StepListener listener;
+  private @Nullable FailureStackLog stacks;
 
   private record Info(
       BlockHeight height,
@@ -172,14 +174,19 @@ public final class BlockExecutor<R> {
     return initial;
   }
 
-  /** Sets the listener for this block's steps, if there is one. Call it before any of them. */
-  public BlockExecutor<R> reportingTo(@Nullable StepListener steps) {
+  /** Sets the receivers of this block's steps and their failures. Call it before any step. */
+  public BlockExecutor<R> reportingTo(@Nullable StepListener steps, FailureStackLog failures) {
     listener = steps;
+    stacks = failures;
     return this;
   }
 
   private <T> CallResult<T> reported(
       Object what, @Nullable Transaction call, CallResult<T> result) {
+    if (stacks != null && result.thrown() != null && !(result.thrown() instanceof WorkMeter.Stop)) {
+      stacks.log(
+          () -> " in %s at height %s".formatted(what, blockContext.height()), result.thrown());
+    }
     if (listener != null) {
       Optional<Bytes> input = Optional.ofNullable(call).map(Transaction::bytes);
       listener.onStep(what.toString(), input, result, state.writesSinceBegin());

@@ -47,6 +47,11 @@ public final class FailureStackLog {
    * Returns whether it did.
    */
   public boolean log(Throwable failure) {
+    return log(() -> "", failure);
+  }
+
+  /** The same for a failure that is not tagged with its place. */
+  public boolean log(Supplier<String> place, Throwable failure) {
     List<Object> origin = new ArrayList<>();
     boolean needsStack = !FailureText.isOwn(failure) && !(failure instanceof CancellationException);
     Throwable each = failure;
@@ -59,7 +64,8 @@ public final class FailureStackLog {
     if (isNew) {
       LOG.get()
           .warn(
-              "the application has failed: {}. This stack is logged only once",
+              "the application has failed{}: {}. This stack is logged only once",
+              place.get(),
               FailureText.describe(failure),
               failure);
     }
