@@ -50,8 +50,8 @@ public final class ProofOfStake implements DurableApplication, ManagedApplicatio
 
   synchronized void submit(Transaction transaction) {
     if (add(transaction) && channel != null) {
-      String slot = slot(transaction).orElseThrow();
-      channel.broadcastWhile(transaction.bytes(), () -> transaction.equals(pool.get(slot)));
+      String key = slot(transaction).orElseThrow();
+      channel.broadcastWhile(transaction.bytes(), () -> Objects.equals(pool.get(key), transaction));
     }
   }
 
