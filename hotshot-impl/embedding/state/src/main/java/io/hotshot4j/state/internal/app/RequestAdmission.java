@@ -20,6 +20,7 @@ import io.hotshot4j.state.machine.Admission;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.StateView;
 import io.hotshot4j.support.internal.chain.SelfTimedBuildMarker;
+import io.hotshot4j.support.internal.thread.Workers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,7 +35,7 @@ import java.util.function.Supplier;
  * them. No result affects the validity of a block. May be called on any thread except the replica
  * thread.
  */
-public final class RequestAdmission implements Screening, SelfTimedBuildMarker {
+public final class RequestAdmission implements Screening, SelfTimedBuildMarker, Workers.User {
   /**
    * The time after which a waiting request that another node has forwarded is stale, and ranks
    * behind new requests. A sender that limits its queueing delay never has one wait this long.
@@ -76,6 +77,7 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker {
   private long leadsBelow;
 
   private volatile Recipients recipients = Recipients.WITHOUT_L1;
+  private volatile Workers blockWorkers = Workers.NONE;
 
   /**
    * The admission state of a request. {@link RequestSignatureCache} caches one for each valid
@@ -156,6 +158,16 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker {
    */
   public void use(Recipients known) {
     recipients = known;
+  }
+
+  @Override
+  public void use(Workers blocks, Workers forwards, Workers spare) {
+    blockWorkers = blocks;
+  }
+
+  /** Returns the pool for work that a vote or a proposal waits for. */
+  Workers blockWorkers() {
+    return blockWorkers;
   }
 
   public StateKeyChangeTracker changes() {
