@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * Expensive checks of transactions from other nodes, such as verifying their signatures. The node
  * runs them on separate threads, so that they delay neither votes nor the application thread. Must
- * be thread-safe.
+ * be thread-safe: the forwards of different nodes are checked concurrently.
  */
 public interface Screening {
   /**
@@ -34,9 +34,9 @@ public interface Screening {
 
   /**
    * Returns tasks to run before a payload is {@linkplain Application#validate validated}, for
-   * example to fill a cache. They run concurrently, may be skipped, and their failures are ignored,
-   * so the verdict must not depend on them. Called on the application thread, and only if payloads
-   * are not dispersed.
+   * example to fill a cache. They run concurrently, may be skipped, and their failures are only
+   * logged, so the verdict must not depend on them. Called on the application thread, and only if
+   * payloads are not dispersed.
    */
   List<Runnable> prepare(Payload payload);
 }

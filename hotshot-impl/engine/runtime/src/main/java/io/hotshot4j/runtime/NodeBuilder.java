@@ -69,6 +69,7 @@ public final class NodeBuilder {
   private @Nullable Application application;
   private NodeOptions options = NodeOptions.defaults();
   private Duration spinWait = Duration.ZERO;
+  private int workerThreads;
   private Duration blockSpacing = Duration.ZERO;
   private boolean trailingBlock;
   private int voteBroadcastLimit = DEFAULT_VOTE_BROADCAST_LIMIT;
@@ -136,6 +137,21 @@ public final class NodeBuilder {
           "spin wait is " + limit + ", but must be 0 to " + LONGEST_SPIN_WAIT.toMillis() + " ms");
     }
     spinWait = limit;
+    return this;
+  }
+
+  /**
+   * Sets the most threads that run the tasks of {@link io.hotshot4j.api.app.Screening#prepare},
+   * such as verifying a block's signatures. Half as many others check forwarded transactions. They
+   * start under load, and end when idle. A greater {@link NodeOptions#verifyThreads} overrides it.
+   *
+   * @param threads from 1 to 64, or 0 (the default) for one per processor, up to 32
+   */
+  public NodeBuilder workerThreads(int threads) {
+    if (threads < 0 || threads > 64) {
+      throw new IllegalArgumentException("worker threads are " + threads + ", but must be 0 to 64");
+    }
+    workerThreads = threads;
     return this;
   }
 
@@ -479,7 +495,7 @@ public final class NodeBuilder {
             .withHistory(history),
         frames instanceof Scheduling.Source simulated
             ? simulated.scheduling()
-            : new SystemScheduling(name, spinWait),
+            : new SystemScheduling(name, spinWait, workerThreads),
         hold,
         onStartStep);
   }

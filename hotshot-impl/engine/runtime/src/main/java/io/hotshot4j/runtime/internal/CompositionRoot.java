@@ -72,6 +72,7 @@ import io.hotshot4j.runtime.internal.verify.ParallelVerifyingInbox;
 import io.hotshot4j.runtime.internal.verify.PeerRequestSink;
 import io.hotshot4j.runtime.internal.verify.VerifyingInbox;
 import io.hotshot4j.runtime.internal.wire.EpochChangeMessage;
+import io.hotshot4j.support.internal.thread.Workers;
 import io.hotshot4j.transport.PeerId;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +80,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
-import java.util.stream.IntStream;
 
 /**
  * The composition root. It creates the parts of a node in three groups, each part from earlier ones
@@ -179,6 +179,7 @@ final class CompositionRoot {
 
   /** The parts that call the application or follow its state. */
   static final class Applying {
+    final Workers blockWorkers;
     final AvailabilityModeComponents mode;
     final PendingEpochChangeTracker change;
     final ApplicationLane application;
@@ -198,6 +199,10 @@ final class CompositionRoot {
       BlockLogReader log = base.log;
       BlockHeight height = base.startup.startApplication(log);
       ApplicationStatesByBlock states = new ApplicationStatesByBlock(log.last(), height);
+      blockWorkers =
+          app.screening().isEmpty() || own.assignment().isDispersed()
+              ? Workers.NONE
+              : node.workers("prepare", workerThreads(node));
       mode =
           own.assignment().isDispersed()
               ? new DaCommitteePayloadDelivery(
@@ -217,7 +222,9 @@ final class CompositionRoot {
                       states,
                       lane,
                       app.screening()
-                          .map(it -> new PreValidationTaskRunner(it, lane, preparingLanes(node)))));
+                          .map(
+                              it ->
+                                  new PreValidationTaskRunner(it, lane, blockWorkers.executor()))));
       var setting =
           new StartupAppStateChainCheck(node, log)
               .run(height, base.startup.knownCommitment(), lane);
@@ -379,8 +386,7 @@ final class CompositionRoot {
                           epochSwitch));
       EpochChangeMessageSink epochs = recovery.isPresent() ? recovery.get() : epochSwitch;
       verifyingInbox =
-          newArrivals(
-              node, base, mode.retrieval(), newRequests(node, base, applying.positions), epochs);
+          newArrivals(node, base, mode.retrieval(), newRequests(node, base, applying), epochs);
     }
   }
 
@@ -402,17 +408,26 @@ final class CompositionRoot {
     return retained;
   }
 
-  private static List<Lane> preparingLanes(NodeContext node) {
-    int count = Math.max(1, node.components().options().verifyThreads());
-    return IntStream.range(0, count).mapToObj(i -> node.lane("prepare" + i)).toList();
+  private static int workerThreads(NodeContext node) {
+    return Math.max(node.scheduling().workerThreads(), node.components().options().verifyThreads());
   }
 
-  /** Returns the handler that adds forwarded transactions to the pool. */
-  private static BiConsumer<PeerId, Payload> forwards(NodeContext node, Base base) {
+  /**
+   * Returns the handler that adds forwarded transactions to the pool, and passes the worker threads
+   * to a screening that uses them. Each kind of work has its own threads, so that a block never
+   * queues behind the others.
+   */
+  private static BiConsumer<PeerId, Payload> forwards(NodeContext node, Base base, Workers blocks) {
     Optional<Screening> screening = node.components().application().screening();
     if (screening.isPresent()) {
-      Lane lane = node.lane("forwards");
-      return base.pool.screenForwards(screening.get(), lane::execute, base::onPoolChanged)::add;
+      int threads = workerThreads(node);
+      Workers forwards = node.workers("forwards", Math.max(1, threads / 2));
+      if (screening.get() instanceof Workers.User user) {
+        // Two spare threads leave some of a database's few connections to the application thread.
+        user.use(blocks, forwards, threads < 8 ? Workers.NONE : node.workers("spare", 2));
+      }
+      return base.pool.screenForwards(screening.get(), forwards.executor(), base::onPoolChanged)
+          ::add;
     }
     return (from, forward) -> {
       base.pool.addForwarded(from, forward.transactions());
@@ -464,8 +479,7 @@ final class CompositionRoot {
   }
 
   /** Creates the handler of the requests and forwards that bypass the replica. */
-  private static PeerRequestSink newRequests(
-      NodeContext node, Base base, PeerProgressClaims positions) {
+  private static PeerRequestSink newRequests(NodeContext node, Base base, Applying applying) {
     EpochTable epochs = node.epochs();
     NonMemberSendLimits nonMembers = node.net().nonMembers();
     SnapshotManager snapshots = base.startup.snapshots();
@@ -483,9 +497,9 @@ final class CompositionRoot {
         server,
         admission,
         node.net().submitterPolicy(),
-        forwards(node, base),
+        forwards(node, base, applying.blockWorkers),
         (from, message) -> {
-          positions.onMessage(from, message);
+          applying.positions.onMessage(from, message);
           node.countVote(from, message);
         });
   }

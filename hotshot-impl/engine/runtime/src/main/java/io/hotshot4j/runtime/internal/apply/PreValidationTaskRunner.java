@@ -9,18 +9,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
-/** Runs the tasks of {@link Screening#prepare} on other lanes. Used on the application lane. */
+/** Runs the tasks of {@link Screening#prepare} on other threads. Used on the application lane. */
 public final class PreValidationTaskRunner {
   private final Screening screening;
   private final FailureStackLog stacks = new FailureStackLog();
   private final Lane application;
-  private final List<Lane> workers;
+  private final Executor workers;
   private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
-  /** Creates an instance that spreads the tasks for each payload over the worker lanes. */
-  public PreValidationTaskRunner(Screening screening, Lane application, List<Lane> workers) {
+  /** Creates an instance that spreads the tasks for each payload over the workers. */
+  public PreValidationTaskRunner(Screening screening, Lane application, Executor workers) {
     this.screening = screening;
     this.application = application;
     this.workers = workers;
@@ -38,22 +40,24 @@ public final class PreValidationTaskRunner {
       return CompletableFuture.completedStage(true);
     }
     Transaction first = payload.transactions().get(0);
-    List<Runnable> tasks =
-        stacks.call(
-            "prepare",
-            () -> "for the block that begins with transaction " + first.hash(),
-            () -> screening.prepare(payload));
+    Supplier<String> place = () -> "for the block that begins with transaction " + first.hash();
+    List<Runnable> tasks = stacks.call("prepare", place, () -> screening.prepare(payload));
     if (!tasks.isEmpty() || !last.isDone()) {
       List<CompletableFuture<?>> all = new ArrayList<>(List.of(last));
       for (Runnable task : tasks) {
         Runnable unlessOver =
             () -> {
               if (!isOver.getAsBoolean()) {
-                task.run();
+                stacks.call(
+                    "prepare",
+                    place,
+                    () -> {
+                      task.run();
+                      return true;
+                    });
               }
             };
-        Lane worker = workers.get(all.size() % workers.size());
-        all.add(CompletableFuture.runAsync(unlessOver, worker::execute));
+        all.add(CompletableFuture.runAsync(unlessOver, workers));
       }
       last =
           CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))

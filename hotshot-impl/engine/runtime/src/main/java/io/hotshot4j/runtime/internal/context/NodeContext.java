@@ -14,10 +14,12 @@ import io.hotshot4j.runtime.internal.event.EventStream;
 import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.runtime.internal.lane.Lane;
 import io.hotshot4j.runtime.internal.lane.Scheduling;
+import io.hotshot4j.runtime.internal.lane.WorkerPool;
 import io.hotshot4j.runtime.internal.net.OutboundSender;
 import io.hotshot4j.runtime.internal.record.ParentLeafLookup;
 import io.hotshot4j.runtime.internal.snapshot.SourcePeers;
 import io.hotshot4j.support.internal.text.FailureText;
+import io.hotshot4j.support.internal.thread.Workers;
 import io.hotshot4j.transport.PeerId;
 import io.hotshot4j.transport.Topic;
 import java.util.LinkedHashMap;
@@ -194,6 +196,13 @@ public record NodeContext(
     Lane lane = scheduling.lane(name, this::fail);
     onClose(lane::close);
     return lane;
+  }
+
+  /** Starts a pool of up to this many threads, which is closed when the node ends. */
+  public Workers workers(String name, int threads) {
+    WorkerPool pool = new WorkerPool(scheduling, name, threads, this::fail);
+    onClose(pool::close);
+    return new Workers(threads, pool);
   }
 
   /** Logs a step, and during the start also tells the host that the node waits for it. */

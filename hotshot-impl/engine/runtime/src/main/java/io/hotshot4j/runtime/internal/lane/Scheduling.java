@@ -58,6 +58,14 @@ public interface Scheduling {
     return new QueueLane(this, name, onFailure);
   }
 
+  /**
+   * Returns how many threads may share a piece of work. A simulation does not ask the host, so that
+   * a seed gives the same run everywhere.
+   */
+  default int workerThreads() {
+    return 1;
+  }
+
   /** Runs a task once, on a thread that ends with it. */
   void detach(String name, Runnable task);
 

@@ -24,7 +24,11 @@ public final class SystemScheduling implements Scheduling {
    */
   private static final long CALLBACK_NANOS = 1_000_000_000L;
 
+  /** The most worker threads by default. A block has too few tasks for more. */
+  private static final int MAX_DEFAULT_WORKERS = 32;
+
   private final String node;
+  private final int workerThreads;
   private final long spinNanos;
 
   /**
@@ -47,6 +51,14 @@ public final class SystemScheduling implements Scheduling {
    * spinWait} before it parks.
    */
   public SystemScheduling(String node, Duration spinWait) {
+    this(node, spinWait, 0);
+  }
+
+  /** Also sets the {@link #workerThreads}; with 0 they follow the processors. */
+  public SystemScheduling(String node, Duration spinWait, int workerThreads) {
+    int processors = Runtime.getRuntime().availableProcessors();
+    this.workerThreads =
+        workerThreads > 0 ? workerThreads : Math.min(processors, MAX_DEFAULT_WORKERS);
     this.node = node;
     this.spinNanos = spinWait.toNanos();
   }
@@ -69,6 +81,11 @@ public final class SystemScheduling implements Scheduling {
   @Override
   public Loop urgentLoop(String name, Turn turn, Consumer<Throwable> onFailure) {
     return new LoopThread(body -> thread(name, body), this::abandon, turn, onFailure, spinNanos);
+  }
+
+  @Override
+  public int workerThreads() {
+    return workerThreads;
   }
 
   @Override

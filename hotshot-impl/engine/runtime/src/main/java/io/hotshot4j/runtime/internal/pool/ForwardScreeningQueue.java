@@ -12,9 +12,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Queues forwarded transactions for the application's admission check on a serial executor,
- * round-robin by peer. A forward that exceeds the queue limits is dropped, and its sender repeats
- * it. Any thread.
+ * Queues forwarded transactions for the application's admission check on an executor, round-robin
+ * by peer. A forward that exceeds the queue limits is dropped, and its sender repeats it. Any
+ * thread.
  */
 public final class ForwardScreeningQueue {
   /** The queue limit for one peer. */
@@ -76,7 +76,7 @@ public final class ForwardScreeningQueue {
 
   /**
    * Screens a peer's oldest queued forward, and schedules its next one. Each peer has one task on
-   * the lane at a time, so the peers take turns.
+   * the executor at a time, so the peers take turns.
    */
   private void screenNext(PeerId from) {
     Forward next;

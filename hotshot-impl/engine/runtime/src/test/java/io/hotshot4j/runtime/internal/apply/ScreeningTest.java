@@ -199,7 +199,7 @@ class ScreeningTest {
     pool.prioritize(application, 1, 1 << 20);
 
     assertEquals(List.of("a", last), select(9));
-    var runner = new PreValidationTaskRunner(application, lane, List.of(worker));
+    var runner = new PreValidationTaskRunner(application, lane, worker::execute);
     assertThrows(
         RuntimeException.class,
         () -> runner.prepare(payload("prepare throws " + error), () -> false));
@@ -241,7 +241,7 @@ class ScreeningTest {
   @Test
   void validationsFollowTheirPreparationsInOrder() {
     PreValidationTaskRunner preparationRunner =
-        new PreValidationTaskRunner(application, lane, List.of(worker));
+        new PreValidationTaskRunner(application, lane, worker::execute);
     preparationRunner.prepare(payload("fail", "a"), () -> false).thenRun(() -> done.add("first"));
     preparationRunner.prepare(payload("over"), () -> true).thenRun(() -> done.add("second"));
     preparationRunner.prepare(payload(), () -> false).thenRun(() -> done.add("at once"));
