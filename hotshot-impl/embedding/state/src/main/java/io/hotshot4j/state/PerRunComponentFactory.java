@@ -82,6 +82,7 @@ final class PerRunComponentFactory<R> implements NodeExtension {
   /** The builder's settings, which apply each time that the node starts or restarts its engine. */
   record Settings(
       long cacheBytes,
+      boolean readsAhead,
       Duration lifetime,
       VersionRetention history,
       long receiptBytes,
@@ -236,6 +237,9 @@ final class PerRunComponentFactory<R> implements NodeExtension {
     }
     application.keepReceipts(settings.receiptBytes(), subscriptions::wake);
     application.decided().retain(settings.history());
+    if (settings.readsAhead()) {
+      application.enableReadAhead();
+    }
     application.l1().follow(l1);
     run.find(Recipients.class).ifPresent(application.admissions()::use);
     run.find(Members.class)

@@ -74,6 +74,7 @@ public final class StateBuilder<R> {
   private long cacheBytes = MIN_CACHE_BYTES;
   private VersionRetention history = VersionRetention.NONE;
   private long receiptBytes;
+  private boolean readsAhead;
   private List<Table<?, ?>> tables = List.of();
   private StartMode startMode = StartMode.JOINING;
 
@@ -177,7 +178,7 @@ public final class StateBuilder<R> {
               machine,
               backend,
               new PerRunComponentFactory.Settings(
-                  cacheBytes, lifetime, history, receiptBytes, startMode, tables));
+                  cacheBytes, readsAhead, lifetime, history, receiptBytes, startMode, tables));
           return factory.apply(run);
         });
     return this;
@@ -305,6 +306,19 @@ public final class StateBuilder<R> {
       throw new IllegalArgumentException("cache size must not be negative: " + bytes);
     }
     cacheBytes = bytes;
+    return this;
+  }
+
+  /**
+   * Sets whether the node caches the state that a call needs before the call's block runs (default
+   * false). That helps if the state is larger than the {@linkplain #cacheBytes cache}. The node
+   * then runs {@link StateMachine#beginBlock} and {@link StateMachine#execute} once more for each
+   * signed call that {@link StateMachine#check} accepts, <b>on several threads at once</b>, and
+   * discards the results. It has no effect with fewer than 8 {@linkplain NodeBuilder#workerThreads
+   * worker threads}.
+   */
+  public StateBuilder<R> readAhead(boolean enabled) {
+    readsAhead = enabled;
     return this;
   }
 

@@ -7,8 +7,8 @@ import io.hotshot4j.api.types.Genesis;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
-import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.l1.L1Entry;
+import io.hotshot4j.state.internal.app.RequestAdmission.Candidate;
 import io.hotshot4j.state.internal.exec.BlockContext;
 import io.hotshot4j.state.internal.exec.BlockExecutor;
 import io.hotshot4j.state.internal.exec.ExecutionAbandoned;
@@ -98,9 +98,12 @@ final class BlockAssembler<R> {
       BuildContext context)
       throws DecodeException {
     quarantine.onProposing(blockContext);
-    Map<Boolean, List<SignedRequest>> isBarrier =
-        inOrder(context.pending()).stream()
-            .collect(Collectors.partitioningBy(each -> each.calls().isEmpty()));
+    Map<Boolean, List<Candidate>> isBarrier =
+        requestAdmission
+            .inOrder(
+                context.pending(), nanoTime.getAsLong(), it -> passedOver.get(it.hash()) == null)
+            .stream()
+            .collect(Collectors.partitioningBy(each -> each.calls() == 0));
     Job job =
         new Job(begin, quarantine.awaitsDecision() ? Optional.empty() : entries.get(), context);
     boolean hasMessages = ProposedBlockSummary.hasMessages(job.entry);
@@ -138,7 +141,7 @@ final class BlockAssembler<R> {
           blockContext.height(),
           nanos > BUILD_NANOS / 2
               || run.isOverLimit()
-              || !run.hasRoomFor(requests.get(requests.size() - 1))
+              || !run.hasRoomFor(requests.get(requests.size() - 1).calls().size())
               || isLarge(requests, limits.maxTransactions(), limits.maxBlockBytes()));
     }
   }
@@ -151,20 +154,6 @@ final class BlockAssembler<R> {
     return requests.size() >= Math.min(maxTransactions - 1, RequestQuarantine.MAX_REQUESTS)
         || requests.stream().mapToLong(it -> Payload.encodedLength(it.encoded())).sum()
             > maxBytes / 2;
-  }
-
-  /**
-   * Decodes the pending requests, and returns them in the order in which to try them for a block.
-   * The order is kept when {@code RequestQuarantine} later splits them into groups.
-   */
-  private List<SignedRequest> inOrder(List<Transaction> pending) throws DecodeException {
-    List<SignedRequest> requests = new ArrayList<>(pending.size());
-    for (Transaction each :
-        requestAdmission.inOrder(
-            pending, nanoTime.getAsLong(), it -> passedOver.get(it.hash()) == null)) {
-      requests.add(signatures.open(each));
-    }
-    return requests;
   }
 
   private final class Job {
@@ -237,23 +226,26 @@ final class BlockAssembler<R> {
       }
     }
 
-    private boolean hasRoomFor(SignedRequest request) {
+    private boolean hasRoomFor(Candidate request) {
       return transactionsLeft > 0
           && weightLeft > 0
           && Payload.encodedLength(request.encoded()) <= bytesLeft
-          && run.hasRoomFor(request);
+          && run.hasRoomFor(request.calls());
     }
 
     /**
      * Adds up to {@code limit} of the requests that fit and can run to the block, and returns their
      * number.
      */
-    int take(List<SignedRequest> requests, int limit) {
+    int take(List<Candidate> requests, int limit) {
       int count = 0;
       for (int i = 0; i < requests.size() && count < limit && !isFull(); i++) {
         boolean hasRoom = hasRoomFor(requests.get(i));
         hasLackedRoom |= !hasRoom;
-        count += hasRoom && offer(requests.get(i)) ? 1 : 0;
+        count += hasRoom && offer(requests.get(i).decode()) ? 1 : 0;
+        if (!hasRoom && (weightLeft <= 0 || transactionsLeft <= 0)) {
+          break;
+        }
       }
       return count;
     }

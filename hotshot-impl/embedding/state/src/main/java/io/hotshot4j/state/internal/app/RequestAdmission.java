@@ -78,6 +78,8 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
 
   private volatile Recipients recipients = Recipients.WITHOUT_L1;
   private volatile Workers blockWorkers = Workers.NONE;
+  private volatile Workers forwardWorkers = Workers.NONE;
+  private volatile Workers spareWorkers = Workers.NONE;
 
   /**
    * The admission state of a request. {@link RequestSignatureCache} caches one for each valid
@@ -86,6 +88,7 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
   static final class AdmissionState {
     private final Hash id;
     private final long expiry;
+    private final int calls;
     private volatile long priority;
     private volatile boolean isPostponed;
 
@@ -107,6 +110,7 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
     AdmissionState(SignedRequest request) {
       this.id = request.id();
       this.expiry = request.expiry();
+      this.calls = request.calls().size();
       this.priority = request.calls().isEmpty() ? Long.MAX_VALUE : 0;
     }
 
@@ -117,7 +121,18 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
 
   private record Checked(SignedRequest request, long priority) {}
 
-  private record Ranked(Transaction request, int group, long priority, boolean isLate) {}
+  /** A verified request that is decoded only if a block takes it, since a backlog may be long. */
+  record Candidate(Transaction encoded, Hash id, int calls) {
+    SignedRequest decode() {
+      try {
+        return SignedRequest.decodeAgain(encoded, id);
+      } catch (DecodeException e) {
+        throw new IllegalStateException("a verified request is malformed", e);
+      }
+    }
+  }
+
+  private record Ranked(Candidate request, int group, long priority, boolean isLate) {}
 
   /**
    * Creates the checks of one node.
@@ -163,6 +178,12 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
   @Override
   public void use(Workers blocks, Workers forwards, Workers spare) {
     blockWorkers = blocks;
+    forwardWorkers = forwards;
+    spareWorkers = spare;
+  }
+
+  Workers spareWorkers() {
+    return spareWorkers;
   }
 
   /** Returns the pool for work that a vote or a proposal waits for. */
@@ -273,10 +294,21 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
    */
   @Override
   public List<Transaction> admitted(List<Transaction> forwarded) {
+    List<List<Transaction>> parts = new ArrayList<>();
+    List<Runnable> tasks = new ArrayList<>();
+    for (var batch : RequestSignatureCache.batches(forwarded, Eip712RequestCodec::matches)) {
+      List<Transaction> part = new ArrayList<>();
+      parts.add(part);
+      tasks.add(() -> admit(batch, part));
+    }
+    forwardWorkers.runAll(tasks);
+    return parts.stream().flatMap(List::stream).toList();
+  }
+
+  private void admit(List<Transaction> forwarded, List<Transaction> admitted) {
     List<Checked> accepted =
         forwarded.stream().map(this::accepted).flatMap(Optional::stream).toList();
     signatures.verifyAll(accepted.stream().map(Checked::request).toList());
-    List<Transaction> admitted = new ArrayList<>();
     for (Checked each : accepted) {
       if (objections.apply(each.request().encoded()).isEmpty()) {
         prioritize(each.request(), each.priority());
@@ -285,7 +317,6 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
         admitted.add(each.request().encoded());
       }
     }
-    return admitted;
   }
 
   private Optional<Checked> accepted(Transaction forwarded) {
@@ -322,8 +353,8 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
    * with a refused call come last, because a request that skips a call must be the last in its
    * block.
    */
-  List<Transaction> inOrder(
-      List<Transaction> pending, long nowNanos, Predicate<Transaction> isNew) {
+  List<Candidate> inOrder(List<Transaction> pending, long nowNanos, Predicate<Transaction> isNew)
+      throws DecodeException {
     List<Ranked> all = new ArrayList<>(pending.size());
     for (Transaction each : pending) {
       all.add(rank(each, nowNanos, isNew.test(each)));
@@ -361,10 +392,12 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
    * long-waiting local ones promoted, so that a peer that forwards more than the network can run
    * does not delay all other calls.
    */
-  private Ranked rank(Transaction pending, long nowNanos, boolean isNew) {
+  private Ranked rank(Transaction pending, long nowNanos, boolean isNew) throws DecodeException {
     AdmissionState admissionState = signatures.standing(pending);
     if (admissionState == null) {
-      return new Ranked(pending, isNew ? 0 : 1, 0, false);
+      SignedRequest opened = signatures.open(pending);
+      return new Ranked(
+          new Candidate(pending, opened.id(), opened.calls().size()), isNew ? 0 : 1, 0, false);
     }
     if (admissionState.offeredNanos == 0) {
       admissionState.offeredNanos = nowNanos;
@@ -374,7 +407,10 @@ public final class RequestAdmission implements Screening, SelfTimedBuildMarker, 
     boolean isStale = admissionState.isCopy && waited > STALE_NANOS;
     int group = priority == Long.MIN_VALUE ? 2 : isNew && !isStale ? 0 : 1;
     return new Ranked(
-        pending, group, priority, group == 0 && !admissionState.isCopy && waited > LATE_NANOS);
+        new Candidate(pending, admissionState.id, admissionState.calls),
+        group,
+        priority,
+        group == 0 && !admissionState.isCopy && waited > LATE_NANOS);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Member;
 import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.state.internal.app.RequestAdmission.Candidate;
 import io.hotshot4j.state.internal.exec.BlockContext;
 import io.hotshot4j.state.internal.store.LruCache;
 import io.hotshot4j.state.internal.wire.SignedRequest;
@@ -119,10 +120,14 @@ final class RequestQuarantine {
   private int failedBlocks;
   private long nextTrialNanos;
 
+  /** From this time on no client is heavy. */
+  private long heavyUntilNanos;
+
   RequestQuarantine(L1EntrySelector l1, LongSupplier nanoTime) {
     this.l1 = l1;
     this.nanoTime = nanoTime;
     this.nextTrialNanos = nanoTime.getAsLong();
+    this.heavyUntilNanos = nextTrialNanos;
   }
 
   /** Returns why blocks with a request have failed, if they have. Any thread. */
@@ -145,22 +150,24 @@ final class RequestQuarantine {
    * class of requests (fresh, from failed blocks, or from slow clients) that was tried least
    * recently comes first.
    */
-  List<Map.Entry<Group, List<SignedRequest>>> groups(List<SignedRequest> pending) {
+  List<Map.Entry<Group, List<Candidate>>> groups(List<Candidate> pending) {
     if (awaitsDecision()) {
       return List.of();
     }
     boolean mayTry = nanoTime.getAsLong() - nextTrialNanos >= 0;
-    Map<Group, List<SignedRequest>> groups = new LinkedHashMap<>();
-    for (SignedRequest request : pending) {
-      Group group = group(request);
-      if ((mayTry || !group.isTrial()) && !isExcluded(request)) {
+    boolean hasHeavy = nanoTime.getAsLong() - heavyUntilNanos < 0;
+    Map<Group, List<Candidate>> groups = new LinkedHashMap<>();
+    for (Candidate request : pending) {
+      FailureHistory history = histories.get(request.id());
+      Group group = group(history, hasHeavy && isHeavy(request.decode().client()));
+      if ((mayTry || !group.isTrial()) && !isExcluded(history, request.calls())) {
         groups.computeIfAbsent(group, first -> new ArrayList<>()).add(request);
       }
     }
     groups.forEach(
         (group, requests) -> {
           if (group.isTrial()) {
-            requests.sort(Comparator.comparingInt(each -> history(each).failuresAlone));
+            requests.sort(Comparator.comparingInt(each -> history(each.decode()).failuresAlone));
           }
         });
     return groups.entrySet().stream()
@@ -168,16 +175,13 @@ final class RequestQuarantine {
         .toList();
   }
 
-  private Group group(SignedRequest request) {
-    FailureHistory history = histories.get(request.id());
+  private static Group group(@Nullable FailureHistory history, boolean isHeavy) {
     if (history != null && history.failuresAlone > 0) {
       return new Group(Lane.SUSPECT, 1, true);
     }
     int limit = history == null ? MAX_REQUESTS : history.limit;
     return new Group(
-        isHeavy(request.client()) ? Lane.HEAVY : limit < MAX_REQUESTS ? Lane.SUSPECT : Lane.FRESH,
-        limit,
-        false);
+        isHeavy ? Lane.HEAVY : limit < MAX_REQUESTS ? Lane.SUSPECT : Lane.FRESH, limit, false);
   }
 
   /**
@@ -189,9 +193,15 @@ final class RequestQuarantine {
     return since != null && nanoTime.getAsLong() - since < HEAVY_NANOS;
   }
 
-  boolean isExcluded(SignedRequest request) {
-    FailureHistory history = histories.get(request.id());
-    return history != null && history.excluded.nextClearBit(0) >= request.calls().size();
+  /** Returns whether a request has been in a failed block, or its client is heavy. Any thread. */
+  boolean isSuspect(SignedRequest request) {
+    return histories.get(request.id()) != null
+        || cause(request.id()).isPresent()
+        || isHeavy(request.client());
+  }
+
+  private static boolean isExcluded(@Nullable FailureHistory history, int calls) {
+    return history != null && history.excluded.nextClearBit(0) >= calls;
   }
 
   /**
@@ -266,7 +276,8 @@ final class RequestQuarantine {
       latest = block;
     } else if (!block.requests().isEmpty()) {
       latest = block;
-      onTurn(group(block.requests().get(0)));
+      SignedRequest first = block.requests().get(0);
+      onTurn(group(histories.get(first.id()), isHeavy(first.client())));
     }
   }
 
@@ -345,7 +356,7 @@ final class RequestQuarantine {
   void exclude(SignedRequest request, int call, String cause, @Nullable Throwable failure) {
     history(request).excluded.set(call);
     causes.put(request.id(), cause);
-    if (isExcluded(request)) {
+    if (isExcluded(history(request), request.calls().size())) {
       LOG.get().error("not proposing {}: {}", request, cause, failure);
     }
   }
@@ -355,7 +366,9 @@ final class RequestQuarantine {
    * ordinary clients.
    */
   void onHeavy(PublicKey client) {
-    heavySince.put(client, nanoTime.getAsLong());
+    long now = nanoTime.getAsLong();
+    heavySince.put(client, now);
+    heavyUntilNanos = now + HEAVY_NANOS;
   }
 
   /** Notes that this node disagrees with the proposer of a block about these requests. */

@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes requests and verifies each signature once, for the pool and the block. Any thread. */
@@ -29,7 +31,12 @@ public final class RequestSignatureCache {
    */
   static final int REMEMBERED = 163_840;
 
+  /** The size of a batch, which takes one or two milliseconds. */
   private static final int PER_TASK = 64;
+
+  /** Ethereum signatures are slower, and gain nothing from a batch. */
+  private static final int WALLETS_PER_TASK = 8;
+
   private static final long WALLET_BYTES =
       Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 64);
 
@@ -37,12 +44,14 @@ public final class RequestSignatureCache {
   private final SignerCache wallets =
       new SignerCache((int) (WALLET_BYTES / SignerCache.BYTES_PER_ACCOUNT));
   private final SigningDomain domain;
+  private final Consumer<SignedRequest> onVerified;
   private final LruCache<Hash, AdmissionState> valid = new LruCache<>(REMEMBERED, any -> 1);
 
   /** The requests that are being verified. A second thread waits for the first one's result. */
   private final Map<Hash, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
 
-  RequestSignatureCache(Genesis genesis, Verifier verifier) {
+  RequestSignatureCache(Genesis genesis, Verifier verifier, Consumer<SignedRequest> onVerified) {
+    this.onVerified = onVerified;
     this.domain = genesis.domain();
     this.clients = verifier.forClients();
   }
@@ -69,10 +78,22 @@ public final class RequestSignatureCache {
   /** Verifies requests together, which is faster, and returns whether all are signed. */
   public boolean verifyAll(List<SignedRequest> requests) {
     boolean areSigned = true;
-    for (int from = 0; from < requests.size(); from += PER_TASK) {
-      areSigned &= verifyBatch(requests.subList(from, Math.min(requests.size(), from + PER_TASK)));
+    for (List<SignedRequest> batch : batches(requests, SignedRequest::isEthereum)) {
+      areSigned &= verifyBatch(batch);
     }
     return areSigned;
+  }
+
+  /** Splits requests into the batches that one thread verifies at a time. */
+  static <T> List<List<T>> batches(List<T> requests, Predicate<T> isEthereum) {
+    List<List<T>> batches = new ArrayList<>();
+    for (int from = 0, until = 0; from < requests.size(); from = until) {
+      for (int size = 0; size < PER_TASK && until < requests.size(); until++) {
+        size += isEthereum.test(requests.get(until)) ? PER_TASK / WALLETS_PER_TASK : 1;
+      }
+      batches.add(requests.subList(from, until));
+    }
+    return batches;
   }
 
   /**
@@ -116,6 +137,7 @@ public final class RequestSignatureCache {
           ? Eip712RequestCodec.isSigned(domain.genesis(), request, wallets)
           : confirmed.get(claim++)) {
         valid.put(request.encoded().hash(), new AdmissionState(request));
+        onVerified.accept(request);
       } else {
         areSigned = false;
       }
@@ -136,8 +158,7 @@ public final class RequestSignatureCache {
     List<Transaction> unknown = requests.stream().filter(each -> standing(each) == null).toList();
     AtomicBoolean isInvalid = new AtomicBoolean();
     List<Runnable> tasks = new ArrayList<>();
-    for (int from = 0; from < unknown.size(); from += PER_TASK) {
-      List<Transaction> some = unknown.subList(from, Math.min(unknown.size(), from + PER_TASK));
+    for (List<Transaction> some : batches(unknown, Eip712RequestCodec::matches)) {
       tasks.add(() -> openAll(some, isInvalid));
     }
     return tasks;

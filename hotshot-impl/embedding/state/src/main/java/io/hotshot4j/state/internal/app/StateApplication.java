@@ -31,6 +31,7 @@ import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.api.types.PublicKey;
 import io.hotshot4j.api.types.Transaction;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.state.internal.exec.BlockContext;
 import io.hotshot4j.state.internal.exec.BlockExecutor;
 import io.hotshot4j.state.internal.exec.CallResult;
@@ -42,6 +43,7 @@ import io.hotshot4j.state.internal.exec.SpeculativeState;
 import io.hotshot4j.state.internal.exec.UnsupportedVersionFailure;
 import io.hotshot4j.state.internal.receipt.ReceiptLog;
 import io.hotshot4j.state.internal.store.BackendException;
+import io.hotshot4j.state.internal.store.StateVersion;
 import io.hotshot4j.state.internal.store.VersionedStore;
 import io.hotshot4j.state.internal.trie.SnapshotChunkVerifier;
 import io.hotshot4j.state.internal.trie.Trie;
@@ -61,6 +63,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -117,6 +120,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   private final ActiveExecutionVersions regime;
   private volatile @Nullable EpochHistory epochs;
   private volatile @Nullable Host<R> host;
+  private volatile @Nullable ReadAhead readAhead;
   private volatile boolean isAhead;
 
   /** Finds this application's data in a header. */
@@ -142,7 +146,7 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
       LongSupplier nanoTime) {
     this.versions = new VersionedStore(backend, genesis, crypto.signer().publicKey(), cacheBytes);
     this.verifier = crypto.verifier();
-    this.signatures = new RequestSignatureCache(genesis, verifier);
+    this.signatures = new RequestSignatureCache(genesis, verifier, this::onVerified);
     this.l1 = new L1EntrySelector(nanoTime);
     this.quarantine = new RequestQuarantine(l1, nanoTime);
     this.requestAdmission =
@@ -232,15 +236,44 @@ public final class StateApplication<R> implements StreamingSnapshotApplication {
   /** Executes a call on a view of the decided state, and discards its writes. Any thread. */
   public CallResult<R> simulate(
       StateView state, BlockContext blockContext, PublicKey client, Transaction call) {
-    return new BlockExecutor<>(
-            machine,
-            verifier,
-            ((ReadOnlyStateView) state).trie(),
-            blockContext,
-            List::of,
-            hasMembers,
-            () -> false)
+    return simulation(((ReadOnlyStateView) state).trie(), blockContext, () -> false)
         .simulate(client, call);
+  }
+
+  private BlockExecutor<R> simulation(Trie parent, BlockContext next, BooleanSupplier isAbandoned) {
+    return new BlockExecutor<>(machine, verifier, parent, next, List::of, hasMembers, isAbandoned);
+  }
+
+  /** Enables {@link ReadAhead}, which runs only if the node has spare threads. */
+  public void enableReadAhead() {
+    readAhead = new ReadAhead(this::mayReadAhead, this::simulateAhead);
+  }
+
+  private void onVerified(SignedRequest request) {
+    ReadAhead enabled = readAhead;
+    if (enabled != null) {
+      enabled.offer(request, requestAdmission.spareWorkers());
+    }
+  }
+
+  private boolean mayReadAhead(SignedRequest request) {
+    return !isAhead
+        && !regime().isMigrating()
+        && regime().objectionTo(request).isEmpty()
+        && !request.isExpiredAt(decided.millis())
+        && !quarantine.isSuspect(request);
+  }
+
+  private void simulateAhead(SignedRequest request, Transaction call, BooleanSupplier isAbandoned) {
+    if (requestAdmission.check(request.client(), List.of(call)).get(0).isAccepted()) {
+      try (VersionedStore.Pin pin = versions.pin()) {
+        StateVersion at = pin.version();
+        Membership members = Objects.requireNonNull(epochs).at(at.height().next());
+        View view = members.root().view().next();
+        var next = new BlockContext(at.leaf(), at.height().next(), at.millis(), members, view);
+        simulation(at.trie(), next, isAbandoned).simulate(request.client(), call);
+      }
+    }
   }
 
   public DecidedStateReader<R> decided() {

@@ -365,7 +365,7 @@ public final class BlockExecutor<R> {
     if (request.isPrematureAt(blockContext.millis())) {
       return Optional.of("expires too far in the future");
     }
-    if (!hasRoomFor(request)) {
+    if (!hasRoomFor(request.calls().size())) {
       return Optional.of("exceeds the block's limit on transactions or writes");
     }
     return state.get(ExecutedRequestTable.key(request)).map(known -> "has been executed before");
@@ -464,9 +464,9 @@ public final class BlockExecutor<R> {
     return reported("migrate", null, result).events();
   }
 
-  /** Returns whether the block's limits allow a request to begin. */
-  public boolean hasRoomFor(SignedRequest request) {
-    return request.calls().size() <= callsLeft && !isFull();
+  /** Returns whether the block's limits allow a request with this many calls to begin. */
+  public boolean hasRoomFor(int calls) {
+    return calls <= callsLeft && !isFull();
   }
 
   private boolean isFull() {

@@ -68,6 +68,9 @@ final class RollupNode implements AutoCloseable {
     if (Set.copyOf(ports).size() < ports.size()) {
       throw new ProgramException("--port, --operator-port and --peer-port need different ports");
     }
+    if (given.workerThreads != null && (given.workerThreads < 1 || given.workerThreads > 64)) {
+      throw new ProgramException("--worker-threads must be 1 to 64, not " + given.workerThreads);
+    }
     requireFree(given.host, given.port, "--host and --port");
     requireFree(LOOPBACK, given.operatorPort, "--operator-port");
     if (given.page != null && !Files.isDirectory(given.page)) {
@@ -155,7 +158,10 @@ final class RollupNode implements AutoCloseable {
               age -> node.with(new AgeRetention(age)),
               () -> node.options(it -> it.withRetainedBlocks(retain.blocks())));
     }
+    Optional.ofNullable(given.workerThreads)
+        .ifPresent(count -> node.engine(it -> it.workerThreads(count)));
     return node.home(home)
+        .readAhead(given.simulates)
         .crypto(Ed25519.suite(key))
         .transport(local -> MeshTransport.open(mesh.options(local)))
         .options(it -> it.withStartMode(mode).withTiming(timing))

@@ -80,8 +80,17 @@ final class RunArguments {
       paramLabel = "true|false",
       description =
           "Let clients try unsigned calls from any account. Turn it off if a call that only"
-              + " an administrator may make can take unbounded time or memory. [default: true]")
+              + " an administrator may make can take unbounded time or memory. That also stops the node"
+              + " from trying signed calls to read their state ahead. [default: true]")
   boolean simulates = true;
+
+  @Option(
+      names = "--worker-threads",
+      paramLabel = "COUNT",
+      description =
+          "Most threads that verify and hash a block, from 1 to 64. From 8 on, the node also reads"
+              + " state ahead. [default: one per processor, up to 32]")
+  @Nullable Integer workerThreads;
 
   @Option(
       names = "--operator-port",
