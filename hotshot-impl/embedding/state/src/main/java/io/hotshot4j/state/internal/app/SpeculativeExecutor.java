@@ -23,6 +23,7 @@ import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.wire.L1EntryCodec;
 import io.hotshot4j.state.internal.wire.RulesUpgradeCodec;
 import io.hotshot4j.state.internal.wire.SignedRequest;
+import io.hotshot4j.support.internal.thread.Workers;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -57,6 +58,7 @@ final class SpeculativeExecutor<R> {
   private final RequestSignatureCache signatures;
   private final BlockAssembler<R> assembler;
   private final StateKeyChangeTracker changes;
+  private final Supplier<Workers> workers;
   private final LongSupplier nanoTime;
   private final Map<Hash, SpeculativeState<R>> byLeaf = new HashMap<>();
 
@@ -82,6 +84,7 @@ final class SpeculativeExecutor<R> {
     this.l1 = l1;
     this.upgradeProposer = upgradeProposer;
     this.changes = requestAdmission.changes();
+    this.workers = requestAdmission::blockWorkers;
     this.nanoTime = nanoTime;
     this.assembler = new BlockAssembler<>(signatures, requestAdmission, quarantine, l1, nanoTime);
   }
@@ -265,7 +268,7 @@ final class SpeculativeExecutor<R> {
   }
 
   private BlockExecutor<R> begin(BlockContext blockContext, BooleanSupplier interrupts) {
-    return runs.begin(parentOf(blockContext), blockContext, interrupts);
+    return runs.begin(parentOf(blockContext), blockContext, interrupts).hashingOn(workers.get());
   }
 
   private Trie parentOf(BlockContext blockContext) {

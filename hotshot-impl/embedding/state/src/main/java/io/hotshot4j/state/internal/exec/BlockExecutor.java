@@ -25,6 +25,7 @@ import io.hotshot4j.state.machine.Outcome;
 import io.hotshot4j.state.machine.StateMachine;
 import io.hotshot4j.state.machine.WorkLimits;
 import io.hotshot4j.support.internal.text.FailureStackLog;
+import io.hotshot4j.support.internal.thread.Workers;
 import io.hotshot4j.support.internal.warmup.WarmUpAwareLog;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,6 +86,7 @@ public final class BlockExecutor<R> {
   private long lastMessage;
   private @Nullable StepListener listener;
   private @Nullable FailureStackLog stacks;
+  private Workers workers = Workers.NONE;
 
   private record Info(
       BlockHeight height,
@@ -169,7 +171,7 @@ public final class BlockExecutor<R> {
             state, BlockHeight.GENESIS, new WorkMeter(() -> false), committees, regime));
     state.requireHealthy();
     List<SubtreeRef> replaced = new ArrayList<>();
-    Trie initial = state.finish(replaced::add);
+    Trie initial = state.finish(replaced::add, Workers.NONE);
     store.accept(initial, replaced);
     return initial;
   }
@@ -235,6 +237,12 @@ public final class BlockExecutor<R> {
       deliveredBatch = Optional.of(new DeliveredL1Batch(batch, results));
     }
     return objection;
+  }
+
+  /** Lets {@link #finish} hash the block's writes on a pool, and returns this executor. */
+  public BlockExecutor<R> hashingOn(Workers pool) {
+    workers = pool;
+    return this;
   }
 
   /** Returns the index of the last message whose delivery has begun. */
@@ -506,7 +514,7 @@ public final class BlockExecutor<R> {
     List<SubtreeRef> replaced = new ArrayList<>();
     return new SpeculativeState<>(
         blockContext,
-        state.finish(replaced::add),
+        state.finish(replaced::add, workers),
         replaced,
         state.writes(),
         executed,

@@ -5,6 +5,7 @@ import io.hotshot4j.state.internal.trie.PathPrefetcher;
 import io.hotshot4j.state.internal.trie.SubtreeRef;
 import io.hotshot4j.state.internal.trie.Trie;
 import io.hotshot4j.state.internal.trie.TrieCursor;
+import io.hotshot4j.support.internal.thread.Workers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,7 @@ final class WriteOverlay {
   private Trie storePart() {
     requireHealthy();
     List<SubtreeRef> replaced = new ArrayList<>();
-    Trie next = prefetcher.with(writes, replaced::add);
+    Trie next = prefetcher.with(writes, replaced::add, Workers.NONE);
     parts.accept(next, replaced);
     // Drop the stored writes from the heap, except those with the lowest and the highest key. They
     // decide where an exhausted scan continues if it is advanced again.
@@ -200,9 +201,9 @@ final class WriteOverlay {
   }
 
   /** Closes this overlay, and returns the trie with its writes. */
-  Trie finish(Consumer<SubtreeRef> replaced) {
+  Trie finish(Consumer<SubtreeRef> replaced, Workers workers) {
     close();
-    return prefetcher.with(writes, replaced);
+    return prefetcher.with(writes, replaced, workers);
   }
 
   SortedMap<Bytes, Optional<Bytes>> writes() {

@@ -4,6 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.state.internal.trie.PathPrefetcher;
 import io.hotshot4j.state.internal.trie.Trie;
+import io.hotshot4j.support.internal.thread.Workers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +48,7 @@ final class VersionRebuilder {
     long bytes = from.bytes() + read(from.height() + 1, height, writes);
     PathPrefetcher prefetcher = new PathPrefetcher(from.trie());
     writes.keySet().forEach(prefetcher::add);
-    Trie trie = prefetcher.with(writes, replaced -> {});
+    Trie trie = prefetcher.with(writes, replaced -> {}, Workers.NONE);
     if (!trie.commitment().equals(entry.commitment())) {
       throw records.damaged("its history gives another state at height " + height);
     }

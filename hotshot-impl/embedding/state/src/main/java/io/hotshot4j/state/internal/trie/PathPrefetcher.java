@@ -2,6 +2,7 @@ package io.hotshot4j.state.internal.trie;
 
 import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.thread.Workers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,10 +43,23 @@ public final class PathPrefetcher {
     }
   }
 
-  /** Loads the remaining paths, and returns the trie after these writes, like {@link Trie#with}. */
-  public Trie with(SortedMap<Bytes, Optional<Bytes>> writes, Consumer<SubtreeRef> replaced) {
+  /**
+   * Loads the remaining paths, and returns the trie after these writes, like {@link Trie#with}. The
+   * workers help with hashing, but never read from storage or use its cache.
+   */
+  public Trie with(
+      SortedMap<Bytes, Optional<Bytes>> writes, Consumer<SubtreeRef> replaced, Workers workers) {
     loadWaiting();
-    return new Trie(trie.nodes(), new Trie(this::load, trie.root()).with(writes, replaced).root());
+    var merge =
+        new ParallelMerge(
+            new Trie(this::load, trie.root()), new Trie(this::requireHeld, trie.root()), workers);
+    return new Trie(trie.nodes(), merge.with(writes, replaced).root());
+  }
+
+  /** Returns a node without changing anything, so several threads may call this at once. */
+  private TrieNode requireHeld(SubtreeRef ref) {
+    TrieNode node = ref.unsaved();
+    return Optional.ofNullable(node != null ? node : held.get(ref.hash())).orElseThrow();
   }
 
   private TrieNode load(SubtreeRef ref) {

@@ -68,15 +68,30 @@ public record Trie(TrieNodeLoader nodes, @Nullable SubtreeRef root) {
    * @param replaced receives the nodes of this version that are not in the new one
    */
   public Trie with(SortedMap<Bytes, Optional<Bytes>> writes, Consumer<SubtreeRef> replaced) {
-    return new Trie(nodes, merge(root, 0, new ArrayList<>(writes.entrySet()), replaced));
+    return new Trie(nodes, merge(root, 0, new ArrayList<>(writes.entrySet()), replaced, null));
   }
 
-  /** Applies sorted writes to a subtree. All their keys share {@code known} nibbles. */
-  private @Nullable SubtreeRef merge(
+  /** Has the arguments and the result of {@link #merge}. */
+  interface ChildMerge {
+    @Nullable SubtreeRef merge(
+        @Nullable SubtreeRef old,
+        int known,
+        List<Map.Entry<Bytes, Optional<Bytes>>> writes,
+        Consumer<SubtreeRef> replaced);
+  }
+
+  /**
+   * Applies sorted writes to a subtree. All their keys share {@code known} nibbles.
+   *
+   * @param below merges each child that has writes, in the order of their keys; null for this
+   *     method
+   */
+  @Nullable SubtreeRef merge(
       @Nullable SubtreeRef old,
       int known,
       List<Map.Entry<Bytes, Optional<Bytes>>> writes,
-      Consumer<SubtreeRef> replaced) {
+      Consumer<SubtreeRef> replaced,
+      @Nullable ChildMerge below) {
     if (writes.isEmpty()) {
       return old;
     }
@@ -106,7 +121,11 @@ public record Trie(TrieNodeLoader nodes, @Nullable SubtreeRef root) {
       }
       SubtreeRef child = part(old, node, depth, slot);
       if (until > from) {
-        child = merge(child, depth + 1, writes.subList(from, until), replaced);
+        var own = writes.subList(from, until);
+        child =
+            below == null
+                ? merge(child, depth + 1, own, replaced, null)
+                : below.merge(child, depth + 1, own, replaced);
       }
       if (child != null) {
         slots |= 1 << slot;

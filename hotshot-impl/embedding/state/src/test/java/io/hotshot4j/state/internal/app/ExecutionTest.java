@@ -6,6 +6,7 @@ import static io.hotshot4j.state.internal.app.Driver.failure;
 import static io.hotshot4j.state.internal.app.Driver.join;
 import static io.hotshot4j.state.internal.app.Driver.mentions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,6 +24,7 @@ import io.hotshot4j.api.types.View;
 import io.hotshot4j.state.internal.exec.ExecutedRequestTable;
 import io.hotshot4j.state.internal.wire.SignedRequest;
 import io.hotshot4j.state.request.Request;
+import io.hotshot4j.support.internal.thread.Workers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -64,6 +66,20 @@ class ExecutionTest {
     assertEquals(3, other.get("a"));
     assertEquals(0, other.get("new"));
     assertEquals(7, other.get("initial"));
+  }
+
+  @Test
+  void aBlockWithManyWritesIsHashedOnThePoolWithTheSameRoot() {
+    List<Runnable> tasks = new ArrayList<>();
+    node.application.admissions().use(new Workers(2, tasks::add), Workers.NONE, Workers.NONE);
+    String[] calls =
+        IntStream.range(0, 100)
+            .mapToObj(i -> "add a%d 1; add b%d 1".formatted(i, i))
+            .toArray(String[]::new);
+    DecidedBlock built = other.accept(node.build(node.tip, node.request(calls)));
+    assertFalse(tasks.isEmpty());
+    other.decide(built);
+    assertEquals(1, other.get("b99"));
   }
 
   @Test

@@ -1,0 +1,191 @@
+package io.hotshot4j.state.internal.trie;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotshot4j.api.types.Bytes;
+import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.support.internal.thread.Workers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
+import net.jqwik.api.lifecycle.AfterProperty;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the merge on a pool of real threads with the merge on one thread. */
+class ParallelMergeProperties {
+  private final ExecutorService pool = Executors.newFixedThreadPool(16);
+
+  /** Each task has ended on another thread before the caller can take part. */
+  private final Workers eager =
+      new Workers(2, task -> CompletableFuture.runAsync(task, pool).join());
+
+  /** Stored nodes, which only the thread that has created this may read. */
+  private static final class Storage implements TrieNodeLoader {
+    final Map<Hash, TrieNode> records = new ConcurrentHashMap<>();
+    final Thread owner = Thread.currentThread();
+    @Nullable RuntimeException failure;
+
+    @Override
+    public TrieNode load(SubtreeRef ref) {
+      assertSame(owner, Thread.currentThread());
+      TrieNode node = ref.unsaved();
+      if (node == null && failure != null) {
+        throw failure;
+      }
+      return node != null ? node : Objects.requireNonNull(records.get(ref.hash()));
+    }
+
+    void flush(@Nullable SubtreeRef ref) {
+      TrieNode node = ref == null ? null : ref.unsaved();
+      if (ref != null && node != null) {
+        node.children().forEach(this::flush);
+        records.put(ref.hash(), node);
+        ref.onSaved();
+      }
+    }
+  }
+
+  @AfterProperty
+  void stop() {
+    pool.shutdownNow();
+  }
+
+  /** Returns writes in two key spaces. Keys often repeat, and are often prefixes of each other. */
+  private static SortedMap<Bytes, Optional<Bytes>> writes(
+      Random random, int count, double deletions) {
+    SortedMap<Bytes, Optional<Bytes>> writes = new TreeMap<>();
+    while (writes.size() < count) {
+      byte[] key = new byte[1 + random.nextInt(4)];
+      for (int i = 0; i < key.length; i++) {
+        key[i] = (byte) (random.nextInt(i == 0 ? 2 : 12) * 7);
+      }
+      byte[] value = new byte[random.nextInt(300)];
+      random.nextBytes(value);
+      writes.put(
+          Bytes.wrap(key),
+          Optional.of(Bytes.wrap(value)).filter(any -> random.nextDouble() >= deletions));
+    }
+    return writes;
+  }
+
+  private static PathPrefetcher prefetch(Trie trie, SortedMap<Bytes, Optional<Bytes>> writes) {
+    PathPrefetcher prefetcher = new PathPrefetcher(trie);
+    writes.keySet().forEach(prefetcher::add);
+    return prefetcher;
+  }
+
+  /** Applies random blocks, with flushes before and after the prefetch, or during the merge. */
+  private void compareChains(long seed, int blocks, Workers workers) {
+    Random random = new Random(seed);
+    Storage storage = new Storage();
+    Trie trie = new Trie(storage, null);
+    for (int block = 0; block < blocks; block++) {
+      var writes = writes(random, 1 + random.nextInt(800), random.nextDouble());
+      if (random.nextInt(8) == 0) {
+        TrieCursor all = trie.from(Bytes.EMPTY);
+        writes.replaceAll((key, value) -> Optional.empty());
+        for (var entry = all.next(); entry != null; entry = all.next()) {
+          writes.put(entry.getKey(), Optional.empty());
+        }
+      }
+      List<SubtreeRef> expectedGone = new ArrayList<>();
+      Trie expected = trie.with(writes, expectedGone::add);
+      SubtreeRef root = trie.root();
+      int flush = random.nextInt(4);
+      storage.flush(flush == 0 ? root : null);
+      PathPrefetcher prefetcher = prefetch(trie, writes);
+      storage.flush(flush == 1 ? root : null);
+      var flushing =
+          CompletableFuture.runAsync(() -> storage.flush(flush == 2 ? root : null), pool);
+      List<SubtreeRef> gone = new ArrayList<>();
+      trie = prefetcher.with(writes, gone::add, workers);
+      flushing.join();
+      assertEquals(expected.commitment(), trie.commitment(), "seed " + seed);
+      assertEquals(expectedGone, gone, "seed " + seed);
+      for (var write : writes.entrySet()) {
+        assertEquals(write.getValue(), trie.get(write.getKey()), "seed " + seed);
+      }
+    }
+  }
+
+  @Property(tries = 20)
+  @Tag("slow")
+  void rootsAndReplacedNodesAreEqualForAnyNumberOfThreads(@ForAll long seed) {
+    for (int threads : List.of(1, 2, 16)) {
+      compareChains(seed, 6, new Workers(threads, pool));
+    }
+  }
+
+  @Example
+  void otherThreadsNeverReadFromStorage() {
+    compareChains(1, 12, eager);
+  }
+
+  @Property(tries = 2)
+  @Tag("slow")
+  void severalChainsShareOnePool(@ForAll long seed) {
+    Workers workers = new Workers(16, pool);
+    IntStream.range(0, 6)
+        .mapToObj(i -> CompletableFuture.runAsync(() -> compareChains(seed + i, 25, workers), pool))
+        .toList()
+        .forEach(CompletableFuture::join);
+  }
+
+  @Example
+  void onlyALargeBlockUsesThePoolAndItNeedNotRun() {
+    for (int count : List.of(ParallelMerge.MIN_WRITES - 1, ParallelMerge.MIN_WRITES)) {
+      List<Runnable> queued = new ArrayList<>();
+      Trie empty = new Trie(new Storage(), null);
+      var writes = writes(new Random(1), count, 0);
+      Trie next = prefetch(empty, writes).with(writes, none -> {}, new Workers(16, queued::add));
+      assertEquals(empty.with(writes, none -> {}).commitment(), next.commitment());
+      assertEquals(count < ParallelMerge.MIN_WRITES, queued.isEmpty());
+    }
+  }
+
+  @Example
+  void aFailedReadReachesTheCallerUnchanged() {
+    Storage storage = new Storage();
+    var writes = writes(new Random(1), 500, 0);
+    Trie trie = new Trie(storage, null).with(writes, none -> {});
+    PathPrefetcher prefetcher = prefetch(trie, writes);
+    SubtreeRef lowest = Objects.requireNonNull(trie.root());
+    while (!storage.load(lowest).isLeaf()) {
+      lowest = storage.load(lowest).children().get(0);
+    }
+    storage.flush(lowest);
+    storage.failure = new IllegalStateException("the database is down");
+    assertSame(
+        storage.failure,
+        assertThrows(RuntimeException.class, () -> prefetcher.with(writes, none -> {}, eager)));
+  }
+
+  @Example
+  void anInterruptIsKeptAndChangesNoRoot() {
+    assertFalse(Thread.interrupted());
+    Thread.currentThread().interrupt();
+    try {
+      compareChains(1, 4, new Workers(16, pool));
+    } finally {
+      assertTrue(Thread.interrupted());
+    }
+  }
+}
