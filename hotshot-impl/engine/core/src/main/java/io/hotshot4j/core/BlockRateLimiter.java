@@ -9,8 +9,14 @@ import java.time.Duration;
  * limit delay the next one by at most one interval.
  */
 final class BlockRateLimiter {
-  /** The number of blocks that may follow each other without a wait. */
-  static final int BURST = 16;
+  /** The time in which an empty bucket fills. It holds the tokens of that time. */
+  static final long FILL_NANOS = 60_000_000_000L;
+
+  /**
+   * The number of tokens at the start. A full bucket would let each restart and each epoch add a
+   * minute's blocks to the long-run rate.
+   */
+  static final int INITIAL_TOKENS = 16;
 
   private final long intervalNanos;
   private long nextNanos = Long.MIN_VALUE;
@@ -24,12 +30,19 @@ final class BlockRateLimiter {
     intervalNanos = Math.min(spacing.toNanos(), most);
   }
 
+  /** Puts the initial tokens into the bucket, which fills from now on. Later calls do nothing. */
+  void start(long now) {
+    if (nextNanos == Long.MIN_VALUE) {
+      nextNanos = now - (INITIAL_TOKENS - 1) * intervalNanos;
+    }
+  }
+
   /**
    * Takes a token from the bucket for a certified block. Large blocks are exempt from the rate
    * limit, and go to {@code onLargeBlock} instead.
    */
   void onBlock(long now) {
-    long full = now - (BURST - 1) * intervalNanos;
+    long full = now - FILL_NANOS + intervalNanos;
     nextNanos = Math.min(Math.max(nextNanos, full), now) + intervalNanos;
   }
 

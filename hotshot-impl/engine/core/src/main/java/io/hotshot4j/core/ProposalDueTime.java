@@ -56,6 +56,7 @@ final class ProposalDueTime {
   }
 
   void onViewEntered() {
+    rate.start(state.now);
     demandedNanos = OptionalLong.empty();
   }
 

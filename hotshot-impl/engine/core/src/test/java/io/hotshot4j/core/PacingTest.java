@@ -79,7 +79,7 @@ class PacingTest {
   @Tag("slow")
   void aSteadyLoadGetsOneBlockPerInterval(int members, int version) {
     Cluster cluster = start(members, Timing.defaults(), version, node -> node.pacing = USUAL);
-    assertBetween(5_000 / 55, 5_000 / 55 + BlockRateLimiter.BURST + 1, load(cluster, 5));
+    assertBetween(5_000 / 55, 5_000 / 55 + BlockRateLimiter.INITIAL_TOKENS + 1, load(cluster, 5));
     assertBetween(0, 2 * 55 + 10, drain(cluster));
     assertEquals(0, Outcomes.timeouts(cluster));
   }
@@ -91,20 +91,60 @@ class PacingTest {
 
   @Test
   void idleTimeAllowsOnlyOneBurst() {
-    Cluster cluster = start(4, USUAL);
+    Cluster cluster = start(4, spacing(1_000));
+    cluster.run(300_000);
+    assertBetween(60 - 2, 60 + 1, load(cluster, 1));
+    assertEquals(2, load(cluster, 2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  @Tag("slow")
+  void aBurstAfterAQuietMinuteIsNotSpacedUntilItHasMadeAMinutesBlocks(int version) {
+    Cluster cluster = start(4, Timing.defaults(), version, node -> node.pacing = USUAL);
+    cluster.run(60_000);
+    long burst = load(cluster, 5);
+    assertBetween(1_000 / version - 2, 1_000 / version, burst);
+    assertBetween(75_000 / 55 - 3, 75_000 / 55 + 1, burst + load(cluster, 10));
+    assertBetween(1_000 / 55, 1_000 / 55 + 1, load(cluster, 1));
+    assertEquals(0, Outcomes.timeouts(cluster));
+  }
+
+  @Test
+  void aRestartDoesNotFillTheBucket() {
+    Cluster cluster = start(4, spacing(1_000));
     load(cluster, 1);
-    cluster.run(20_000);
-    assertBetween(
-        1_000 / 55 + BlockRateLimiter.BURST - 2,
-        1_000 / 55 + BlockRateLimiter.BURST + 1,
-        load(cluster, 1));
+    drain(cluster);
+    cluster.nodes.forEach(Cluster.Node::kill);
+    cluster.nodes.forEach(Cluster.Node::restart);
+    // Each member's first proposal after a restart does not wait.
+    assertBetween(1, BlockRateLimiter.INITIAL_TOKENS + 2 + 4, load(cluster, 2));
+  }
+
+  /**
+   * Restarted members have as few tokens as those of earlier releases, and the others have many.
+   */
+  @ParameterizedTest
+  @CsvSource({"55, 1", "55, 3", "1000, 1", "1000, 3"})
+  @Tag("slow")
+  void noViewTimesOutBetweenFullAndEmptyBuckets(long spacing, int restarted) {
+    Cluster cluster = start(4, spacing(spacing));
+    load(cluster, 1);
+    cluster.run(70_000);
+    for (int member = 1; member <= restarted; member++) {
+      cluster.node(member).kill();
+      cluster.node(member).restart();
+    }
+    load(cluster, 6);
+    drain(cluster);
+    assertEquals(0, Outcomes.timeouts(cluster));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {110, 200, 300, 5_000})
   @Tag("slow")
   void aLoneTransactionIsAsFastAsWithoutPacing(int pauseMillis) {
-    long[][] millis = new long[2][3 * BlockRateLimiter.BURST];
+    long[][] millis = new long[2][3 * BlockRateLimiter.INITIAL_TOKENS];
     for (int paced = 0; paced < 2; paced++) {
       Cluster cluster = start(4, paced == 1 ? USUAL : BlockPacing.NONE);
       Client client = new Client(cluster);

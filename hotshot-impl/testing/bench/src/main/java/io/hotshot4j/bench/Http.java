@@ -194,6 +194,7 @@ final class Http extends Series {
   private void latency(Sequencers network) throws IOException, InterruptedException {
     Trips.Trip trip = loads().trip(network);
     Trips.oneAtATime(trip, warmup, 0);
+    Trips.emptyBucket(trip, network);
     side.figures().record("one in flight", Trips.oneAtATime(trip, seconds, 0));
   }
 
@@ -205,6 +206,7 @@ final class Http extends Series {
   /** Files grow in steps, so the disk's figure needs a long window. */
   private void steady(Sequencers network) throws IOException, InterruptedException {
     Trips.warmUp(loads().trip(network), warmup, rate);
+    Trips.emptyBucket(loads().trip(network), network);
     long before = network.diskBytes();
     long blocks = network.blocks();
     long start = System.nanoTime();

@@ -34,6 +34,7 @@ final class LatencyRun {
     Trips.Trip trip = number -> network.trip(number, EmbeddedMember.PAYLOAD);
     quiet(trip, network::cpuSeconds, network.workspace());
     Trips.warmUp(trip, steadyWarmup, HttpParts.STEADY_RATE);
+    Trips.emptyBucket(trip, network);
     long bytes = network.diskBytes();
     long blocks = network.blocks();
     window(

@@ -1,5 +1,6 @@
 package io.hotshot4j.bench;
 
+import io.hotshot4j.bench.http.Sequencers;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,7 +16,21 @@ import org.HdrHistogram.Histogram;
 
 /** Measures the nanoseconds from a submission at one member until another member serves it. */
 final class Trips {
+  /** The sequencer's default block spacing. */
+  private static final long SPACING_NANOS = 55_000_000;
+
+  private static final long BUCKET_BLOCKS = TimeUnit.MINUTES.toNanos(1) / SPACING_NANOS + 1;
+
+  /** The error in a count of blocks, from those that are proposed but not yet served. */
+  private static final int BLOCKS_IN_FLIGHT = 3;
+
   private Trips() {}
+
+  /** A short time of load. */
+  interface Pass {
+    /** Runs the load, and returns how many more blocks it made than one per interval. */
+    long extraBlocks() throws IOException, InterruptedException;
+  }
 
   /** Submits one transaction, and returns when it is served. The number selects the members. */
   interface Trip {
@@ -54,6 +69,31 @@ final class Trips {
           }
         };
     steady(ifThereIsRoom, seconds, perSecond);
+  }
+
+  /**
+   * Uses up the blocks that the default spacing lets pass without a wait, so that a steady load is
+   * not measured as a burst.
+   */
+  static void emptyBucket(Trip trip, Sequencers network) throws IOException, InterruptedException {
+    emptyBucket(
+        () -> {
+          long before = network.blocks();
+          long start = System.nanoTime();
+          warmUp(trip, 2, HttpParts.STEADY_RATE);
+          return network.blocks() - before - (System.nanoTime() - start) / SPACING_NANOS;
+        });
+  }
+
+  /**
+   * Repeats a load until it makes no more blocks than the spacing allows. A network without spacing
+   * never does, so this also ends when a whole bucket is used up.
+   */
+  static void emptyBucket(Pass pass) throws IOException, InterruptedException {
+    for (long left = BUCKET_BLOCKS; left > 0; ) {
+      long extra = pass.extraBlocks();
+      left = extra > BLOCKS_IN_FLIGHT ? left - extra : 0;
+    }
   }
 
   /** Submits at even intervals, on as many threads as that takes. Times count from the schedule. */

@@ -43,14 +43,17 @@ class BlockSpacingTest {
 
   @Test
   void blocksAreSpacedAfterABurst() throws IOException {
+    long started = System.nanoTime();
     run(
         "--block-spacing=1s",
         client -> {
           long begun = System.nanoTime();
+          // The bucket may have gained a token in each second of the start.
+          long blocks = 21 + (begun - started) / 1_000_000_000L;
           long shortest = Long.MAX_VALUE;
           long before = 0;
           long height = 0;
-          for (int number = 0; height < 20; number++) {
+          for (int number = 0; height < blocks; number++) {
             height = decide(client, number);
             JsonNode header = body(client, "/v0/availability/header/" + height);
             long stamp = header.required("timestamp_millis").asLong();
