@@ -58,6 +58,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GenesisFile {
   private static final int MAX_BYTES = 4 << 20;
+  private static final int MAX_VALUES = 16 * Committee.MAX_MEMBERS;
   private static final Extension NONE = new Extension() {};
   private static final Set<String> FIELDS =
       Set.of(
@@ -184,7 +185,8 @@ public final class GenesisFile {
 
   /** Like {@link #parse(String)}, for an extended format. */
   public static Genesis parse(String text, Extension extension) {
-    JsonFileFieldReader root = new JsonFileFieldReader(Json.parseStrictly(text), "the genesis");
+    JsonFileFieldReader root =
+        new JsonFileFieldReader(Json.parseStrictly(text, MAX_VALUES), "the genesis");
     root.allowOnly(FIELDS);
     List<Entry> entries = new ArrayList<>();
     for (Object member : root.list("members")) {

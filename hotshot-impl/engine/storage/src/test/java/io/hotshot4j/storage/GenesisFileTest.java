@@ -33,6 +33,13 @@ class GenesisFileTest {
   @TempDir private Path directory;
 
   @Test
+  void refusesMoreValuesThanAnyGenesisHas() {
+    String text = "{\"members\": [" + "{},".repeat(100_000) + "{}]}";
+    var failure = assertThrows(IllegalArgumentException.class, () -> GenesisFile.parse(text));
+    assertTrue(String.valueOf(failure.getMessage()).contains("Too large"), failure::toString);
+  }
+
+  @Test
   void keepsTheLayoutOfEarlierReleases() {
     assertEquals(
         """

@@ -103,26 +103,31 @@ public final class Json {
    * @throws IllegalArgumentException with the line, column and cause of an error
    */
   public static @Nullable Object parseStrictly(String text) {
-    return parseStrictly(() -> FACTORY.createParser(text.replaceFirst("^\uFEFF", "")));
+    return parseStrictly(text, Integer.MAX_VALUE);
+  }
+
+  /** Like {@link #parseStrictly(String)}, with a limit on the values, which each take memory. */
+  public static @Nullable Object parseStrictly(String text, int maxValues) {
+    return parseStrictly(() -> FACTORY.createParser(text.replaceFirst("^\uFEFF", "")), maxValues);
   }
 
   /** Like {@link #parseStrictly(String)}, for bytes in any encoding of Unicode. */
   public static @Nullable Object parseStrictly(byte[] document) {
-    return parseStrictly(() -> FACTORY.createParser(document));
+    return parseStrictly(() -> FACTORY.createParser(document), Integer.MAX_VALUE);
   }
 
   private interface Source {
     JsonParser open() throws IOException;
   }
 
-  private static @Nullable Object parseStrictly(Source source) {
+  private static @Nullable Object parseStrictly(Source source, int maxValues) {
     try (JsonParser parser = source.open()) {
       parser.enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION.mappedFeature());
       try {
         if (parser.nextToken() == null) {
           throw notJson(parser.currentLocation(), "Unexpected end-of-input; expected a value");
         }
-        Object value = new Reader(parser, Integer.MAX_VALUE).read(any -> true);
+        Object value = new Reader(parser, maxValues).read(any -> true);
         if (parser.nextToken() != null) {
           throw notJson(
               parser.currentTokenLocation(), "Trailing token; expected the end of the text");
