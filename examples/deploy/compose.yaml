@@ -42,7 +42,8 @@ x-sequencer: &sequencer
     interval: 10s
     timeout: 5s
     retries: 3
-    start_period: 60s
+    # Six JVMs start slowly on a small host. The first success ends this period.
+    start_period: 10m
 
 services:
   cdn-server:
@@ -59,6 +60,8 @@ services:
     restart: on-failure
     read_only: true
     tmpfs: [/tmp]
+    # It stays empty. The image declares it, and without a name each "up" would create another.
+    volumes: ["cdn-server:/state"]
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
     mem_limit: 2g
@@ -105,6 +108,7 @@ services:
     volumes: ["sequencer-5:/state"]
 
 volumes:
+  cdn-server:
   sequencer-1:
   sequencer-2:
   sequencer-3:

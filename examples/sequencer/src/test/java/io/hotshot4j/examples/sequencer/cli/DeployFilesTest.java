@@ -85,6 +85,15 @@ class DeployFilesTest {
     assertEquals(2, Pattern.compile("(?i)pull_?policy: never").matcher(text).results().count());
   }
 
+  /** The image declares /state, so a container without a mount there leaves a volume behind. */
+  @Test
+  void composeNamesEveryVolumeAndWaitsForASlowHost() throws IOException {
+    String text = Files.readString(DEPLOY.resolve("compose.yaml"));
+    assertEquals(
+        6, Pattern.compile("volumes: \\[\"[\\w-]+:/state").matcher(text).results().count());
+    assertTrue(text.contains("start_period: 10m"));
+  }
+
   @Test
   void whatIsRunIsThere() throws Exception {
     int programs = 0;
