@@ -264,6 +264,7 @@ class MembersProgramTest {
     assertContains("epoch 2 has begun", succeeded(submit(founder, change, copy)));
     awaitStatus(newcomer, NEWCOMER + ", a member");
     awaitStatus(founder, "may leave:        yes");
+    awaitStatus(founder, "may destroy key:  unknown");
     Run again = submit(newcomer, copy);
     assertFails("cannot be replayed", again);
     assertFails("there is nothing to do", again);

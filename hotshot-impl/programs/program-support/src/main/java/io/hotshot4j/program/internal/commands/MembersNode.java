@@ -25,6 +25,7 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -74,6 +75,16 @@ public final class MembersNode {
       }
     }
     return parse(() -> JSON.convertValue(body, MembersStatus.class));
+  }
+
+  /** Returns the light client's height in L1's finalized block, if the node has read one. */
+  OptionalLong settledHeight() {
+    try {
+      long height = send(request("status/l1")).at("/settlement/finalized_height").asLong();
+      return height > 0 ? OptionalLong.of(height) : OptionalLong.empty();
+    } catch (ProgramException e) {
+      return OptionalLong.empty(); // An older release lacks the route.
+    }
   }
 
   /** Returns whether the node says that it is ready. */

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,7 +38,9 @@ import picocli.CommandLine.Mixin;
       "                 allow the version: check their /readyz. After a start, the",
       "                 node may need a minute to hear from all.",
       "  wrong key      An Ethereum key does not match its member's entry.",
-      "  may leave      Whether you can stop this node permanently, or why not."
+      "  may leave      Whether you can stop this node permanently, or why not.",
+      "  may destroy key  For a former member: whether L1 has finalized the current",
+      "                 epoch. It is not in the JSON, but based on /v0/status/l1."
     })
 final class StatusProgram extends StateProgram {
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
@@ -91,6 +94,28 @@ final class StatusProgram extends StateProgram {
     line("this node", self.key() + role + (self.upToDate() ? "" : " as far as it knows"));
     Optional.ofNullable(self.keyProblem()).ifPresent(why -> line("wrong key", why));
     line("may leave", self.mayLeave() ? "yes" : "no: " + String.join("; ", self.neededFor()));
+    if (!self.member()) {
+      line("may destroy key", mayDestroyKey(status, node.settledHeight()));
+    }
+  }
+
+  /**
+   * Says whether L1 can still need the key. The light client enters the current epoch with the
+   * state of the block before that epoch's first.
+   */
+  static String mayDestroyKey(MembersStatus status, OptionalLong settledHeight) {
+    if (!status.node().mayLeave() || !status.node().upToDate()) {
+      return "no: the node may not leave yet";
+    }
+    if (settledHeight.isEmpty()) {
+      return "unknown: the node has read no finalized state from a light client contract. If the"
+          + " chain settles on L1, keep the key until newest() returns a later epoch than the"
+          + " member's last in L1's finalized block";
+    }
+    return settledHeight.getAsLong() >= status.firstHeight() - 1
+        ? "yes"
+        : "no: the light client does not have epoch %d in L1's finalized block yet"
+            .formatted(status.epoch());
   }
 
   private void describe(MembersStatus.Due due, Committee current, Roster next) {
