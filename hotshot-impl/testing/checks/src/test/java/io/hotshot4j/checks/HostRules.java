@@ -32,6 +32,7 @@ final class HostRules {
                 Types.named(
                     root + ".server.RollupProgram",
                     root + ".program.internal.cli.Programs",
+                    root + ".server.internal.log.CheckedStream",
                     root + ".server.internal.log.Hangup")))
         .should(
             Types.notTouch(

@@ -3,7 +3,6 @@ package io.hotshot4j.examples.sequencer.node;
 import io.hotshot4j.api.SubmitResult;
 import io.hotshot4j.api.types.Transaction;
 import io.hotshot4j.program.internal.http.ApiError;
-import io.hotshot4j.server.internal.log.LogOutput;
 import io.hotshot4j.support.internal.thread.DaemonThreads;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -53,8 +52,7 @@ final class SubmitQueue implements AutoCloseable {
   private final Runnable check;
   private final Thread writer;
   private final ScheduledExecutorService clock =
-      Executors.newSingleThreadScheduledExecutor(
-          DaemonThreads.named(LogOutput.SERVER_THREADS + "-submit-clock"));
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("http-submit-clock"));
 
   // Guarded by this. Ticks are counted, so that a pause of the process is not taken for a stall.
   private final Deque<Request> waiting = new ArrayDeque<>();
@@ -75,7 +73,7 @@ final class SubmitQueue implements AutoCloseable {
   SubmitQueue(Consumer<List<Request>> write, Runnable check) {
     this.write = write;
     this.check = check;
-    this.writer = DaemonThreads.start(LogOutput.SERVER_THREADS + "-submit", this::run);
+    this.writer = DaemonThreads.start("http-submit", this::run);
   }
 
   /** Starts to tick every second. */

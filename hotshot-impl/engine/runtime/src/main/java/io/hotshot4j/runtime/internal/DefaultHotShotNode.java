@@ -305,6 +305,11 @@ public final class DefaultHotShotNode implements HotShotNode {
     if (lifecycle.isRunning() && loss.isPresent()) {
       return NodeReadiness.of(NodeReadiness.Reason.STALLED, loss.get());
     }
+    if (lifecycle.isRunning() && node.reporter().waitsForLog()) {
+      return NodeReadiness.of(
+          NodeReadiness.Reason.STALLED,
+          "stalled: the node cannot sign until its log takes a line; check the log's disk or pipe");
+    }
     Optional<String> held = holdPoller.reason();
     if (lifecycle.isRunning() && held.isPresent()) {
       return NodeReadiness.of(NodeReadiness.Reason.HELD, held.get());

@@ -125,9 +125,7 @@ public final class AttestationSender implements PersistThenSignQueue.Outcome {
   public void attested(Recipients to, Message message) {
     if (!hasSigned && message instanceof ViewMessage first) {
       hasSigned = true;
-      // Keep this wording: before starting a node for the first time in a running network,
-      // operators search the logs for "in views above" to see whether its key has ever signed.
-      node.reporter().info("signs in view " + first.view() + " and in views above it");
+      node.reporter().firstSignature(first.view());
     }
     waitingSinceNanos = OptionalLong.empty();
     node.net().outbound().send(to, message);

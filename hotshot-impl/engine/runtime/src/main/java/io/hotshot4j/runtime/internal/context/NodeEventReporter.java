@@ -32,16 +32,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.MarkerFactory;
 
 /** Reports the node's events to subscribers and the log. Any thread. */
 public final class NodeEventReporter {
   private static final WarmUpAwareLog LOG = new WarmUpAwareLog("io.hotshot4j.runtime.HotShot");
 
   private static final int MISSING_NAMED = 10;
+  private static final long LOG_WAIT_NANOS = 2_000_000_000L;
   private static final View FIRST = View.GENESIS.next();
 
   private final String node;
   private volatile Committee committee;
+  private volatile long logOverdueNanos = Long.MAX_VALUE;
   private final EventStream events;
   private final LongSupplier nanoClock;
   private final LongWaitLogger rejoining;
@@ -251,6 +254,23 @@ public final class NodeEventReporter {
 
   public void info(String what) {
     LOG.get().info("{}: {}", node, what);
+  }
+
+  /**
+   * Logs that this run is about to send its first vote, proposal or timeout. Keep the wording:
+   * operators search the logs for "in views above" to see whether a key has ever signed. The marker
+   * tells an appender with a queue to write this line before it returns.
+   */
+  public void firstSignature(View view) {
+    String what = "signs in view " + view + " and in views above it";
+    logOverdueNanos = nanoClock.getAsLong() + LOG_WAIT_NANOS;
+    LOG.get().info(MarkerFactory.getDetachedMarker("FIRST_SIGNATURE"), "{}: {}", node, what);
+    logOverdueNanos = Long.MAX_VALUE;
+  }
+
+  /** Returns whether {@link #firstSignature} has waited for the log for over 2 s. */
+  public boolean waitsForLog() {
+    return nanoClock.getAsLong() > logOverdueNanos;
   }
 
   public void failed(Throwable cause) {

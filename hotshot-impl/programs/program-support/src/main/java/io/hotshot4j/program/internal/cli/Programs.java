@@ -76,8 +76,17 @@ public final class Programs {
     VariableNames.describe(program.getCommandSpec(), names, variables);
     return program
         .setDefaultValueProvider(sources)
+        .setExecutionStrategy(Programs::execute)
         .setParameterExceptionHandler((error, arguments) -> programs.explain(error, arguments))
         .setExecutionExceptionHandler((failure, commandLine, parsed) -> fail(commandLine, failure));
+  }
+
+  private static int execute(CommandLine.ParseResult parsed) {
+    try {
+      return new CommandLine.RunLast().execute(parsed);
+    } finally {
+      LogOutput.flush();
+    }
   }
 
   /** Makes the library's messages advise a program's options, in the whole process. */
@@ -136,9 +145,32 @@ public final class Programs {
     }
   }
 
+  /**
+   * Logs what ends a thread, because the JVM's own report would wait for standard error. Ends the
+   * process if it has lost its main thread or its classes, as when its jars are overwritten.
+   */
+  static void handleUncaught() {
+    Thread.setDefaultUncaughtExceptionHandler(
+        (thread, e) -> {
+          try {
+            LoggerFactory.getLogger(Programs.class).error("thread {} failed", thread.getName(), e);
+            LogOutput.flush();
+          } finally {
+            if (e instanceof LinkageError || thread.getName().equals("main")) {
+              Runtime.getRuntime().halt(1);
+            }
+          }
+        });
+  }
+
   /** Closes a resource when the JVM shuts down. */
   public static void closeAtExit(AutoCloseable part) {
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> closeInTime(part), "shutdown"));
+    Runnable closing =
+        () -> {
+          closeInTime(part);
+          LogOutput.flush();
+        };
+    Runtime.getRuntime().addShutdownHook(new Thread(closing, "shutdown"));
   }
 
   /** Closes a resource before the process ends, and waits at most 25 s for that. */
@@ -209,12 +241,16 @@ public final class Programs {
     if (LogOutput.isFile() || LogOutput.isJsonOnStandardError()) {
       // The log must show why the program has ended.
       LoggerFactory.getLogger(Programs.class).error("exiting: {}", message, isBug ? failure : null);
+      LogOutput.flush();
     }
     if (!LogOutput.isJsonOnStandardError()) {
-      say(commandLine, message);
-      if (isBug) {
-        failure.printStackTrace(commandLine.getErr());
-      }
+      LogOutput.inTime(
+          () -> {
+            say(commandLine, message);
+            if (isBug) {
+              failure.printStackTrace(commandLine.getErr());
+            }
+          });
     }
     return commandLine.getCommandSpec().exitCodeOnExecutionException();
   }

@@ -1,6 +1,5 @@
 package io.hotshot4j.program.internal.http;
 
-import io.hotshot4j.server.internal.log.LogOutput;
 import java.util.ArrayList;
 import java.util.List;
 import org.eclipse.jetty.io.Connection;
@@ -13,7 +12,7 @@ final class ServerThreads extends QueuedThreadPool {
 
   ServerThreads(int most) {
     super(most, 4);
-    setName(LogOutput.SERVER_THREADS);
+    setName("http");
   }
 
   /**

@@ -19,7 +19,8 @@ public final class FallbackConfigurator extends DefaultJoranConfigurator {
     boolean hasFile = super.configure(loggers) == ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     if (!hasFile && !root.iteratorForAppenders().hasNext()) {
       root.setLevel(Level.ERROR);
-      LogOutput.use(loggers, LogOutput.Format.TEXT, LogOutput.standardError());
+      // No queue: the library may not add a shutdown hook to write its last lines.
+      root.addAppender(LogOutput.start(loggers, LogOutput.Format.TEXT, LogOutput.standardError()));
     }
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }

@@ -5,17 +5,16 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
-import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
-import ch.qos.logback.core.joran.spi.ConsoleTarget;
 import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.Duration;
 import ch.qos.logback.core.util.FileSize;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.file.Directories;
+import io.hotshot4j.support.internal.thread.DaemonThreads;
 import io.hotshot4j.support.internal.warmup.WarmUpThreadDetector;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,8 +32,8 @@ public final class LogOutput {
   /** So that a full file is put aside at once, not a minute later. */
   private static final Duration BETWEEN_LOOKS = Duration.buildByMilliseconds(0);
 
-  /** A thread whose name starts with this never waits for the log's output. */
-  public static final String SERVER_THREADS = "http";
+  /** The longest wait for each step of a program's last output. */
+  private static final long LAST_LINES_NANOS = 3_000_000_000L;
 
   private LogOutput() {}
 
@@ -71,7 +70,14 @@ public final class LogOutput {
     }
   }
 
-  static void use(
+  private static void use(
+      LoggerContext context, Format format, OutputStreamAppender<ILoggingEvent> output) {
+    LogQueue queue = new LogQueue(context, start(context, format, output));
+    root(context).detachAndStopAllAppenders();
+    root(context).addAppender(queue);
+  }
+
+  static OutputStreamAppender<ILoggingEvent> start(
       LoggerContext context, Format format, OutputStreamAppender<ILoggingEvent> output) {
     Encoder<ILoggingEvent> lines =
         switch (format) {
@@ -82,10 +88,20 @@ public final class LogOutput {
     lines.start();
     output.setContext(context);
     output.setEncoder(lines);
-    output.addFilter(new ServerLines(output));
     output.start();
-    root(context).detachAndStopAllAppenders();
-    root(context).addAppender(output);
+    return output;
+  }
+
+  /** Writes the lines that are waiting, but gives up after 3 s. Call it before the process ends. */
+  public static void flush() {
+    if (first() instanceof LogQueue queue) {
+      inTime(queue::drain);
+    }
+  }
+
+  /** Runs a task that writes a program's last output, and waits at most 3 s for it. */
+  public static void inTime(Runnable writing) {
+    DaemonThreads.join(DaemonThreads.start("last-lines", writing), LAST_LINES_NANOS);
   }
 
   /** Makes SIGHUP reopen the log file, if there is one, instead of ending the process. */
@@ -138,11 +154,16 @@ public final class LogOutput {
 
   /** Returns whether the log goes to standard error as JSON. */
   public static boolean isJsonOnStandardError() {
-    return current() instanceof ConsoleAppender<ILoggingEvent> console
+    return !isFile()
+        && current() instanceof OutputStreamAppender<ILoggingEvent> console
         && console.getEncoder() instanceof JsonLines;
   }
 
   private static @Nullable Appender<ILoggingEvent> current() {
+    return first() instanceof LogQueue queue ? queue.output() : first();
+  }
+
+  private static @Nullable Appender<ILoggingEvent> first() {
     if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
       return null;
     }
@@ -151,9 +172,13 @@ public final class LogOutput {
   }
 
   static OutputStreamAppender<ILoggingEvent> standardError() {
-    ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
-    console.setTarget(ConsoleTarget.SystemErr.getName());
-    return console;
+    return new OutputStreamAppender<>() {
+      @Override
+      public void start() {
+        setOutputStream(new CheckedStream());
+        super.start();
+      }
+    };
   }
 
   private static OutputStreamAppender<ILoggingEvent> rolling(LogFile file, LoggerContext context)
@@ -164,7 +189,13 @@ public final class LogOutput {
     Files.newOutputStream(given, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
     if (!Files.isRegularFile(given)) {
       // Rotation would rename a device such as /dev/stdout.
-      FileAppender<ILoggingEvent> device = new FileAppender<>();
+      FileAppender<ILoggingEvent> device =
+          new FileAppender<>() {
+            @Override
+            public void openFile(String name) throws IOException {
+              setOutputStream(new CheckedStream(name));
+            }
+          };
       device.setFile(given.toString());
       return device;
     }

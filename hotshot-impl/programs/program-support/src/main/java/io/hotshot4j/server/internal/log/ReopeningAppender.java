@@ -21,13 +21,14 @@ final class ReopeningAppender extends RollingFileAppender<ILoggingEvent> {
   }
 
   /** Opens the file of the configured name. If that fails, the previous file stays in use. */
-  void reopen() throws IOException {
+  synchronized void reopen() throws IOException {
     openFile(getFile());
   }
 
   @Override
   public void openFile(String name) throws IOException {
     super.openFile(name);
+    setOutputStream(new CheckedStream(name));
     opened = named();
   }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.hotshot4j.server.internal.log.LogOutput;
 import io.hotshot4j.tiers.Loopback;
 import io.javalin.Javalin;
 import java.io.BufferedReader;
@@ -126,7 +125,7 @@ class BlockedRoutesTest {
     for (Socket each : waiting) {
       assertStatus(200, each);
     }
-    threads.forEach(name -> assertTrue(name.startsWith(LogOutput.SERVER_THREADS), name));
+    threads.forEach(name -> assertTrue(name.startsWith("http"), name));
   }
 
   @Test

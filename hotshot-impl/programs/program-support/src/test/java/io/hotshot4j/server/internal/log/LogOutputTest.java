@@ -75,6 +75,7 @@ class LogOutputTest {
     Path file = open(LogOutput.Format.TEXT, 1);
     LOG.info("a stranger says {}", "x\n2026-01-01T00:00:00.000Z ERROR Node lost\u001b[2J");
     LOG.error("failed", new IOException("no\nroom"));
+    LogOutput.flush();
     List<String> lines = Files.readAllLines(file);
     assertEquals(2, lines.size(), lines.toString());
     assertTrue(
@@ -94,6 +95,7 @@ class LogOutputTest {
     for (long written = 0; written < 5 * BOUND; written += 100) {
       LOG.info("event {} {}", count++, "x".repeat(100));
     }
+    LogOutput.flush();
     try (Stream<Path> all = Files.list(directory)) {
       assertEquals(
           List.of("node.log", "node.log.1", "node.log.2"),
@@ -126,10 +128,12 @@ class LogOutputTest {
   void aMovedFileIsReopened() throws IOException {
     Path file = open(LogOutput.Format.TEXT, 1);
     LOG.info("x".repeat(BOUND - 200));
+    LogOutput.flush();
     Path moved = Files.move(file, directory.resolve("moved"));
     LogOutput.reopen();
     LOG.info("y".repeat(500));
     LOG.info("last");
+    LogOutput.flush();
     assertEquals(1, Files.readAllLines(moved).size());
     assertEquals(3, Files.readAllLines(file).size());
   }
@@ -140,6 +144,7 @@ class LogOutputTest {
     Path moved = Files.move(file, directory.resolve("moved"));
     Files.createDirectory(file);
     LogOutput.reopen();
+    LogOutput.flush();
     assertTrue(Files.readString(moved).contains("cannot reopen the log file"));
   }
 
@@ -147,9 +152,11 @@ class LogOutputTest {
   void withoutSignalsAMovedFileIsNoticedAtTheNextLine() throws IOException {
     Path file = open(LogOutput.Format.TEXT, 1);
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-    ((ReopeningAppender) context.getLogger("ROOT").iteratorForAppenders().next()).followName();
+    var queue = (LogQueue) context.getLogger("ROOT").iteratorForAppenders().next();
+    ((ReopeningAppender) queue.output()).followName();
     Files.move(file, directory.resolve("moved"));
     LOG.info("next");
+    LogOutput.flush();
     assertTrue(Files.readString(file).contains("next"));
   }
 
@@ -160,6 +167,7 @@ class LogOutputTest {
       open(LogOutput.Format.TEXT, link);
       LOG.info("x".repeat(2 * BOUND));
       LOG.info("next");
+      LogOutput.flush();
       assertTrue(Files.isSymbolicLink(link), link.toString());
     }
     assertTrue(Files.exists(directory.resolve("real.1")));
@@ -180,6 +188,7 @@ class LogOutputTest {
   }
 
   private static List<JsonNode> parsed(Path file) throws IOException {
+    LogOutput.flush();
     return Files.readAllLines(file).stream().map(LogOutputTest::parse).toList();
   }
 
