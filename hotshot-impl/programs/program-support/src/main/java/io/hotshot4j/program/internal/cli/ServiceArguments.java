@@ -109,6 +109,7 @@ public final class ServiceArguments {
           "--log-file " + logFile + " cannot be written: " + FailureText.describe(e), e);
     }
     LogOutput.reopenOnHangup();
+    Programs.handleUncaught();
     CommandSpec spec = Objects.requireNonNull(program);
     LOG.info("settings: {}", Sources.inForce(spec));
     Sources.unanchoredStorage(spec)
@@ -118,6 +119,13 @@ public final class ServiceArguments {
                     "storage in the configuration file is relative to the working directory, so a"
                         + " start from elsewhere would not find this state: set it to {}",
                     path.toAbsolutePath()));
+    if (Sources.hasJoinedStorage(spec)) {
+      LOG.warn(
+          "the name of the data directory ends in a setting that was joined to its line, and that"
+              + " setting has no effect. Keep this directory: quote its name, and add the setting"
+              + " on a new line. Never return to the earlier directory: its safety record is old,"
+              + " so the member could vote twice");
+    }
     for (String place : Sources.emptyPaths(spec)) {
       LOG.warn("{} is empty, so the default applies; fill it in or remove it", place);
     }

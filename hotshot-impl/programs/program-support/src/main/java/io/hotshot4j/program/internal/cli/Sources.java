@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Stack;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   private final Map<String, String> environment;
   private final UserPaths paths;
   private ConfigFile file = ConfigFile.NONE;
+  private boolean hasJoinedStorage;
 
   /**
    * Those of a program.
@@ -116,6 +118,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
       @Nullable ArgSpec argument,
       Map<String, Object> info) {
     file = ConfigFile.NONE;
+    hasJoinedStorage = false;
     OptionSpec config = program.findOption(ServiceArguments.CONFIG);
     if (config != null && arguments.stream().noneMatch(word -> asksForHelp(program, word))) {
       List<String> names =
@@ -135,6 +138,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
         throw new ParameterException(program.commandLine(), FileFaults.explain(e), e);
       }
       program.options().forEach(option -> refuseEmpty(option, arguments));
+      refuseJoinedLines(program, names);
     }
     List<String> inOrder = new ArrayList<>(arguments);
     Collections.reverse(inOrder);
@@ -142,6 +146,40 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
         .options()
         .forEach(option -> SecretOptions.check(option, inOrder, written(option), paths));
     return false;
+  }
+
+  /**
+   * Refuses a value that ends in another setting, as after appending to a file that has no final
+   * newline. A data directory that already has such a name is accepted, because it holds the newest
+   * safety record.
+   */
+  private void refuseJoinedLines(CommandSpec program, List<String> names) {
+    Pattern joined =
+        Pattern.compile(
+            "(?i:%s)\\s+=\\s*\\S|(?:%s)="
+                .formatted(
+                    String.join("|", names),
+                    variables.isEmpty()
+                        ? "(?!)"
+                        : String.join("|", variables.values()).replace(" or ", "|")));
+    for (OptionSpec option : program.options()) {
+      Optional<UserPaths.Written> value = written(option).filter(UserPaths.Written::mayHaveComment);
+      if (value.isEmpty() || !joined.matcher(value.get().text()).find()) {
+        continue;
+      }
+      if (!option.type().equals(Storage.class) || !paths.holdsState(value.get())) {
+        throw new ParameterException(
+            program.commandLine(),
+            "the value of %s in %s ends in another setting: put each setting on its own line, or quote the value in the file of --config"
+                .formatted(name(option), place(option).orElseThrow()));
+      }
+      hasJoinedStorage = true;
+    }
+  }
+
+  /** Returns whether the name of the existing data directory ends in another setting. */
+  static boolean hasJoinedStorage(CommandSpec program) {
+    return program.defaultValueProvider() instanceof Sources sources && sources.hasJoinedStorage;
   }
 
   /** A template whose variable was not filled in must not turn a protection off. */

@@ -81,6 +81,15 @@ final class UserPaths {
                 .orElse(here)));
   }
 
+  /** Returns whether a value names an existing data directory. */
+  boolean holdsState(Written written) {
+    try {
+      return storage(written).directory().filter(Directories::holdsState).isPresent();
+    } catch (TypeConversionException e) {
+      return false;
+    }
+  }
+
   /** Whether a start from another directory would not find what this path was converted to. */
   boolean dependsOnWorkingDirectory(Written written, Path converted) {
     return beside(written, converted.toString()).isPresent();
