@@ -86,11 +86,11 @@ final class AcceptedPart {
     AcceptedPart part = new AcceptedPart(position, AcceptedSegment.sequence(content));
     AcceptedSegment.read(
         content,
-        (offset, length) ->
-            part.add(
-                AcceptedSegment.transactionAt(content, offset + TRANSACTION, length),
-                offset,
-                AcceptedSegment.crcAt(content, offset)));
+        (offset, length) -> {
+          Transaction read = AcceptedSegment.transactionAt(content, offset + TRANSACTION, length);
+          // The bytes stay on the disk, because the file may be larger than the heap.
+          part.add(read, offset, AcceptedSegment.crcAt(content, offset)).transaction = null;
+        });
     return part;
   }
 

@@ -32,6 +32,8 @@ import org.slf4j.LoggerFactory;
 public final class Sequencer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Sequencer.class);
 
+  static final PoolLimits POOL = poolFor(Runtime.getRuntime().maxMemory());
+
   private final Optional<NodeHome> state;
   private final SequencerGateway gateway;
   private final ApiServer api;
@@ -52,7 +54,7 @@ public final class Sequencer implements AutoCloseable {
       gateway =
           new SequencerGateway(
               new RunState(settings.network().waiting(), System::nanoTime),
-              PoolLimits.defaults(),
+              POOL,
               settings.retrieval(),
               EthereumKey.ofMember(identity.key()::deriveSecret));
       parts.add(gateway.registry());
@@ -112,7 +114,11 @@ public final class Sequencer implements AutoCloseable {
       parts
           .add(node.startInBackground())
           .ended()
-          .whenComplete((nothing, failure) -> onEnd(failure, settings.network()));
+          .whenComplete((nothing, failure) -> onEnd(failure, settings.network()))
+          // The failure cannot be described if classes no longer load.
+          .whenComplete(
+              (nothing, failure) ->
+                  Optional.ofNullable(failure).ifPresent(ended::completeExceptionally));
     } catch (RuntimeException e) {
       // Failure policy: the caller gets the failure, and nothing stays open.
       parts.close();
@@ -152,6 +158,16 @@ public final class Sequencer implements AutoCloseable {
   /** Starts a sequencer on a disk whose free space a test controls. */
   static Sequencer start(SequencerSettings settings, Function<Path, Disk> disks) {
     return new Sequencer(settings, Optional.empty(), false, disks);
+  }
+
+  /** Returns the default limits, reduced in proportion if the heap is below 448 MiB. */
+  static PoolLimits poolFor(long heapBytes) {
+    PoolLimits most = PoolLimits.defaults();
+    double share = Math.min(1, heapBytes / (7.0 * most.bytes()));
+    return new PoolLimits(
+        (int) (most.transactions() * share),
+        (long) (most.bytes() * share),
+        most.transactionBytes());
   }
 
   /** Returns the port of the HTTP API. */

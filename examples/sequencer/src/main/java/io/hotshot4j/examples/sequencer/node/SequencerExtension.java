@@ -138,6 +138,7 @@ final class SequencerExtension implements NodeExtension {
     NodeOptions options =
         defaults
             .withTiming(network.cdn().isPresent() ? defaults.timing() : network.timing())
+            .withPool(Sequencer.POOL)
             .withStartMode(settings.startMode())
             .withRetrieval(settings.retrieval());
     // Blocks that the engine no longer needs are kept as long as the database has them.
