@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,15 @@ final class EngineApi {
 
   /** Besu answers INVALID with this reason for a block that it could not execute. */
   private static final String MISSING_STATE = "Unable to process block because parent world state";
+
+  /** The system contracts up to Osaka, by their names in EIP-7910. */
+  private static final Set<String> SYSTEM_CONTRACTS =
+      Set.of(
+          "BEACON_ROOTS_ADDRESS",
+          "CONSOLIDATION_REQUEST_PREDEPLOY_ADDRESS",
+          "DEPOSIT_CONTRACT_ADDRESS",
+          "HISTORY_STORAGE_ADDRESS",
+          "WITHDRAWAL_REQUEST_PREDEPLOY_ADDRESS");
 
   private final JsonRpc rpc;
 
@@ -80,8 +90,14 @@ final class EngineApi {
     }
   }
 
-  /** The time from which a client uses the methods of a fork. */
-  record Activation(long seconds, Fork fork) {}
+  /**
+   * The time from which a client has a fork.
+   *
+   * @param fork the newest known fork that it includes
+   * @param hasUnknownContract whether it has a precompiled or system contract of no known fork
+   * @param blobs its blob schedule, if the client tells it
+   */
+  record Activation(long seconds, Fork fork, boolean hasUnknownContract, Optional<Object> blobs) {}
 
   EngineApi(JsonRpc rpc) {
     this.rpc = rpc;
@@ -113,14 +129,22 @@ final class EngineApi {
     return all;
   }
 
-  /** The answer does not name a fork, but lists its precompiled contracts. */
+  /** The answer does not name a fork, but lists its precompiled and system contracts. */
   private static Activation activation(Json fork) throws JsonException {
     Json contracts = fork.field("precompiles");
+    Json system = fork.field("systemContracts");
+    // Clients differ in the names of precompiled contracts, so these are known by their addresses.
+    boolean isUnknown = system.isObject() && !SYSTEM_CONTRACTS.containsAll(system.keys());
+    for (Json address : contracts.values()) {
+      isUnknown |= address.text().matches("(?i)0x(?!0*([0-9a-f]|10|11|100)$).*");
+    }
     return new Activation(
         fork.field("activationTime").integer(),
         !contracts.field("P256VERIFY").isNull()
             ? Fork.OSAKA
-            : contracts.field("BLS12_G1ADD").isNull() ? Fork.CANCUN : Fork.PRAGUE);
+            : contracts.field("BLS12_G1ADD").isNull() ? Fork.CANCUN : Fork.PRAGUE,
+        isUnknown,
+        Optional.ofNullable(fork.field("blobSchedule").plain()));
   }
 
   Tip genesis() throws JsonException {

@@ -70,6 +70,13 @@ final class ForkCheck {
 
   /** The client names its current fork, and the next and last ones if there are any. */
   private Optional<String> compare(List<EngineApi.Activation> theirs) {
+    for (EngineApi.Activation each : theirs) {
+      if (each.hasUnknownContract() || changesNothingKnown(each, theirs)) {
+        return Optional.of(
+            "the node has %s, but its client has an unknown fork from %d; the newest that works is Osaka, with BPO1 and BPO2"
+                .formatted(forks, each.seconds()));
+      }
+    }
     EngineApi.Activation current = theirs.get(0);
     NavigableMap<Long, Fork> expected = new TreeMap<>();
     long now = clock.instant().getEpochSecond();
@@ -86,12 +93,21 @@ final class ForkCheck {
         : Optional.of("the node has %s, but its client has %s".formatted(forks, describe(theirs)));
   }
 
+  /** Returns whether a fork that the node lacks looks like an earlier one, even in its blobs. */
+  private boolean changesNothingKnown(EngineApi.Activation later, List<EngineApi.Activation> all) {
+    return later.blobs().isPresent()
+        && !forks.times().contains(later.seconds())
+        && all.stream()
+            .filter(it -> it.seconds() < later.seconds() && it.fork() == later.fork())
+            .anyMatch(it -> it.blobs().equals(later.blobs()));
+  }
+
   private static String describe(List<EngineApi.Activation> theirs) {
     return String.join(
         ", ",
         theirs.stream()
-            .distinct()
             .map(each -> each.fork().title() + " from " + each.seconds())
+            .distinct()
             .toList());
   }
 }

@@ -45,6 +45,14 @@ class ForkCheckTest {
     if (words.get(0).equals("osaka")) {
       contracts.put("P256VERIFY", "0x0100");
     }
+    ObjectNode system = json.putObject("systemContracts").put("BEACON_ROOTS_ADDRESS", "0x01");
+    json.putObject("blobSchedule").put("max", words.contains("copy") ? "osaka" : fork);
+    if (words.contains("system")) {
+      system.put("BUILDER_EXIT_CONTRACT_ADDRESS", "0x04");
+    }
+    if (words.contains("precompile")) {
+      contracts.put("NEW", "0x%040x".formatted(0x12));
+    }
   }
 
   private ForkCheck checkOf(long prague, long osaka) {
@@ -69,7 +77,12 @@ class ForkCheckTest {
     "-999, 499, prague;osaka 500, false",
     "-999, 501, prague;osaka 500, false",
     "100, -1, cancun;prague 100;osaka 500, false",
-    "-999, -1, osaka, false"
+    "-999, -1, osaka, false",
+    "-999, -999, osaka;osaka 500, true",
+    "-999, -999, osaka;osaka 500 system, false",
+    "-999, -999, osaka;osaka 500;osaka 900 precompile, false",
+    "-999, -999, osaka;osaka 500 copy, false",
+    "-999, -999, osaka -500 system, false"
   })
   void aDifferenceIsFoundBeforeTheFork(long prague, long osaka, String client, boolean agree) {
     answer(client);
