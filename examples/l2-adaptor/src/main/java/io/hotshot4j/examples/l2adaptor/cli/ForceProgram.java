@@ -9,6 +9,7 @@ import io.hotshot4j.ethereum.internal.l1.MessageQueue;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.examples.l2adaptor.force.Delivery;
 import io.hotshot4j.examples.l2adaptor.force.ForcedTransaction;
+import io.hotshot4j.examples.l2adaptor.setup.Activator;
 import io.hotshot4j.l1.L1Position;
 import io.hotshot4j.program.internal.ProgramException;
 import io.hotshot4j.program.internal.cli.Converters;
@@ -86,6 +87,12 @@ final class ForceProgram extends Subcommand {
       description = "How long to wait for delivery; 0s returns after sending. [default: 1h]")
   private Duration wait = Duration.ZERO;
 
+  @Option(
+      names = "--allow-rules-1",
+      description =
+          "Send it even if the rollup has not been deployed, which then starts on rules 1.")
+  private boolean allowsRulesOne;
+
   @Override
   protected void run() throws IOException, InterruptedException {
     ForcedTransaction forced = ForcedTransaction.parse(hex);
@@ -103,6 +110,14 @@ final class ForceProgram extends Subcommand {
     try (HotShotClient hotshot = connect(genesis);
         Delivery delivery = new Delivery(hotshot, this::tell, time())) {
       delivery.requireInbox(address);
+      if (!allowsRulesOne
+          && new Activator(hotshot, target, Optional.of(forced.chainId()), 0, Optional.empty())
+              .isNew()) {
+        throw new ProgramException(
+            ("namespace %s has no rollup yet, and this transaction would start one on rules 1, so"
+                    + " nothing was sent. Run 'l2-adaptor deploy' first, correct --namespace, or pass --allow-rules-1")
+                .formatted(Long.toUnsignedString(target)));
+      }
       tell("Sending transaction %s to the inbox...".formatted(forced.hash()));
       Hash hash = contracts.send(inbox, target, forced.envelope());
       String next = "L1 has mined " + hash + ", so do not send it again";

@@ -2,6 +2,7 @@ package io.hotshot4j.examples.l2adaptor.setup;
 
 import io.hotshot4j.api.types.DecodeException;
 import io.hotshot4j.api.types.Hash;
+import io.hotshot4j.client.ClientException;
 import io.hotshot4j.client.HotShotClient;
 import io.hotshot4j.client.NamespaceBlocks;
 import io.hotshot4j.client.NamespaceStream;
@@ -70,6 +71,26 @@ public final class Activator {
       }
     }
     return derivation.stage();
+  }
+
+  /** Returns whether the rollup is known to be new, after reading for at most 30 seconds. */
+  public boolean isNew() throws IOException, InterruptedException {
+    long height = hotshot.height();
+    long end = System.nanoTime() + READ_TIMEOUT.toNanos();
+    try (NamespaceStream stream = hotshot.stream(rollup.namespace(), next)) {
+      while (next <= height && derivation.stage().equals(Stage.NEW)) {
+        long left = end - System.nanoTime();
+        Optional<NamespaceBlocks> blocks =
+            left > 0 ? stream.next(Duration.ofNanos(left)) : Optional.empty();
+        if (blocks.isEmpty()) {
+          return false;
+        }
+        read(blocks.get());
+      }
+    } catch (ClientException pruned) {
+      return false;
+    }
+    return derivation.stage().equals(Stage.NEW);
   }
 
   private IOException unreadable() {

@@ -147,7 +147,10 @@ class ForcedTransactionTest {
     Anvil node = closing(Anvils.rollup(902));
     URI adaptor = RELEASED.isEmpty() ? adaptor(node) : released(node, directory);
 
-    String printed = run(0, force(inbox, transfer(WALLET, 902)) + " --l2-provider " + adaptor);
+    String command = force(inbox, transfer(WALLET, 902)) + " --l2-provider " + adaptor;
+    requireRefusal("Run 'l2-adaptor deploy' first", command);
+
+    String printed = run(0, command + " --allow-rules-1");
 
     assertTrue(printed.contains("executed in L2 block 1"), printed);
   }
