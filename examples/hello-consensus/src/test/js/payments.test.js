@@ -1,6 +1,7 @@
 // Deposits on a model of L1, with a wallet that interferes, in virtual time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { secp256k1 } from "@noble/curves/secp256k1";
 import { concat, numberToHex, pad, toEventSelector, toFunctionSelector } from "viem";
 import { uint } from "./bytes.js";
 import { virtualTime } from "./clock.js";
@@ -15,6 +16,7 @@ const NEVER = new Promise(() => {});
 
 class World {
   head = 100;
+  finalized = 90;
   pool = [];
   mined = [];
   /** The nodes' status of each deposit. */
@@ -73,14 +75,16 @@ class World {
     return hash;
   }
 
-  #logs({ to, from, index, value, hash, reverts }) {
+  #logs({ to, from, index, value, hash, reverts, deposits }) {
     const topics = [
       toEventSelector("Sent(uint64,address,uint64,uint64)"),
       uint(index, 32),
       pad(from),
     ];
     const data = concat([uint(0, 32), uint(BigInt(value) / 10n ** 9n, 32)]);
-    return to === BRIDGE && !reverts ? [{ address: to, topics, data, transactionHash: hash }] : [];
+    return (to === BRIDGE || deposits) && !reverts
+      ? [{ address: BRIDGE, topics, data, transactionHash: hash }]
+      : [];
   }
 
   eth_requestAccounts = () => [OWNER.address];
@@ -98,6 +102,7 @@ class World {
   eth_getTransactionByHash = (hash) =>
     [...this.pool, ...this.mined].find((it) => it.hash === hash) ?? null;
   eth_getBlockByNumber = (at) => ({
+    number: at === "finalized" ? numberToHex(this.finalized) : at,
     transactions: this.mined.filter(({ block }) => block === Number(at)),
   });
   eth_getLogs = ({ fromBlock, toBlock }) =>
@@ -154,6 +159,75 @@ for (const changes of [{ to: OWNER.address }, { reverts: true }, { input: "0x98b
     l1.mine(changes);
     const { code, inDoubt } = await outcome;
     assert.deepEqual([code, inDoubt, (await l1.connect()).pending()], ["reverted", false, []]);
+  });
+}
+
+/** Lets a sponsor's transaction with these authorizations take the nonce of a deposit. */
+async function sponsored(t, authorizationList, changes = { to: OWNER.address }) {
+  const l1 = new World(t);
+  const { outcome } = await l1.deposit();
+  const transaction = l1.mine({ nonce: "0x63", input: "0x", authorizationList, ...changes });
+  return { l1, outcome, transaction };
+}
+
+async function authorization(changes, signer = OWNER) {
+  const signed = await signer.signAuthorization({
+    address: BRIDGE,
+    chainId: 5,
+    nonce: 0,
+    ...changes,
+  });
+  const { address, r, s, chainId, nonce, yParity } = signed;
+  const numbers = Object.entries({ chainId, nonce, yParity }).map(([k, n]) => [k, numberToHex(n)]);
+  return { address, r, s, ...Object.fromEntries(numbers) };
+}
+
+for (const chainId of [0, 5]) {
+  test(`an authorization for chain ${chainId} cancels a deposit once it is final`, async (t) => {
+    const { l1, outcome } = await sponsored(t, [await authorization({ chainId })]);
+    const { inDoubt, pending } = await outcome;
+    assert.ok(inDoubt);
+    l1.finalized = l1.head;
+    await assert.rejects((await l1.connect()).resume(pending), {
+      code: "reverted",
+      inDoubt: false,
+    });
+  });
+}
+
+test("invalid authorizations cancel nothing", async (t) => {
+  const valid = await authorization();
+  const { l1, outcome } = await sponsored(t, [
+    await authorization({ chainId: 1 }),
+    await authorization({ nonce: 1 }),
+    await authorization({}, privateKeyToAccount(uint(2, 32))),
+    { ...valid, r: "0x0" },
+    { ...valid, yParity: numberToHex(27 + Number(valid.yParity)) },
+    {
+      ...valid,
+      s: numberToHex(secp256k1.CURVE.n - BigInt(valid.s)),
+      yParity: numberToHex(1 - Number(valid.yParity)),
+    },
+  ]);
+  l1.finalized = l1.head;
+  assert.ok((await outcome).inDoubt);
+});
+
+test("an authorization cancels nothing without proof that its block raised the nonce", async (t) => {
+  const { l1, outcome } = await sponsored(t, [await authorization()]);
+  l1.finalized = l1.head;
+  l1.faults = { eth_getTransactionCount: (_, at) => (at < 103 ? fails() : "0x1") };
+  assert.ok((await outcome).inDoubt);
+});
+
+for (const nonce of ["0x0", "0x63"]) {
+  test(`a deposit by the account's code, in a transaction with nonce ${nonce}, is named`, async (t) => {
+    const changes = { to: OWNER.address, nonce, deposits: true };
+    const { l1, outcome, transaction } = await sponsored(t, [await authorization()], changes);
+    l1.finalized = l1.head;
+    const error = await outcome;
+    assert.deepEqual([error.inDoubt, error.transaction], [true, transaction]);
+    assert.equal((await l1.connect()).pending().length, 1);
   });
 }
 

@@ -10,7 +10,7 @@ import { Search } from "./transactions.js";
 /** @import { Context } from "./hotshot.js" */
 /** @import { Deposit, Progress } from "./index.js" */
 /** @import { Sent } from "./journal.js" */
-/** @typedef {{ isFinal?: boolean, problem?: string, index?: bigint, deposit?: Deposit }} Finding */
+/** @typedef {{ isFinal?: boolean, problem?: string, index?: bigint, deposit?: Deposit, delegated?: `0x${string}` }} Finding */
 
 /** Ethereum finalizes a block within about 20 minutes. */
 const TIMEOUT_MILLIS = 1_800_000;
@@ -110,6 +110,11 @@ export class Payments {
         index: last.index,
         problem: error.message,
       }));
+      if (last.delegated) {
+        const message = `the account's code (EIP-7702) may have made this deposit in ${last.delegated}`;
+        const details = { inDoubt: true, transaction: last.delegated, pending: sent.id };
+        throw new RollupError("timeout", message, details);
+      }
       if (last.index !== undefined) onMined();
       failures = last.isFinal && last.problem ? failures + 1 : 0;
       if (last.isFinal && (!last.problem || failures >= FAILED_POLLS)) {
@@ -136,6 +141,7 @@ export class Payments {
   async #look(search, sent, expected) {
     const delivery = expected === undefined ? null : await this.#delivery(expected);
     const found = await search.poll();
+    if (found && found !== "replaced" && "delegated" in found) return found;
     const index =
       found && found !== "replaced" ? this.#bridge.indexIn(found, BigInt(sent.gwei)) : undefined;
     // Anyone may have paid a claim meanwhile.

@@ -1,5 +1,7 @@
 // Finds what has become of a transaction, which a wallet may replace, or send without telling.
+import { secp256k1 } from "@noble/curves/secp256k1";
 import { numberToHex } from "viem";
+import { recoverAuthorizationAddress } from "viem/utils";
 
 /** @import { Hex, RpcTransaction, RpcTransactionReceipt } from "viem" */
 /** @import { Bridge } from "./bridge.js" */
@@ -25,6 +27,7 @@ export class Search {
   #unrelated = new Set();
   /** The block that has used the nonce is above the first of these, and at most the second. @type {number[]} */
   #bounds = [];
+  #finalized = -1;
 
   /** @param {Bridge} bridge @param {Journal} journal @param {Sent} sent */
   constructor(bridge, journal, sent) {
@@ -36,8 +39,9 @@ export class Search {
   }
 
   /**
-   * Returns the transaction's receipt, "replaced" if another has its nonce, or null while it is not
-   * mined. Throws if the wallet fails or is on another chain.
+   * Returns the transaction's receipt, "replaced" if another has used its nonce, `{ delegated }` with
+   * that one's hash if it may have paid instead, or null while it is not mined. Throws if the
+   * wallet fails or is on another chain.
    */
   async poll() {
     const from = this.#from;
@@ -45,16 +49,16 @@ export class Search {
       await this.#bridge.requireChain();
       const found = await this.#find();
       await this.#bridge.requireChain();
-      if (found && found !== "replaced")
+      if (found && found !== "replaced" && !("delegated" in found))
         this.#journal.update(this.#sent, { hash: found.transactionHash });
       return found;
     } catch (error) {
-      [this.#from, this.#bounds] = [from, []];
+      [this.#from, this.#bounds, this.#finalized] = [from, [], -1];
       throw error;
     }
   }
 
-  /** @returns {Promise<RpcTransactionReceipt | "replaced" | null>} */
+  /** @returns {Promise<RpcTransactionReceipt | "replaced" | { delegated: Hex } | null>} */
   async #find() {
     const [wallet, sent] = [this.#wallet, this.#sent];
     if (sent.hash) {
@@ -68,12 +72,30 @@ export class Search {
     if (sent.nonce !== undefined && !(await this.#isNonceUsed(head))) return null;
     const found = (await this.#inLogs(head)) ?? (await this.#byNonce(head));
     if (!found) return null;
-    if (!this.#isAlike(found)) return "replaced";
+    if (Array.isArray(found)) return this.#replacedBy(found);
+    if (!this.#isAlike(found))
+      return found.to?.toLowerCase() === this.#bridge.address
+        ? "replaced"
+        : this.#replacedBy([found]);
     if (found.hash !== sent.hash) {
       if (this.#journal.isOfOther(sent, found.hash)) return "replaced";
       if (this.#journal.mayBeOfNewer(sent, Number(found.nonce))) return null;
     }
     return wallet.ask("eth_getTransactionReceipt", found.hash);
+  }
+
+  /**
+   * Looks for the payment in other transactions, where an account's code (EIP-7702) can make it.
+   * @param {RpcTransaction[]} transactions
+   */
+  async #replacedBy(transactions) {
+    for (const { hash } of this.#sent.claimed ? [] : transactions) {
+      const receipt = await this.#wallet.ask("eth_getTransactionReceipt", hash);
+      if (!receipt) return null;
+      if (this.#bridge.indexIn(receipt, BigInt(this.#sent.gwei)) !== undefined)
+        return { delegated: hash };
+    }
+    return /** @type {const} */ ("replaced");
   }
 
   /** @param {RpcTransaction} transaction */
@@ -118,7 +140,8 @@ export class Search {
 
   /**
    * Bisects for the transaction with the nonce, one step in each poll. A missing log would not
-   * prove a cancellation.
+   * prove a cancellation. If an authorization has used the nonce, this returns the transactions
+   * that have it, as in doc/design/payments.md.
    * @param {number} head
    */
   async #byNonce(head) {
@@ -137,7 +160,34 @@ export class Search {
       ({ from, nonce }) =>
         from.toLowerCase() === this.#wallet.account && Number(nonce) === this.#sent.nonce,
     );
-    this.#bounds = found ? [below, upTo] : [];
-    return found;
+    const sponsors = [];
+    for (const each of found ? [] : (block?.transactions ?? []))
+      if (await this.#authorizes(each)) sponsors.push(each);
+    this.#bounds = found || sponsors.length ? [below, upTo] : [];
+    if (!sponsors.length) return found;
+    // Finality must be read before the block, so that no reorganization lies between the two.
+    if (this.#finalized < upTo) {
+      const last = await this.#wallet.ask("eth_getBlockByNumber", "finalized", false);
+      this.#finalized = Number(last?.number ?? -1) || -1;
+      return null;
+    }
+    // Anyone can repeat an authorization in a block in which it has no effect.
+    if (!(await this.#isNonceUsed(upTo - 1)) && (await this.#isNonceUsed(upTo))) return sponsors;
+    this.#bounds = [];
+    return null;
+  }
+
+  /** Whether it has a valid authorization by the account, with the nonce. @param {RpcTransaction} transaction */
+  async #authorizes({ authorizationList }) {
+    for (const { address, r, s, ...numbers } of authorizationList ?? []) {
+      const [chainId, nonce] = [Number(numbers.chainId), Number(numbers.nonce)];
+      const yParity = Number(numbers.yParity ?? /** @type {any} */ (numbers).v);
+      if (nonce !== this.#sent.nonce || ![0, this.#bridge.chainId].includes(chainId)) continue;
+      if (yParity > 1 || BigInt(s) > secp256k1.CURVE.n / 2n) continue;
+      const authorization = { address, chainId, nonce, r, s, yParity };
+      const signer = await recoverAuthorizationAddress({ authorization }).catch(() => "");
+      if (signer.toLowerCase() === this.#wallet.account) return true;
+    }
+    return false;
   }
 }

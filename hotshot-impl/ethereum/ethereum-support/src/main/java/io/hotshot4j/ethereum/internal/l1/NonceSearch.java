@@ -2,14 +2,20 @@ package io.hotshot4j.ethereum.internal.l1;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.http.RpcErrorException;
+import io.hotshot4j.ethereum.internal.http.RpcException;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.support.internal.json.Json;
+import io.hotshot4j.support.internal.json.JsonException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** Finds the mined transaction of an account that has a nonce. JSON-RPC has no method for that. */
-record NonceSearch(L1Client l1, EthereumAddress account, long nonce) {
+/**
+ * Finds the transaction that has used a nonce of an account, as its own or in an EIP-7702
+ * authorization. JSON-RPC has no method for that. doc/design/payments.md has the rules.
+ */
+record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonce) {
   private static final int RECENT_BLOCKS = 16;
 
   /** A reorganization can put the transaction below the block in which the nonce was unused. */
@@ -18,13 +24,23 @@ record NonceSearch(L1Client l1, EthereumAddress account, long nonce) {
   /** Logs are tried before reading more blocks than this. An empty answer proves nothing. */
   private static final int MAX_READ_BLOCKS = 256;
 
-  /** The transaction that has used the nonce, and its block. */
-  record Use(long block, Json transaction) {}
+  /** How a transaction has used the nonce. */
+  enum Way {
+    /** It has that nonce. */
+    OWN,
+    /** It has an authorization with that nonce, and has not made the call. */
+    AUTHORIZATION,
+    /** In either way, and the account's code may have made the call. */
+    MAY_HAVE_CALLED
+  }
 
-  /** Looks in the latest blocks. */
+  /** The transaction that has used the nonce, and a block by which it has. */
+  record Use(long block, Json transaction, Way way) {}
+
+  /** Looks for the account's own transaction in the latest blocks. */
   Optional<Use> recent() throws IOException {
     long head = l1.head();
-    return read(head, Math.max(1, head - RECENT_BLOCKS + 1));
+    return read(head, Math.max(1, head - RECENT_BLOCKS + 1), new Authorizations(this));
   }
 
   /**
@@ -58,14 +74,81 @@ record NonceSearch(L1Client l1, EthereumAddress account, long nonce) {
     }
     // A replacement usually follows soon after the original.
     long start = Math.min(last, Math.max(first, unused + 1));
-    Optional<Use> use = read(start, last);
-    return use.isPresent() || start == first ? use : read(start - 1, first);
+    Authorizations seen = new Authorizations(this);
+    Optional<Use> own = read(start, last, seen);
+    if (own.isEmpty() && start != first) {
+      own = read(start - 1, first, seen);
+    }
+    if (own.isPresent()) {
+      // A delegated account makes a batch of calls by sending them to itself.
+      Json mined = own.get().transaction();
+      Call made = Call.of(mined);
+      boolean isBatch = made.to().equals(Optional.of(account)) && !made.data().isEmpty();
+      return isBatch && mayHaveCalled(mined, call, event, seen, own.get().block())
+          ? Optional.of(new Use(own.get().block(), mined, Way.MAY_HAVE_CALLED))
+          : own;
+    }
+    if (seen.hasGap || seen.sponsors.isEmpty()) {
+      return Optional.empty();
+    }
+    // Only the first has used the nonce, but L1 runs the calls of all.
+    for (Json sponsor : seen.sponsors) {
+      if (mayHaveCalled(sponsor, call, event, seen, last)) {
+        return Optional.of(new Use(last, sponsor, Way.MAY_HAVE_CALLED));
+      }
+    }
+    return Optional.of(new Use(last, seen.sponsors.get(0), Way.AUTHORIZATION));
+  }
+
+  /** Returns false only with proof that the account's code made no such call in a transaction. */
+  private boolean mayHaveCalled(
+      Json mined, Call call, Optional<Hash> event, Authorizations seen, long block)
+      throws IOException {
+    String hash = mined.field("hash").hash().toString();
+    Json receipt = l1.call("eth_getTransactionReceipt", hash);
+    if (receipt.isNull()) {
+      throw new RpcException("%s has no receipt for %s yet".formatted(l1.server(), hash));
+    }
+    if (receipt.field("status").counter() == 0) {
+      return false;
+    }
+    if (event.isPresent()) {
+      for (Json log : receipt.field("logs").items()) {
+        if (log.field("address").bytes().equals(call.to().orElseThrow().bytes())
+            && isOfAccount(log, event.get())) {
+          return true;
+        }
+      }
+      return false;
+    }
+    // Other calls leave no trace in a receipt, so it must have run no code at all.
+    EthereumAddress to = Call.of(mined).to().orElse(account);
+    boolean runsDelegate = to.equals(account) && seen.sponsors.contains(mined);
+    for (EthereumAddress each : runsDelegate ? seen.delegates : Set.of(to)) {
+      Optional<Json> code = state("eth_getCode", each, block);
+      if (seen.signers.contains(each) || code.isEmpty() || !code.get().bytes().isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean isOfAccount(Json log, Hash event) throws IOException {
+    List<Json> topics = log.field("topics").items();
+    return topics.size() > 2
+        && topics.get(0).hash().equals(event)
+        && Contract.addressAt(topics.get(2).bytes(32), 0).equals(account);
   }
 
   private Optional<Long> count(long block) throws IOException {
+    Optional<Json> count = state("eth_getTransactionCount", account, block);
+    return count.isEmpty() ? Optional.empty() : Optional.of(count.get().counter());
+  }
+
+  /** Reads a part of an account. Empty if the provider lacks the block's state. */
+  private Optional<Json> state(String method, EthereumAddress of, long block) throws IOException {
     try {
-      return Optional.of(
-          l1.call("eth_getTransactionCount", account.toString(), Json.quantity(block)).counter());
+      return Optional.of(l1.call(method, of.toString(), Json.quantity(block)));
     } catch (RpcErrorException e) {
       if (Failure.of("", e) != Failure.DECLINED) {
         throw e;
@@ -75,28 +158,41 @@ record NonceSearch(L1Client l1, EthereumAddress account, long nonce) {
   }
 
   /** Reads an inclusive range of blocks, in either direction. */
-  private Optional<Use> read(long from, long to) throws IOException {
+  private Optional<Use> read(long from, long to, Authorizations seen) throws IOException {
     long step = from <= to ? 1 : -1;
     for (long number = from; number != to + step; number += step) {
       Json block = l1.call("eth_getBlockByNumber", Json.quantity(number), true);
-      for (Json mined : block.isNull() ? List.<Json>of() : block.field("transactions").items()) {
-        if (mined.field("from").bytes().equals(account.bytes())
-            && mined.field("nonce").counter() == nonce) {
-          return Optional.of(new Use(number, mined));
+      seen.hasGap |= block.isNull();
+      List<Json> all = block.isNull() ? List.of() : block.field("transactions").items();
+      for (Json mined : all) {
+        try {
+          seen.add(mined);
+        } catch (JsonException unknownFormat) {
+          seen.hasGap = true;
+        }
+      }
+      for (Json mined : all) {
+        if (isOwn(mined)) {
+          return Optional.of(new Use(number, mined, Way.OWN));
         }
       }
     }
     return Optional.empty();
   }
 
+  private boolean isOwn(Json mined) throws IOException {
+    return mined.field("from").bytes().equals(account.bytes())
+        && mined.field("nonce").counter() == nonce;
+  }
+
   private Optional<Use> inLogs(EthereumAddress contract, Hash event, long from, long to)
       throws IOException {
     for (Json log : new Contract(l1, contract).logs(event, from, to)) {
-      List<Json> topics = log.field("topics").items();
-      if (topics.size() > 2 && Contract.addressAt(topics.get(2).bytes(32), 0).equals(account)) {
+      if (isOfAccount(log, event)) {
         Json mined = l1.call("eth_getTransactionByHash", log.field("transactionHash").text());
-        if (mined.field("nonce").counter() == nonce) {
-          return Optional.of(new Use(log.field("blockNumber").counter(), mined));
+        // If the account's code has made the call, the nonce may be a sponsor's.
+        if (isOwn(mined) && Call.of(mined).to().equals(Optional.of(contract))) {
+          return Optional.of(new Use(log.field("blockNumber").counter(), mined, Way.OWN));
         }
       }
     }

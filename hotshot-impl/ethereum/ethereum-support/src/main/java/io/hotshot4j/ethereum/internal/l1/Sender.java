@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
 public final class Sender {
   private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
 
+  /** A wallet adds less than this to each gas limit, at random. */
+  static final int GAS_JITTER = 1024;
+
   private static final int MAX_RAISES = 8;
   private static final int POLLS_PER_FEE_CHECK = 5;
   private static final int MAX_BIDS = 16;
@@ -246,7 +249,7 @@ public final class Sender {
       if (!mayAppear && !isPendingAnywhere(nonce)) {
         payment.journal().restartAt(nonce);
         // With a stale nonce, an equal payment would otherwise have the last one's hash.
-        long gas = estimate(call, block) + time.random().nextInt(1024);
+        long gas = estimate(call, block) + time.random().nextInt(GAS_JITTER);
         return new Attempt(call, nonce, gas, origin(id, head), Optional.empty());
       }
       if (polls == WAIT_FOR_OTHERS.dividedBy(POLL)) {
@@ -453,7 +456,7 @@ public final class Sender {
       return Optional.of(new Outcome(receipt, Optional.empty()));
     }
     // A missing receipt proves nothing, because it may come from a back end that lags.
-    Optional<Use> use = search.with(new NonceSearch(l1, address(), attempt.nonce));
+    Optional<Use> use = search.with(new NonceSearch(l1, chainId(), address(), attempt.nonce));
     if (use.isPresent() && !attempt.has(use.get().transaction().field("hash").hash())) {
       return Optional.of(new Outcome(Optional.empty(), use));
     }

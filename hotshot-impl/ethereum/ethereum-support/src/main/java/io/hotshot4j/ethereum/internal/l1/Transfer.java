@@ -2,6 +2,7 @@ package io.hotshot4j.ethereum.internal.l1;
 
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.l1.NonceSearch.Use;
+import io.hotshot4j.ethereum.internal.l1.NonceSearch.Way;
 import io.hotshot4j.support.internal.json.Json;
 import io.hotshot4j.support.internal.json.JsonException;
 import io.hotshot4j.support.internal.time.Scheduler;
@@ -31,7 +32,9 @@ final class Transfer {
     /** The account's owner has replaced the call. */
     CANCELLATION,
     /** It is an equal call, which may be a speed-up or another payment. */
-    UNCLEAR
+    UNCLEAR,
+    /** It has run the account's code (EIP-7702), which may have made the call. */
+    DELEGATED
   }
 
   private final Sender sender;
@@ -130,6 +133,7 @@ final class Transfer {
             continue;
           }
           case UNCLEAR -> throw unclear(attempt, hash);
+          case DELEGATED -> throw delegated(attempt, hash);
           case OTHER_PAYMENT -> {
             attempt.exclude(hash);
             journal.put(attempt);
@@ -158,6 +162,9 @@ final class Transfer {
     Json mined = use.transaction();
     if (attempt.excludes(mined.field("hash").hash())) {
       return Rival.OTHER_PAYMENT;
+    }
+    if (use.way() != Way.OWN) {
+      return use.way() == Way.AUTHORIZATION ? Rival.CANCELLATION : Rival.DELEGATED;
     }
     boolean isSame = Call.of(mined).equals(call);
     // Wallets usually keep the gas limit, which differs between equal payments.
@@ -207,6 +214,16 @@ final class Transfer {
             + (id.isEmpty()
                 ? "A repeat takes it as this payment and sends nothing; after that, you can pay again"
                 : "If not, pay with a new id once it is final"));
+  }
+
+  /** Every repeat fails too: sending could pay twice, and a success could be false. */
+  private IOException delegated(Attempt attempt, Hash other) {
+    inDoubt = Optional.empty();
+    return new IOException(
+        ("the %s was replaced by %s, in which the account's code (EIP-7702) may have made this"
+                + " payment. A repeat sends nothing. If that transaction is final and has not paid,"
+                + " pay with a new id or another journal")
+            .formatted(attempt, other));
   }
 
   /** Returns the finalized block, once that is at least as high as the given one. */
