@@ -315,6 +315,25 @@ class StateRollupTest {
     assertEquals(500, gweiOf(bridge));
   }
 
+  /** Both limits allow the light client. The second lacks only the margin above the estimate. */
+  @Test
+  void deployPaysNothingIfTheBridgeNeedsTooMuchGas() throws Exception {
+    String payer = funded(1);
+    Genesis genesis = genesis(1);
+    for (String limit : List.of("0x200000", "0x2b0000")) {
+      rpc.call("evm_setBlockGasLimit", limit);
+      rpc.call("evm_mine");
+      long before = rpc.call("eth_blockNumber").counter();
+
+      String message =
+          assertThrows(IOException.class, () -> Rollup.deploy(l1, payer, genesis)).toString();
+
+      assertTrue(message.matches(".*cannot create StateBridge: .* gas cap .*"), message);
+      assertEquals(limit.equals("0x2b0000"), message.contains("but blocks allow"), message);
+      assertEquals(before, rpc.call("eth_blockNumber").counter());
+    }
+  }
+
   @Test
   void aSettledNetworkGetsABridgeInItsSecondEpoch() throws Exception {
     String payer = funded(1);

@@ -10,6 +10,7 @@ import io.hotshot4j.ethereum.L1Connection;
 import io.hotshot4j.ethereum.PaymentOptions;
 import io.hotshot4j.ethereum.internal.http.RpcErrorException;
 import io.hotshot4j.ethereum.internal.l1.Contract;
+import io.hotshot4j.ethereum.internal.l1.CreationGas;
 import io.hotshot4j.ethereum.internal.l1.L1Client;
 import io.hotshot4j.ethereum.internal.l1.L1Header;
 import io.hotshot4j.ethereum.internal.l1.MessageQueue;
@@ -127,8 +128,20 @@ public final class L1Contracts implements AutoCloseable {
 
   /** Deploys a contract from its creation code and arguments, and returns its address. */
   public String deploy(Bytes creation) throws IOException, InterruptedException {
+    return deploy("the contract", creation);
+  }
+
+  private String deploy(String contract, Bytes creation) throws IOException, InterruptedException {
     ParentChain.requireEvm(l1);
-    return sender().pay(payment -> payment.create(creation, BigInteger.ZERO)).toString();
+    return sender()
+        .pay(
+            payment -> {
+              try {
+                return payment.create(creation, BigInteger.ZERO).toString();
+              } catch (IOException e) {
+                throw CreationGas.explain(contract, e);
+              }
+            });
   }
 
   /**
@@ -141,6 +154,7 @@ public final class L1Contracts implements AutoCloseable {
       throws IOException, InterruptedException {
     try (HttpCertificates network = new HttpCertificates(first.genesis(), () -> nodes)) {
       return deploy(
+          "LightClient",
           ContractCode.lightClient(
               first.genesis().hash(), first.epoch(), network.committee(first)));
     }
@@ -158,7 +172,7 @@ public final class L1Contracts implements AutoCloseable {
     EthereumAddress confirming =
         lightClient.map(EthereumAddress::parse).orElse(EthereumAddress.ZERO);
     ParentChain.requireFollowable(l1);
-    return deploy(InboxContract.inbox(genesis, confirming, step, MessageQueue.WINDOW));
+    return deploy("Inbox", InboxContract.inbox(genesis, confirming, step, MessageQueue.WINDOW));
   }
 
   /**

@@ -93,6 +93,9 @@ final class DeployProgram extends Subcommand {
       Stage stage = activator.stage();
       stage.activation().ifPresent(existing -> chosen.requireSame(existing, OTHER_TERMS));
       boolean activates = stage.equals(Stage.NEW) && activator.isWithinReach();
+      if (phase == 2) {
+        deployment.requireGasForRollup(open(l1.providers()));
+      }
       if (activates) {
         activator.checkAccess();
       }

@@ -6,6 +6,8 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.ethereum.internal.http.Rpc;
 import io.hotshot4j.ethereum.internal.l1.Contract;
+import io.hotshot4j.ethereum.internal.l1.CreationGas;
+import io.hotshot4j.ethereum.internal.l1.L1Header;
 import io.hotshot4j.ethereum.internal.l1.ParentChain;
 import io.hotshot4j.ethereum.internal.l1.Payment;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
@@ -14,6 +16,7 @@ import io.hotshot4j.l1.L1Bridge;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The creation of a bridge and its light client. Both are made with CREATE2 (EIP-1014), so their
@@ -29,6 +32,11 @@ public record BridgeCreation(
       EthereumAddress.parse("0x4e59b44847b379578588920ca78fbf26c0b4956c");
 
   private static final Hash SALT = Hash.ZERO;
+  private static final EthereumAddress SHA_256 = EthereumAddress.parse("0x%040x".formatted(2));
+
+  /** The SHA-256 of the selector of {@code genesis()}. */
+  private static final Hash HASH_OF_GENESIS_CALL =
+      Hash.parse("0xac7b72f438c335c9de4db0b29c9d6b044384e1b5e2b4a880f9b2d6fdeb99d26f");
 
   /**
    * PUSH20 bridge, DUP1, BALANCE, PUSH32 balance, EQ, PUSH1 64, JUMPI, PUSH1 0, DUP1, REVERT,
@@ -59,38 +67,59 @@ public record BridgeCreation(
     return !l1.call("eth_getCode", address.toString(), "latest").bytes().isEmpty();
   }
 
-  /** Throws unless L1 has the proxy. */
-  public static void requireProxy(Rpc l1) throws IOException {
+  /** Throws unless L1 has the proxy, and members could follow its contracts. */
+  static void requireUsable(Rpc l1) throws IOException {
     if (!exists(l1, PROXY)) {
       throw new IOException(
           ("L1 lacks the deterministic deployment proxy at %s, without which members cannot verify"
                   + " a bridge; deploy that first")
               .formatted(PROXY));
     }
+    ParentChain.requireFollowable(l1);
   }
 
   /** Creates those of the contracts that do not exist yet, without funds. */
   public void create(Payment payment) throws IOException, InterruptedException {
-    create(payment, ContractCode.lightClient(genesis, epoch, committee), bridgeCode());
+    Rpc l1 = payment.provider();
+    requireUsable(l1);
+    if (!exists(l1, lightClient())) {
+      requireGasForBridge(l1, payment.address());
+      create(payment, "LightClient", ContractCode.lightClient(genesis, epoch, committee));
+    }
+    if (!exists(l1, bridge())) {
+      create(payment, kind.contract(), bridgeCode());
+    }
   }
 
-  /** Creates each contract that does not exist yet, if members could follow it on this L1. */
-  static void create(Payment payment, Bytes... codes) throws IOException, InterruptedException {
-    Rpc l1 = payment.provider();
-    requireProxy(l1);
-    ParentChain.requireFollowable(l1);
-    for (Bytes code : codes) {
-      EthereumAddress address = addressOf(code);
-      if (!exists(l1, address)) {
-        CanonicalWriter input = new CanonicalWriter(Hash.LENGTH + code.length());
-        String mined =
-            payment.send(PROXY, input.hash(SALT).raw(code).toBytes()).field("blockNumber").text();
-        if (l1.call("eth_getCode", address.toString(), mined).bytes().isEmpty()) {
-          throw new IOException(
-              "the proxy %s has not created %s; check the provider".formatted(PROXY, address));
-        }
-      }
+  /**
+   * Simulates a bridge's creation before its light client exists. The constructor only asks that
+   * for its genesis, so the SHA-256 precompile stands in, and its answer is passed as the genesis.
+   * The salt is the latest block's hash, so that nobody can have taken the address.
+   */
+  private void requireGasForBridge(Rpc l1, EthereumAddress payer) throws IOException {
+    Hash salt = L1Header.read(l1, "latest").hash();
+    Bytes input = input(salt, kind.creation(HASH_OF_GENESIS_CALL, SHA_256, step, window));
+    CreationGas.require(l1, payer, kind.contract(), Optional.of(PROXY), input);
+  }
+
+  /** Creates a contract that does not exist yet. */
+  static void create(Payment payment, String contract, Bytes code)
+      throws IOException, InterruptedException {
+    String mined;
+    try {
+      mined = payment.send(PROXY, input(SALT, code)).field("blockNumber").text();
+    } catch (IOException e) {
+      throw CreationGas.explain(contract, e);
     }
+    EthereumAddress address = addressOf(code);
+    if (payment.provider().call("eth_getCode", address.toString(), mined).bytes().isEmpty()) {
+      throw new IOException(
+          "the proxy %s has not created %s; check the provider".formatted(PROXY, address));
+    }
+  }
+
+  private static Bytes input(Hash salt, Bytes code) {
+    return new CanonicalWriter(Hash.LENGTH + code.length()).hash(salt).raw(code).toBytes();
   }
 
   /**

@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.Epoch;
 import io.hotshot4j.api.types.Hash;
 import io.hotshot4j.api.types.Membership;
 import io.hotshot4j.ethereum.internal.http.Rpc;
-import io.hotshot4j.ethereum.internal.l1.ParentChain;
+import io.hotshot4j.ethereum.internal.l1.CreationGas;
 import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.Keccak;
 import io.hotshot4j.l1.L1Bridge;
@@ -57,8 +57,7 @@ public final class BridgeDeployment {
       }
     }
     BridgeCreation contracts = BridgeKind.EVM.startingWith(trusted.get(0), step, window);
-    BridgeCreation.requireProxy(l1);
-    ParentChain.requireFollowable(l1);
+    BridgeCreation.requireUsable(l1);
     requireUnopened(l1, contracts.bridge());
     EthereumAddress lightClient = contracts.lightClient();
     if (BridgeCreation.exists(l1, lightClient)) {
@@ -100,8 +99,12 @@ public final class BridgeDeployment {
     if (!BridgeCreation.exists(l1, new EthereumAddress(plan.address()))) {
       bytes += ContractCode.code("Bridge").length();
     }
-    BigInteger gas =
-        l1.call("eth_estimateGas", Map.of("data", "0x" + sample.toHex()), "latest").quantity();
+    BigInteger gas;
+    try {
+      gas = l1.call("eth_estimateGas", Map.of("data", "0x" + sample.toHex()), "latest").quantity();
+    } catch (IOException e) {
+      throw CreationGas.explain("LightClient", e);
+    }
     return gas.multiply(BigInteger.valueOf(bytes + bytes / 5))
         .divide(BigInteger.valueOf(sample.length()));
   }

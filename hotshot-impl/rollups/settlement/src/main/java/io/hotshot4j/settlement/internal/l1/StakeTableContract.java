@@ -115,9 +115,12 @@ public final class StakeTableContract {
   /** Creates a table from its {@link #creation} unless it exists, and returns its address. */
   public static EthereumAddress create(Payment payment, Bytes code)
       throws IOException, InterruptedException {
-
-    BridgeCreation.create(payment, code);
-    return BridgeCreation.addressOf(code);
+    BridgeCreation.requireUsable(payment.provider());
+    EthereumAddress address = BridgeCreation.addressOf(code);
+    if (!BridgeCreation.exists(payment.provider(), address)) {
+      BridgeCreation.create(payment, "StakeTable", code);
+    }
+    return address;
   }
 
   /** Returns the contract's address. */

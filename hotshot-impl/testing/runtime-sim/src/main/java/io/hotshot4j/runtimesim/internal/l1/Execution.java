@@ -10,6 +10,8 @@ import io.hotshot4j.ethereum.internal.types.EthereumAddress;
 import io.hotshot4j.ethereum.internal.types.Keccak;
 import io.hotshot4j.settlement.internal.l1.BridgeCreation;
 import java.math.BigInteger;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +20,8 @@ import java.util.Optional;
 final class Execution {
   /** An event, whose first arguments are indexed. */
   record Log(EthereumAddress address, String event, int indexed, List<Object> arguments) {}
+
+  private static final EthereumAddress SHA_256 = EthereumAddress.parse("0x%040x".formatted(2));
 
   // The precompiles from BLAKE2 to the last of BLS12-381 refuse an empty input.
   private static final EthereumAddress FIRST_STRICT = EthereumAddress.parse("0x%040x".formatted(9));
@@ -94,6 +98,13 @@ final class Execution {
 
   /** Calls a view function of another contract. */
   Abi view(EthereumAddress contract, Bytes data) {
+    if (contract.equals(SHA_256)) {
+      try {
+        return new Abi(Bytes.wrap(MessageDigest.getInstance("SHA-256").digest(data.toByteArray())));
+      } catch (NoSuchAlgorithmException e) {
+        throw new IllegalStateException(e);
+      }
+    }
     require(ledger.contract(contract) != null);
     return new Abi(inner(contract, data, BigInteger.ZERO).run());
   }
