@@ -220,6 +220,16 @@ test("an authorization cancels nothing without proof that its block raised the n
   assert.ok((await outcome).inDoubt);
 });
 
+test("a sponsor's deposit that follows a copy of its authorization is named", async (t) => {
+  const authorizationList = [await authorization()];
+  const { l1, outcome } = await sponsored(t, authorizationList);
+  const late = { ...l1.mined[0], nonce: "0x64", deposits: true, authorizationList };
+  const transaction = l1.mine(late);
+  l1.finalized = l1.head;
+  const error = await outcome;
+  assert.deepEqual([error.inDoubt, error.transaction], [true, transaction]);
+});
+
 for (const nonce of ["0x0", "0x63"]) {
   test(`a deposit by the account's code, in a transaction with nonce ${nonce}, is named`, async (t) => {
     const changes = { to: OWNER.address, nonce, deposits: true };

@@ -14,6 +14,8 @@ const NARROWEST_RANGE = 10;
 const OVERLAP = 8;
 /** The most deposits that one poll looks at. */
 const MAX_CANDIDATES = 8;
+/** Anybody can copy an authorization, so its real sponsor may follow some blocks later. */
+const SPONSOR_BLOCKS = 64;
 
 /** Each poll makes a bounded number of requests, whatever the wallet answers. */
 export class Search {
@@ -160,9 +162,7 @@ export class Search {
       ({ from, nonce }) =>
         from.toLowerCase() === this.#wallet.account && Number(nonce) === this.#sent.nonce,
     );
-    const sponsors = [];
-    for (const each of found ? [] : (block?.transactions ?? []))
-      if (await this.#authorizes(each)) sponsors.push(each);
+    const sponsors = found || !block ? [] : await this.#sponsorsIn(block);
     this.#bounds = found || sponsors.length ? [below, upTo] : [];
     if (!sponsors.length) return found;
     // Finality must be read before the block, so that no reorganization lies between the two.
@@ -172,9 +172,22 @@ export class Search {
       return null;
     }
     // Anyone can repeat an authorization in a block in which it has no effect.
-    if (!(await this.#isNonceUsed(upTo - 1)) && (await this.#isNonceUsed(upTo))) return sponsors;
-    this.#bounds = [];
-    return null;
+    if ((await this.#isNonceUsed(upTo - 1)) || !(await this.#isNonceUsed(upTo))) {
+      this.#bounds = [];
+      return null;
+    }
+    for (let at = upTo + 1; at <= Math.min(head, upTo + SPONSOR_BLOCKS); at++) {
+      const later = await this.#wallet.ask("eth_getBlockByNumber", numberToHex(at), true);
+      if (!later) return null;
+      sponsors.push(...(await this.#sponsorsIn(later)));
+    }
+    return sponsors;
+  }
+
+  /** @param {{ transactions: RpcTransaction[] }} block */
+  async #sponsorsIn({ transactions }) {
+    const valid = await Promise.all(transactions.map((each) => this.#authorizes(each)));
+    return transactions.filter((_, index) => valid[index]);
   }
 
   /** Whether it has a valid authorization by the account, with the nonce. @param {RpcTransaction} transaction */

@@ -24,6 +24,9 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
   /** Logs are tried before reading more blocks than this. An empty answer proves nothing. */
   private static final int MAX_READ_BLOCKS = 256;
 
+  /** Anybody can copy an authorization, so its real sponsor may follow some blocks later. */
+  private static final int SPONSOR_BLOCKS = 64;
+
   /** How a transaction has used the nonce. */
   enum Way {
     /** It has that nonce. */
@@ -51,7 +54,8 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
    */
   Optional<Use> after(long unused, Call call, Optional<Hash> event) throws IOException {
     long first = Math.max(1, unused - MAX_REORGANIZED);
-    long last = l1.head();
+    long head = l1.head();
+    long last = head;
     if (count(last).orElse(0L) <= nonce) {
       return Optional.empty();
     }
@@ -80,20 +84,28 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
       own = read(start - 1, first, seen);
     }
     if (own.isPresent()) {
-      // A delegated account makes a batch of calls by sending them to itself.
+      // A delegated account makes calls by sending them to itself, or through a contract that
+      // calls it. Only an event tells the latter from an ordinary transaction.
       Json mined = own.get().transaction();
       Call made = Call.of(mined);
-      boolean isBatch = made.to().equals(Optional.of(account)) && !made.data().isEmpty();
-      return isBatch && mayHaveCalled(mined, call, event, seen, own.get().block())
+      boolean isIndirect =
+          event.isPresent() ? !made.to().equals(call.to()) : made.to().equals(Optional.of(account));
+      return isIndirect
+              && !made.data().isEmpty()
+              && mayHaveCalled(mined, call, event, seen, own.get().block())
           ? Optional.of(new Use(own.get().block(), mined, Way.MAY_HAVE_CALLED))
           : own;
     }
-    if (seen.hasGap || seen.sponsors.isEmpty()) {
+    if (seen.sponsors.isEmpty()) {
+      return Optional.empty();
+    }
+    long end = Math.min(head, last + SPONSOR_BLOCKS);
+    if ((end > last && read(last + 1, end, seen).isPresent()) || seen.hasGap) {
       return Optional.empty();
     }
     // Only the first has used the nonce, but L1 runs the calls of all.
     for (Json sponsor : seen.sponsors) {
-      if (mayHaveCalled(sponsor, call, event, seen, last)) {
+      if (mayHaveCalled(sponsor, call, event, seen, end)) {
         return Optional.of(new Use(last, sponsor, Way.MAY_HAVE_CALLED));
       }
     }

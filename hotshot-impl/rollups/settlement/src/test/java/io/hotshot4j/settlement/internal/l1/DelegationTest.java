@@ -97,6 +97,9 @@ class DelegationTest {
       if (method.equals("eth_getTransactionReceipt") && given.get(0).equals("" + RIVAL.hash())) {
         return Json.of("receipt", Map.of("status", status, "logs", logs));
       }
+      if (method.equals("eth_getTransactionReceipt") && given.get(0).equals("" + Hash.ZERO)) {
+        return Json.of("receipt", Map.of("status", "0x1", "logs", List.of()));
+      }
       if (method.equals("eth_getBlockByNumber") && given.get(0).equals("finalized") && !finalizes) {
         return l1.call(method, "0x1", false);
       }
@@ -248,7 +251,23 @@ class DelegationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"contract", "delegate", "delegated sponsor", "deposit", "own batch"})
+  @ValueSource(booleans = {false, true})
+  void aSponsorThatFollowsACopyOfItsAuthorizationIsNamed(boolean deposits) {
+    Map<String, Object> late = sponsored(authorization(KEY, 1, 0));
+    late.put("to", DELEGATE.toString());
+    contracts.add(DELEGATE.toString());
+    if (deposits) {
+      depositBy(KEY);
+    }
+    shown.put("hash", Hash.ZERO.toString());
+    assertFails("does not make this payment");
+    otherBlocks.put(9L, Optional.of(late));
+    assertNeverPays(RIVAL.hash() + ", in which the account's code");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"contract", "delegate", "delegated sponsor", "deposit", "own relay", "own batch"})
   void aTransactionThatMayHavePaidIsNamed(String way) {
     String account = KEY.address().toString();
     switch (way) {
@@ -261,6 +280,12 @@ class DelegationTest {
           shown.put(
               "authorizationList", List.of(authorization(KEY, 1, 0), authorization(SPONSOR, 1, 1)));
       case "deposit" -> depositBy(KEY);
+      case "own relay" -> {
+        shown.putAll(Map.of("from", account, "to", DELEGATE.toString(), "input", "0x01"));
+        shown.putAll(Map.of("gas", "0x1", "maxFeePerGas", "0x1", "maxPriorityFeePerGas", "0x1"));
+        shown.remove("authorizationList");
+        depositBy(KEY);
+      }
       default -> {
         shown.putAll(Map.of("from", account, "to", account, "input", "0x01"));
         shown.remove("authorizationList");
