@@ -15,13 +15,11 @@ import io.hotshot4j.core.Effect;
 import io.hotshot4j.core.Input;
 import io.hotshot4j.core.Recipients;
 import io.hotshot4j.core.message.Message;
-import io.hotshot4j.core.message.ViewMessage;
 import io.hotshot4j.core.message.Vote;
 import io.hotshot4j.core.safety.SafetyGuard;
 import io.hotshot4j.core.safety.Unsigned;
 import io.hotshot4j.runtime.internal.context.NodeComponents;
 import io.hotshot4j.runtime.internal.context.NodeContext;
-import io.hotshot4j.runtime.internal.event.StepTimer;
 import io.hotshot4j.runtime.internal.lane.CompletionStages;
 import io.hotshot4j.runtime.internal.loop.ReplicaLoop;
 import io.hotshot4j.support.internal.text.FailureText;
@@ -65,11 +63,13 @@ public final class AttestationSender implements PersistThenSignQueue.Outcome {
             return node.steps().beginDelay(Step.SYNC).until(super.append(batch, durability));
           }
         };
-    return new PersistThenSignQueue(
-        epoch, guard, storage, new TimedSigner(own.crypto().signer(), node.steps()), loop, this);
+    return new PersistThenSignQueue(epoch, guard, storage, new ObservedSigner(), loop, this);
   }
 
-  private record TimedSigner(Signer signer, StepTimer steps) implements Signer {
+  /** Times each signature, and logs before the run's first one in a view, whoever sends it. */
+  private final class ObservedSigner implements Signer {
+    private final Signer signer = node.components().crypto().signer();
+
     @Override
     public PublicKey publicKey() {
       return signer.publicKey();
@@ -77,7 +77,11 @@ public final class AttestationSender implements PersistThenSignQueue.Outcome {
 
     @Override
     public CompletionStage<Signature> sign(Statement statement) {
-      return steps
+      if (!hasSigned && statement.view().isAfter(View.GENESIS)) {
+        hasSigned = true;
+        node.reporter().firstSignature(statement.view());
+      }
+      return node.steps()
           .beginDelay(Step.SIGN)
           .until(CompletionStages.called(() -> signer.sign(statement)));
     }
@@ -123,10 +127,6 @@ public final class AttestationSender implements PersistThenSignQueue.Outcome {
 
   @Override
   public void attested(Recipients to, Message message) {
-    if (!hasSigned && message instanceof ViewMessage first) {
-      hasSigned = true;
-      node.reporter().firstSignature(first.view());
-    }
     waitingSinceNanos = OptionalLong.empty();
     node.net().outbound().send(to, message);
     if (message instanceof Vote vote) {

@@ -152,11 +152,17 @@ public final class Programs {
   static void handleUncaught() {
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, e) -> {
+          boolean isFatal =
+              e instanceof NoClassDefFoundError
+                  || e instanceof ClassFormatError
+                  || thread.getName().equals("main");
           try {
             LoggerFactory.getLogger(Programs.class).error("thread {} failed", thread.getName(), e);
-            LogOutput.flush();
+            if (isFatal) {
+              LogOutput.flush();
+            }
           } finally {
-            if (e instanceof LinkageError || thread.getName().equals("main")) {
+            if (isFatal) {
               Runtime.getRuntime().halt(1);
             }
           }
@@ -214,7 +220,8 @@ public final class Programs {
       first += " (an @file must have one option per line, in UTF-8 without a byte order mark)";
     }
     CommandLine commandLine = error.getCommandLine();
-    say(commandLine, first + "; see --help");
+    String line = first + "; see --help";
+    LogOutput.inTime(() -> say(commandLine, line));
     return commandLine.getCommandSpec().exitCodeOnInvalidInput();
   }
 

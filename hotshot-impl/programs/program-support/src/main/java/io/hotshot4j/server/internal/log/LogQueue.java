@@ -30,6 +30,7 @@ import org.slf4j.Marker;
  */
 final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
   static final int MAX_WAITING = 4096;
+  static final String FIRST_SIGNATURE = "FIRST_SIGNATURE";
 
   private static final String DROPPED =
       "dropped %d log lines, because the log was too slow or failed; check its disk or pipe";
@@ -66,8 +67,7 @@ final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
   @Override
   protected void append(ILoggingEvent event) {
     List<Marker> markers = event.getMarkerList();
-    if (markers != null
-        && markers.stream().anyMatch(it -> it.getName().equals("FIRST_SIGNATURE"))) {
+    if (markers != null && markers.stream().anyMatch(it -> it.getName().equals(FIRST_SIGNATURE))) {
       drain();
       while (!write(event)) {
         Uninterruptibles.sleepUninterruptibly(200, TimeUnit.MILLISECONDS);

@@ -10,8 +10,9 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class UncaughtTest {
@@ -19,30 +20,50 @@ class UncaughtTest {
   static final class Broken {
     private Broken() {}
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws InterruptedException {
       LogOutput.useDefaults();
       Programs.handleUncaught();
       new Thread(() -> new CompletableFuture<Boolean>().join()).start();
-      throw new NoClassDefFoundError("overwritten");
+      failOn("harmless", new ExceptionInInitializerError("the application's own"));
+      if (arguments[0].equals("main")) {
+        throw new AssertionError("overwritten");
+      }
+      failOn("loader", new NoClassDefFoundError("overwritten"));
+    }
+
+    private static void failOn(String name, Error error) throws InterruptedException {
+      Thread thread =
+          new Thread(
+              () -> {
+                throw error;
+              },
+              name);
+      thread.start();
+      thread.join();
     }
   }
 
-  @Test
-  void aProgramThatHasLostItsClassesEndsAndSaysWhy(@TempDir Path directory) throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"main", "loader"})
+  void aProgramEndsOnlyIfItHasLostItsMainThreadOrClasses(String thread, @TempDir Path directory)
+      throws Exception {
     Path log = directory.resolve("log");
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
                 System.getProperty("java.class.path"),
-                Broken.class.getName())
+                Broken.class.getName(),
+                thread)
             .redirectError(log.toFile())
             .start();
     try {
       assertTrue(process.waitFor(60, TimeUnit.SECONDS));
       assertEquals(1, process.exitValue());
       String text = Files.readString(log, UTF_8);
-      assertTrue(text.contains("thread main failed") && text.contains("overwritten"), text);
+      assertTrue(text.contains("thread harmless failed"), text);
+      assertTrue(
+          text.contains("thread " + thread + " failed") && text.contains("overwritten"), text);
     } finally {
       process.destroyForcibly();
     }

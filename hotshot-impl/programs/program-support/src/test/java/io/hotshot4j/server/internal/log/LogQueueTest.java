@@ -15,22 +15,26 @@ import io.hotshot4j.api.app.Application;
 import io.hotshot4j.api.app.DecidedBlock;
 import io.hotshot4j.api.app.ProposedBlock;
 import io.hotshot4j.api.app.Verdict;
+import io.hotshot4j.api.crypto.CryptoSuite;
+import io.hotshot4j.api.crypto.Signer;
 import io.hotshot4j.api.types.Committee;
 import io.hotshot4j.api.types.Genesis;
+import io.hotshot4j.api.types.PublicKey;
+import io.hotshot4j.api.types.Signature;
+import io.hotshot4j.api.types.Statement;
+import io.hotshot4j.api.types.View;
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.crypto.KeyPair;
 import io.hotshot4j.harness.Eventually;
 import io.hotshot4j.program.internal.ProgramException;
+import io.hotshot4j.program.internal.cli.LogLevel;
 import io.hotshot4j.program.internal.cli.Programs;
 import io.hotshot4j.runtime.HotShot;
 import io.hotshot4j.storage.MemoryStorage;
-import io.hotshot4j.transport.Transport;
 import io.hotshot4j.transport.memory.MemoryNetwork;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,7 +67,7 @@ class LogQueueTest {
   private final CompletableFuture<Boolean> stalled = new CompletableFuture<>();
   private final CompletableFuture<Boolean> thaw = new CompletableFuture<>();
   private final List<String> lines = new CopyOnWriteArrayList<>();
-  private final AtomicInteger signedSent = new AtomicInteger();
+  private final AtomicInteger signed = new AtomicInteger();
 
   @BeforeEach
   void stallTheLog() throws IOException {
@@ -130,6 +134,23 @@ class LogQueueTest {
     assertTrue(Files.readString(file).contains("dropped 1 log lines"));
   }
 
+  @Test
+  void noLevelHidesTheFirstSignature() {
+    thaw.complete(true);
+    LogLevel.ERROR.apply();
+    LOG.info("other");
+    LOG.info(MarkerFactory.getDetachedMarker("FIRST_SIGNATURE"), "{} {}", "it", "signs");
+    assertEquals(1, lines.size());
+    assertTrue(lines.get(0).endsWith("it signs"), lines::toString);
+  }
+
+  @Test
+  @Tag("slow")
+  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aWrongOptionEndsACommandAlthoughItsLogIsStalled() {
+    assertEquals(2, Programs.commandLine(new Sample(false), Map.of(), Map.of()).execute("--odd"));
+  }
+
   @Command(name = "sample")
   private record Sample(boolean fails) implements Callable<Integer> {
     @Override
@@ -162,7 +183,7 @@ class LogQueueTest {
 
   @Test
   @Tag("slow")
-  void noVoteProposalOrTimeoutLeavesBeforeItsLineIsWritten() {
+  void noVoteProposalOrTimeoutIsSignedBeforeItsLineIsWritten() {
     List<KeyPair> keys = List.of(Ed25519.insecureKeyPair(0), Ed25519.insecureKeyPair(1));
     Genesis genesis = Genesis.of(Committee.ofEqualStake(Ed25519.publicKeys(keys)));
     MemoryNetwork network = MemoryNetwork.create();
@@ -171,8 +192,8 @@ class LogQueueTest {
             .map(
                 key ->
                     HotShot.node(genesis)
-                        .crypto(Ed25519.suite(key))
-                        .transport(counting(network.endpoint(key.publicKey().toPeerId())))
+                        .crypto(counting(Ed25519.suite(key)))
+                        .transport(network.endpoint(key.publicKey().toPeerId()))
                         .storage(MemoryStorage.create())
                         .options(NodeOptions.defaults().withStartMode(StartMode.FOUNDING))
                         .application(new Accepting())
@@ -180,19 +201,19 @@ class LogQueueTest {
             .toList();
     try {
       Eventually.until(
-          "a member wants to send",
+          "a member wants to sign",
           () ->
-              signedSent.get() > 0
+              signed.get() > 0
                   || Thread.getAllStackTraces().values().stream()
-                      .anyMatch(stack -> has(stack, "attested") && has(stack, "drain")));
-      assertEquals(0, signedSent.get());
+                      .anyMatch(stack -> has(stack, "firstSignature") && has(stack, "drain")));
+      assertEquals(0, signed.get());
       Eventually.until(
           "it says why it is not ready",
           () -> nodes.stream().anyMatch(node -> node.readiness().detail().contains("its log")));
-      assertEquals(0, signedSent.get());
+      assertEquals(0, signed.get());
       assertFalse(lines.toString().contains("in views above"));
       thaw.complete(true);
-      Eventually.until("it sends", () -> signedSent.get() > 0);
+      Eventually.until("it signs", () -> signed.get() > 0);
       assertTrue(lines.toString().contains("and in views above it"), lines::toString);
     } finally {
       thaw.complete(true);
@@ -200,19 +221,22 @@ class LogQueueTest {
     }
   }
 
-  /** Counts the frames that are sent because a statement has been signed. */
-  private Transport counting(Transport real) {
-    InvocationHandler handler =
-        (self, method, arguments) -> {
-          if (method.getName().matches("send|broadcast")
-              && has(Thread.currentThread().getStackTrace(), "attested")) {
-            signedSent.incrementAndGet();
+  /** Counts the signatures in views, because no sender can have a message before its signature. */
+  private CryptoSuite counting(CryptoSuite real) {
+    Signer signer =
+        new Signer() {
+          @Override
+          public PublicKey publicKey() {
+            return real.signer().publicKey();
           }
-          return method.invoke(real, arguments);
+
+          @Override
+          public CompletionStage<Signature> sign(Statement statement) {
+            signed.addAndGet(statement.view().equals(View.GENESIS) ? 0 : 1);
+            return real.signer().sign(statement);
+          }
         };
-    return (Transport)
-        Proxy.newProxyInstance(
-            Transport.class.getClassLoader(), new Class<?>[] {Transport.class}, handler);
+    return new CryptoSuite(signer, real.verifier(), real.quorums());
   }
 
   private static boolean has(StackTraceElement[] stack, String method) {
