@@ -59,23 +59,23 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
     <guava.version>33.8.0-jre</guava.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <netty.version>4.2.22.Final</netty.version>
     <junit.version>5.14.5</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.5.1</archunit.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <spring-boot.version>4.2.0</spring-boot.version>
-    <javalin.version>7.2.3</javalin.version>
-    <jetty.version>12.1.15</jetty.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <javalin.version>7.3.0</javalin.version>
+    <jetty.version>12.1.16</jetty.version>
     <picocli.version>4.7.7</picocli.version>
-    <logback.version>1.5.38</logback.version>
-    <jackson.version>2.22.4</jackson.version>
-    <sqlite.version>3.54.1.0</sqlite.version>
+    <logback.version>1.6.10</logback.version>
+    <jackson.version>2.23.1</jackson.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
     <postgresql.version>42.7.15</postgresql.version>
     <hikari.version>7.1.0</hikari.version>
     <h2.version>2.3.232</h2.version>
