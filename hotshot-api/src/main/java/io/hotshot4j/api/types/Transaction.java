@@ -36,7 +36,7 @@ public final class Transaction {
    * faster than asking them one by one.
    */
   public static void hashAll(List<Transaction> transactions) {
-    List<Transaction> unhashed = new ArrayList<>();
+    List<Transaction> unhashed = new ArrayList<>(transactions.size());
     for (Transaction each : transactions) {
       if (each.hash == null) {
         unhashed.add(each);

@@ -27,10 +27,10 @@ class ReplicaThreadGuardTest {
 
   /**
    * A transaction is a view of the frame that brought it, and its hash: the replica thread reads
-   * payloads, and the core never sees a transaction. 359 bytes in the interpreter of JDK 17, which
-   * leaves nothing out.
+   * payloads, and the core never sees a transaction. 349 bytes in the interpreter of JDK 17, which
+   * leaves nothing out. Of these, 49 are the temporary arrays for hashing in batches.
    */
-  private static final long MAX_PER_TRANSACTION = 360;
+  private static final long MAX_PER_TRANSACTION = 355;
 
   /** 40,500 bytes there, a good part of it the wire's. */
   private static final long MAX_PER_VIEW = 47_400;
