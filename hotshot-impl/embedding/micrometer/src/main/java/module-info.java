@@ -1,4 +1,5 @@
 /** Publishes a node's metrics to the host's Micrometer registry. */
+@SuppressWarnings("requires-transitive-automatic") // Micrometer has no module descriptor.
 module io.hotshot4j.micrometer {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.api;

@@ -49,7 +49,7 @@ public final class TutorialProgram {
         [ "$2 $3 ${4%=*}" = 'compile exec:java -Dexec.args' ] || return 0
         quick=-XX:TieredStopAtLevel=1
         javac -J$quick -proc:none -d target/classes src/main/java/*.java || exit
-        java $quick -XX:+NeverActAsServerClassMachine Exchange ${4#*=} --port $port &> dev.log &
+        java $quick Exchange ${4#*=} --port $port &> dev.log &
         until grep -qs ^ready dev.log || ! kill -0 $! 2> /dev/null; do sleep 0.5; done
         cat dev.log
       }

@@ -19,9 +19,7 @@ record TallyProcess(
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   Process start() {
-    List<String> command =
-        new ArrayList<>(
-            List.of("-Xmx128m", "-XX:+NeverActAsServerClassMachine", "-XX:TieredStopAtLevel=1"));
+    List<String> command = new ArrayList<>(List.of("-Xmx128m", "-XX:TieredStopAtLevel=1"));
     command.addAll(
         List.of(
             "-cp", System.getProperty("java.class.path"), TallyNode.class.getName(), "" + port));
