@@ -26,10 +26,16 @@ jobs:
           persist-credentials: false
           # The history shows what recent commits affect, and has the previous release.
           fetch-depth: 0
+      # The published jars also run on the newest Java, or on 25 if this step fails.
+      - uses: actions/setup-java@v5
+        continue-on-error: true
+        with:
+          distribution: temurin
+          java-version: '>=26'
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one builds. The published jars also run on the first.
+          # The last one builds.
           java-version: |
             25
             17
@@ -37,13 +43,13 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 20
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: ~/.cache/hotshot4j
           key: solc-${{ hashFiles('examples/contracts/**/*.sol', 'examples/contracts/foundry.toml', 'examples/contracts/package-lock.json') }}
-      - run: JAVA25_HOME="$JAVA_HOME_25_X64" .ci/run ${{ inputs.full && '--full' || '' }}
+      - run: .ci/run ${{ inputs.full && '--full' || '' }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: test-logs
           path: |
