@@ -38,8 +38,8 @@
   </modules>
 
   <properties>
-    <!-- The version of all modules. A release sets it: mvn clean deploy -Dpublish -Drevision=1.0.0 -->
-    <revision>0.1.0-SNAPSHOT</revision>
+    <!-- The version of all modules. Release N is 0.N.0. VersionNumberTest names each copy that differs. -->
+    <revision>0.8.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
@@ -467,6 +467,14 @@
             <goals><goal>bsh-property</goal></goals>
             <configuration>
               <source>this.interpreter.source(project.getBasedir() + "/.mvn/progress.bsh");</source>
+            </configuration>
+          </execution>
+          <execution>
+            <id>stale-jars</id>
+            <phase>prepare-package</phase>
+            <goals><goal>bsh-property</goal></goals>
+            <configuration>
+              <source>this.interpreter.source(session.getRequest().getMultiModuleProjectDirectory() + "/.mvn/stale-jars.bsh");</source>
             </configuration>
           </execution>
           <execution>

@@ -114,6 +114,19 @@
     </resources>
     <plugins>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <goals><goal>bsh-property</goal></goals>
+            <configuration>
+              <source>this.interpreter.source(session.getRequest().getMultiModuleProjectDirectory() + "/.mvn/commit.bsh");</source>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>

@@ -13,7 +13,7 @@ public final class PreviousRelease {
   private static final String PAGE = "doc/upgrading.md";
   private static final Pattern ROW = Pattern.compile("(?m)^\\| Release \\d+ \\| `([0-9a-f]+)` \\|");
 
-  /** Not {@code install}: a release has this tree's Maven version, and would replace its jars. */
+  /** Not {@code install}: a test must not replace the jars in the user's repository. */
   private static final String BUILD =
       "mvn -B -ntp -DskipTests -pl examples/sequencer,examples/hello-consensus -am package";
 

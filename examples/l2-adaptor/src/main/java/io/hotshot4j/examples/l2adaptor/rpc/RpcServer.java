@@ -1,11 +1,13 @@
 package io.hotshot4j.examples.l2adaptor.rpc;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hotshot4j.program.internal.cli.Version;
 import io.hotshot4j.program.internal.http.Errors;
 import io.hotshot4j.program.internal.http.HttpBounds;
 import io.hotshot4j.program.internal.http.PortFault;
 import io.hotshot4j.program.internal.http.Quota;
 import io.hotshot4j.program.internal.http.TrustedProxies;
+import io.hotshot4j.program.internal.http.VersionRoute;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
@@ -90,6 +92,7 @@ public final class RpcServer implements AutoCloseable {
           config.routes.post("/", c -> answer(c, methods));
           config.routes.get("/", RpcServer::explain);
           config.routes.get("/healthz", c -> c.result("{\"status\":\"ok\"}"));
+          new VersionRoute("hotshot4j-l2-adaptor", Version.current()).register(config.routes);
           further.accept(config);
           Errors.register(config.routes);
         });

@@ -116,6 +116,7 @@ class ServerRoutesTest {
           new Wallet(1).transfer(5).hash().toString(),
           FakeChain.json(inbox.messages.take()).at("/params/result").asText());
 
+      assertEquals(200, get(server, "/version").statusCode());
       assertEquals(200, get(server, "/readyz").statusCode());
       chain.progress.stage = Optional.empty();
       assertEquals(503, get(server, "/readyz").statusCode());

@@ -7,6 +7,7 @@ import com.google.common.base.Suppliers;
 import io.hotshot4j.examples.sequencer.live.MemberPath;
 import io.hotshot4j.program.internal.http.ApiError;
 import io.hotshot4j.program.internal.http.Json;
+import io.hotshot4j.program.internal.http.VersionRoute;
 import io.hotshot4j.program.internal.http.WebServer;
 import io.hotshot4j.program.internal.metrics.Meters;
 import io.javalin.config.RoutesConfig;
@@ -48,7 +49,7 @@ record Operations(NodeGateway node, String version, Optional<String> addedRoutes
     routes.get(base + "/status/l1", c -> Json.write(c, node.l1Report()));
     Supplier<byte[]> description = Suppliers.memoize(this::description);
     routes.get("/openapi.json", c -> c.contentType("application/json").result(description.get()));
-    routes.get("/version", c -> Json.write(c, new Version("hotshot4j-sequencer", version)));
+    new VersionRoute("hotshot4j-sequencer", version).register(routes);
   }
 
   private byte[] description() {
@@ -91,7 +92,4 @@ record Operations(NodeGateway node, String version, Optional<String> addedRoutes
   }
 
   record Ready(String status, String detail, Map<String, List<Integer>> paths) {}
-
-  /** Which program answers. */
-  record Version(String name, String version) {}
 }

@@ -1,9 +1,11 @@
 package io.hotshot4j.examples.sequencer.metrics;
 
 import io.hotshot4j.api.types.Membership;
+import io.hotshot4j.program.internal.cli.Version;
 import io.hotshot4j.program.internal.http.Errors;
 import io.hotshot4j.program.internal.http.HttpBounds;
 import io.hotshot4j.program.internal.http.TrustedProxies;
+import io.hotshot4j.program.internal.http.VersionRoute;
 import io.hotshot4j.program.internal.metrics.Meters;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerStatus;
@@ -57,6 +59,7 @@ public final class CdnMeters implements AutoCloseable {
               config.jetty.port = address.getPort();
               config.routes.get("/metrics", this::answer);
               config.routes.head("/metrics", this::answer);
+              new VersionRoute("hotshot4j-cdn-server", Version.current()).register(config.routes);
               Errors.register(config.routes);
             });
     try {

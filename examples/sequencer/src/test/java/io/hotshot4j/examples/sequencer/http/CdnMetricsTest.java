@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotshot4j.crypto.Ed25519;
 import io.hotshot4j.examples.sequencer.metrics.CdnMeters;
+import io.hotshot4j.program.internal.cli.Version;
 import io.hotshot4j.transport.cdn.CdnServer;
 import io.hotshot4j.transport.cdn.CdnServerOptions;
 import java.io.IOException;
@@ -29,6 +30,12 @@ class CdnMetricsTest {
       assertTrue(response.contains("\nhotshot_cdn_members_expected 1.0\n"), response);
       assertTrue(response.contains("\nhotshot_cdn_epoch 0.0\n"), response);
       assertTrue(response.contains("Cache-Control: no-store"), response);
+      String labels = "commit=\"%s\",version=\"%s\"".formatted(Version.commit(), Version.number());
+      assertTrue(response.contains("\nhotshot_build_info{" + labels + "} 1"), response);
+      try (RawClient operator = new RawClient(meters.port())) {
+        String answer = operator.send("GET /version HTTP/1.0\r\n\r\n").rest();
+        assertTrue(answer.contains("\"version\":\"" + Version.current() + "\""), answer);
+      }
       InetSocketAddress taken = new InetSocketAddress(local, meters.port());
       assertThrows(IOException.class, () -> new CdnMeters(relay, taken));
     }

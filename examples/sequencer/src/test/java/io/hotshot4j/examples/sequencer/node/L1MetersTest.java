@@ -38,6 +38,7 @@ class L1MetersTest {
 
   private static void requireMetrics(String expected, Map<String, Double> metrics) {
     Meters meters = new Meters();
+    meters.registry().clear();
     HotShotMeters.ofEthereum(() -> metrics).bindTo(meters.registry());
     meters
         .registry()

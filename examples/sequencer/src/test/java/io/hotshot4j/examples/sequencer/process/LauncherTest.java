@@ -52,6 +52,21 @@ class LauncherTest {
     }
   }
 
+  @Test
+  @Tag("slow")
+  void theFirstLogLineHasTheVersionThatTheProgramPrints() throws Exception {
+    String version = Program.run(new ProcessBuilder("../bin/cdn-server", "--version")).strip();
+    assertTrue(
+        version.matches("hotshot4j \\d[\\w.-]+(\\+\\p{XDigit}{12}(\\.modified)?)?"), version);
+    Path log = directory.resolve("cdn-server.log");
+    try (ProcessNetwork network = new ProcessNetwork(directory, 1, "--log-file=" + log)) {
+      network.cdn().start();
+      network.cdn().awaitLog("listening");
+      String first = Files.readAllLines(log).get(0);
+      assertTrue(first.contains(version + " on Java "), first);
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"--help", "-h", "--rollup --help", "--help status"})
   void theDemoHasHelpBeforeABuild(String arguments) {

@@ -97,7 +97,7 @@ public final class ServiceArguments {
     return Map.copyOf(all);
   }
 
-  /** Opens the log as configured and logs the settings in effect. */
+  /** Opens the log as configured and logs the version and the settings in effect. */
   public void begin() {
     logLevel.apply();
     try {
@@ -111,6 +111,7 @@ public final class ServiceArguments {
     LogOutput.reopenOnHangup();
     Programs.handleUncaught();
     CommandSpec spec = Objects.requireNonNull(program);
+    LOG.info("hotshot4j {} on Java {}", Version.current(), Runtime.version());
     LOG.info("settings: {}", Sources.inForce(spec));
     Sources.unanchoredStorage(spec)
         .ifPresent(

@@ -6,10 +6,24 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.IVersionProvider;
 
-/** The version the build wrote into the jar. */
+/** The version and the commit that the build wrote into the jar. */
 public final class Version implements IVersionProvider {
-  /** Returns the version. */
+  /** Returns the version, followed by a plus sign and the commit if the build knew it. */
   public static String current() {
+    return commit().isEmpty() ? number() : number() + "+" + commit();
+  }
+
+  /** Returns the Maven version. */
+  public static String number() {
+    return read().getProperty("version", "unknown");
+  }
+
+  /** Returns the abbreviated commit, or an empty string if the build did not know it. */
+  public static String commit() {
+    return read().getProperty("commit", "");
+  }
+
+  private static Properties read() {
     Properties properties = new Properties();
     try (@Nullable InputStream in = Version.class.getResourceAsStream("version.properties")) {
       if (in != null) {
@@ -18,7 +32,7 @@ public final class Version implements IVersionProvider {
     } catch (IOException e) {
       throw new IllegalStateException("the jar is damaged: version.properties", e);
     }
-    return properties.getProperty("version", "unknown");
+    return properties;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.hotshot4j.program.internal.metrics;
 
+import io.hotshot4j.program.internal.cli.Version;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -21,7 +22,7 @@ public final class Meters implements AutoCloseable {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final JvmGcMetrics collector = new JvmGcMetrics();
 
-  /** Creates a registry with the JVM metrics. */
+  /** Creates a registry with the JVM metrics and the version. */
   public Meters() {
     new JvmMemoryMetrics().bindTo(registry);
     collector.bindTo(registry);
@@ -29,6 +30,10 @@ public final class Meters implements AutoCloseable {
     new ProcessorMetrics().bindTo(registry);
     new FileDescriptorMetrics().bindTo(registry);
     new UptimeMetrics().bindTo(registry);
+    Gauge.builder("hotshot.build.info", () -> 1)
+        .description("Always 1. The labels give the version, and the commit if the build knew it.")
+        .tags("version", Version.number(), "commit", Version.commit())
+        .register(registry);
   }
 
   /** Returns the underlying registry. */

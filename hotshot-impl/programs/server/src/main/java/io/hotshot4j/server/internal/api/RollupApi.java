@@ -10,6 +10,7 @@ import io.hotshot4j.program.internal.http.Exchange;
 import io.hotshot4j.program.internal.http.Guards;
 import io.hotshot4j.program.internal.http.Json;
 import io.hotshot4j.program.internal.http.Throttle;
+import io.hotshot4j.program.internal.http.VersionRoute;
 import io.hotshot4j.program.internal.http.WebServer;
 import io.hotshot4j.program.internal.metrics.Meters;
 import io.hotshot4j.program.internal.recovery.Reporter;
@@ -144,6 +145,7 @@ public final class RollupApi implements AutoCloseable {
                     height));
     routes.get("/readyz", network::ready);
     routes.get("/healthz", context -> Json.write(context, Map.of("status", "alive")));
+    new VersionRoute("hotshot4j-rollup", settings.version()).register(routes);
     routes.get(
         "/metrics", context -> context.contentType(Meters.TYPE).result(served.metrics.scrape()));
     byte[] description = WebServer.resource(RollupApi.class, "openapi.json");

@@ -116,6 +116,7 @@ class RollupApiTest {
         info.path("calls").toString().contains("length") && info.at("/tables/counts").has("key"),
         info::toString);
     assertEquals("alive", visitor.get("/healthz").path("status").asText());
+    assertEquals("hotshot4j-rollup", visitor.get("/version").path("name").asText());
     Eventually.until(
         "readiness", () -> visitor.get("/readyz").path("status").asText().equals("ready"));
   }

@@ -1,0 +1,11 @@
+package io.hotshot4j.program.internal.http;
+
+import io.javalin.config.RoutesConfig;
+
+/** The answer to {@code /version}: which program runs, and its release. */
+public record VersionRoute(String name, String version) {
+  /** Adds the route. */
+  public void register(RoutesConfig routes) {
+    routes.get("/version", context -> Json.write(context, this));
+  }
+}
