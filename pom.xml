@@ -50,7 +50,7 @@
       For the JVMs that run tests. Most end before the optimizing compiler pays off; modules that compute for long
       omit the last flag. With its default inlining, that compiler takes more time than the simulations themselves.
     -->
-    <test.jvm>-XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:MaxInlineLevel=5 -XX:FreqInlineSize=80 -XX:InlineSmallCode=800</test.jvm>
+    <test.jvm>-XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:MaxInlineLevel=5 -XX:FreqInlineSize=80 -XX:InlineSmallCode=800</test.jvm>
     <argLine>${test.jvm} -XX:TieredStopAtLevel=1</argLine>
     <!-- The profiles "slow" and "full" select the other tiers; see TierFilter. -->
     <test.tier>fast</test.tier>
