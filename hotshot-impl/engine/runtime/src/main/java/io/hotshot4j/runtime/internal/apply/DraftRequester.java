@@ -173,8 +173,8 @@ final class DraftRequester {
     if (count > ownTransactions) {
       suspects.onSuccess();
       if (outage.onTransactionsPassed()) {
-        // The failures came from an outage, so the backlog needs neither a search nor validation.
-        pool.releaseUnblamed();
+        suspects.merge();
+        // The rejections came from the outage, so drafts need no validation.
         validatedBlocks = 0;
         unaccepted = 0;
         shareNanos = nanoTime.getAsLong();

@@ -214,6 +214,12 @@ public final class SuspectTransactions {
     }
   }
 
+  /** Makes one group of all suspects but the blamed ones, because an outage has made them fail. */
+  public synchronized void merge() {
+    Group all = new Group(false, 0);
+    entries.values().forEach(entry -> entry.group = entry.isBlamed ? Group.FRESH : all);
+  }
+
   /** Forgets all transactions, or all that are not blamed. */
   synchronized void forget(boolean keepsBlamed) {
     entries.values().removeIf(entry -> !(keepsBlamed && entry.isBlamed));
