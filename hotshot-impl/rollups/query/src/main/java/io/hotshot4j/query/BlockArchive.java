@@ -11,16 +11,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullUnmarked;
 
-/**
- * Where decided blocks are kept for queries, and the tree over them: the sequencer's only state.
- */
+/** Stores decided blocks and their block tree for queries. It is the sequencer's only state. */
 public interface BlockArchive {
   /** Height of the highest block kept; 0 if there is only genesis. */
   long height();
 
   /**
-   * The highest height, at most that of the last block the engine has decided, from which the
-   * application can go on with what is kept.
+   * Returns the height from which the application can resume with the stored data. It is at most
+   * {@code lastDecided}, the height of the engine's last decided block.
    */
   default long resumeFrom(long lastDecided) {
     return Math.min(height(), lastDecided);
@@ -34,16 +32,22 @@ public interface BlockArchive {
   /** Provides the node's epochs, so that their ends are stored with the blocks. Called first. */
   void follow(EpochHistory epochs);
 
-  /** Told at the start: the engine has decided blocks up to a height and gives what is missing. */
+  /**
+   * Tells the archive, at the start, that the engine has decided blocks up to {@code lastDecided}.
+   * The engine then delivers those that the archive lacks.
+   */
   default void expect(long lastDecided) {}
 
-  /** The tree over the blocks below a height that is at most {@link #height}. */
+  /**
+   * Returns the block tree over the blocks below {@code height}, which is at most {@link #height}.
+   */
   BlockTree treeBelow(long height);
 
   /**
-   * Forgets all blocks but genesis and begins with one whose payload it does not need.
+   * Deletes all blocks but genesis, and restarts the chain at a snapshot's block, whose payload is
+   * not needed.
    *
-   * @param below the tree over the blocks below it
+   * @param below the tree over the blocks below {@code at}
    */
   @NullUnmarked
   default CompletionStage<Void> begin(Block at, BlockTree below) {
@@ -51,18 +55,20 @@ public interface BlockArchive {
         new UnsupportedOperationException("this archive cannot start from a snapshot"));
   }
 
-  /** The lowest heights whose payload is missing, ascending, at most so many. */
+  /** Returns the lowest heights whose payload is missing, ascending, and at most {@code limit}. */
   List<Long> missingPayloads(int limit);
 
-  /** Keeps a block; one that is there already is kept once. Fails if another is at its height. */
+  /**
+   * Stores a block, unless it is stored already. Fails if another block is stored at its height.
+   */
   @NullUnmarked
   CompletionStage<Void> add(DecidedBlock block);
 
-  /** The same with a block whose payload may still come. */
+  /** Stores a block like {@link #add}, but without its payload, which may arrive later. */
   @NullUnmarked
   CompletionStage<Void> addHeader(Block block, CommitProof proof);
 
-  /** Keeps the payload of a block that is there; what is there already is kept once. */
+  /** Stores the payload of a stored block, unless that payload is stored already. */
   @NullUnmarked
   CompletionStage<Void> addPayload(long height, Payload payload);
 }

@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullUnmarked;
 
 /**
- * Reads the stored chain: its blocks, their proofs and indexes, and what arrives. The rules of
- * {@link BlockReader} apply. Thread-safe.
+ * Reads the stored chain: its blocks, their proofs and indexes, and notifications of new blocks.
+ * The rules of {@link BlockReader} apply. Thread-safe.
  */
 public interface ChainReader extends BlockReader {
   /**
@@ -80,7 +80,10 @@ public interface ChainReader extends BlockReader {
   /** Returns the tree over the blocks below a stored block. */
   BlockTree treeBelow(long height);
 
-  /** Returns the root of that tree for a block that ends an epoch, if this database pruned it. */
+  /**
+   * Returns the root of the block tree below a block that ends an epoch, if this database has
+   * pruned that block.
+   */
   default Optional<Hash> rootBelowPrunedEnd(long height) {
     return Optional.empty();
   }

@@ -6,7 +6,10 @@ import io.hotshot4j.api.types.Payload;
 import io.hotshot4j.light.BlockTree;
 import java.util.Optional;
 
-/** The chain on the node's own disk, which a database on a server is filled from. Any thread. */
+/**
+ * The decided blocks on the node's own disk, from which the query database is filled. Any thread
+ * may call it.
+ */
 public interface DecidedLog {
   /**
    * A decided block.

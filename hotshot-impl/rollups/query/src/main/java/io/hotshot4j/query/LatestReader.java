@@ -46,10 +46,10 @@ public interface LatestReader {
   /** Selects all transactions. */
   record All() implements Which {}
 
-  /** Selects those of a block. */
+  /** Selects the transactions of one block. */
   record OfBlock(long height) implements Which {}
 
-  /** Selects those of a namespace. */
+  /** Selects the transactions of one namespace. */
   record OfNamespace(long namespace) implements Which {}
 
   /** Returns whether the blocks that an earlier release stored are indexed by namespace yet. */

@@ -23,20 +23,21 @@ public interface Pruner {
   void guardWith(Guard guard);
 
   /**
-   * Sets a second guard, which can copy what it needs: it is asked right before each step, about
-   * exactly the blocks that are then pruned, and by {@link #needsNoneBelow}. It cannot keep blocks
-   * whose payloads are lost, or those below a snapshot from a peer. A database that begins at a
-   * snapshot first gets all blocks of the log, and the copier is then asked about the oldest
-   * height, from which it can tell that it has missed some.
+   * Sets a second guard, the copier, which can copy data out of blocks before they are pruned. It
+   * is asked right before each pruning step, about exactly the blocks of that step, and by {@link
+   * #needsNoneBelow}. It cannot keep blocks whose payloads are lost, or those below a snapshot from
+   * a peer. A database that begins at a snapshot first gets all blocks of the log. The copier is
+   * then asked about the oldest height, from which it can tell that it has missed some.
    */
   void copyWith(Guard copier);
 
-  /** Returns the lowest height that the retention covers, of the blocks in the database. */
+  /** Returns the lowest height in the database that the retention requires to be kept. */
   long cutoff();
 
   /**
    * Returns a reader that also answers during a rebuild, so that the log can be pruned as far as
-   * that has come. It is not for clients, because a missing block may only be still to come.
+   * the rebuild has come. It is not for clients, because a block that it does not find may just not
+   * be copied yet.
    *
    * @throws QueryException if the database is damaged
    */

@@ -10,11 +10,12 @@ import java.time.Duration;
  * minute and a thousandth of the age counts as one minute, because it is either a halt of the
  * network or a jump of the leaders' clocks, and neither may cost history.
  *
- * @param blocks how many; {@link Long#MAX_VALUE} for any number
- * @param age of the oldest one, against the latest; {@link #FOR_EVER} for any age
+ * @param blocks how many of the latest blocks are kept; {@link Long#MAX_VALUE} for any number
+ * @param age the greatest age of a kept block, relative to the latest block; {@link #FOR_EVER} for
+ *     any age
  */
 public record Retention(long blocks, Duration age) {
-  /** Longer than any chain lasts. */
+  /** The age that means no limit. It is longer than any chain lasts. */
   public static final Duration FOR_EVER = Duration.ofMillis(Long.MAX_VALUE);
 
   /** Every block is kept. */

@@ -19,13 +19,16 @@ import java.util.concurrent.CompletionStage;
 public final class ForgettingSequencer extends SequencerApplication implements SnapshotApplication {
   private final BlockArchive archive;
 
-  /** With the archive that keeps decided blocks. */
+  /** Creates the application, which stores decided blocks in {@code archive}. */
   public ForgettingSequencer(BlockArchive archive) {
     super(archive);
     this.archive = archive;
   }
 
-  /** The engine's own empty block does not commit to the blocks below it. */
+  /**
+   * Returns whether the block's header commits to the current block tree. An empty block that the
+   * engine proposed for a late leader does not.
+   */
   @Override
   public boolean canSnapshot(Block at) {
     return decided().root().equals(at.header().stateCommitment());
@@ -65,7 +68,10 @@ public final class ForgettingSequencer extends SequencerApplication implements S
             new IllegalArgumentException("the snapshot does not match its block"));
   }
 
-  /** The engine also restores what has started already, and does not start it again. */
+  /**
+   * Continues from the restored tree, and returns its root. The engine may restore an application
+   * that has started already, and does not call {@code onStart} again.
+   */
   private Hash rootAfter(BlockTree restored) {
     resumeFrom(restored);
     return restored.root();

@@ -124,8 +124,9 @@ public final class QueryStore implements AutoCloseable {
 
   /**
    * Starts a writer for one run of a node. Consensus does not wait for a database on a server: the
-   * writer copies from the log what that has missed. It rebuilds damaged files in the same way. A
-   * node with a {@link SequencerApplication} on the writer prunes no block that the database lacks.
+   * writer copies from the log the blocks that the database has missed. It rebuilds damaged files
+   * in the same way. A node with a {@link SequencerApplication} on the writer prunes no block that
+   * the database lacks.
    *
    * @param retrieves whether the node fetches the payloads that it lacks
    */

@@ -29,10 +29,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders transactions by namespace and executes nothing. Its state is the tree over the blocks
- * below, whose root each header holds, so that a proof of one block proves every older one. Decided
- * blocks go to the archive, which knows where to resume. A payload whose namespaces are not in
- * order counts as the empty one.
+ * An application that orders transactions by namespace and executes nothing. Its state is the block
+ * tree over all earlier blocks. Each header holds that tree's root, so a proof of one block proves
+ * every older one. Decided blocks go to the archive, which knows where to resume. A payload whose
+ * namespaces are not in order counts as empty.
  */
 public class SequencerApplication implements DispersedApplication {
   private final BlockArchive archive;
@@ -40,7 +40,7 @@ public class SequencerApplication implements DispersedApplication {
   private BlockTree decided = BlockTree.EMPTY;
   private boolean ignoresHeaderData;
 
-  /** With the archive that keeps decided blocks. */
+  /** Creates the application, which stores decided blocks in {@code archive}. */
   public SequencerApplication(BlockArchive archive) {
     this.archive = archive;
   }
@@ -59,7 +59,7 @@ public class SequencerApplication implements DispersedApplication {
     return this;
   }
 
-  /** Goes on from a state that was not grown here. */
+  /** Replaces the block tree with one that was restored from a snapshot. */
   final void resumeFrom(BlockTree tree) {
     decided = tree;
   }
@@ -71,7 +71,7 @@ public class SequencerApplication implements DispersedApplication {
 
   @Override
   public BlockHeight onStart(BlockHeight lastDecided) {
-    // The archive may be ahead by what an unsynced log lost; those blocks come again.
+    // The archive may be ahead of the log if that lost unsynced blocks. They are delivered again.
     long height = archive.resumeFrom(lastDecided.value());
     decided = archive.treeBelow(height);
     archive.expect(lastDecided.value());
@@ -93,7 +93,10 @@ public class SequencerApplication implements DispersedApplication {
     return NamespaceTree.of(payload).commitment();
   }
 
-  /** Namespaces share the pool; 0 would be nobody's. */
+  /**
+   * Gives each namespace its own share of the pool. Namespace 0 maps to -1, because the key 0 means
+   * no quota.
+   */
   @Override
   public long quotaKey(Transaction transaction) {
     long namespace = NamespacedTransaction.namespaceOf(transaction);
@@ -135,7 +138,7 @@ public class SequencerApplication implements DispersedApplication {
     return CompletableFuture.completedStage(headerVerdict(block, parentState));
   }
 
-  /** Block and payload at once, where both are there. */
+  /** Stores a decided block together with its payload. */
   @Override
   public CompletionStage<@Nullable Void> onDecide(DecidedBlock block) {
     grow(block.block());
@@ -148,7 +151,10 @@ public class SequencerApplication implements DispersedApplication {
     return archive.addHeader(block, proof);
   }
 
-  /** Where blocks are judged by their headers, nobody has seen whether a payload is in order. */
+  /**
+   * Returns the payload, or an empty one if its namespaces are out of order. With a DA committee,
+   * members can vote on the header alone, so the order may not have been checked.
+   */
   @Override
   public Payload effective(Payload payload) {
     return NamespaceTree.orderError(payload).isEmpty() ? payload : Payload.EMPTY;
@@ -187,7 +193,10 @@ public class SequencerApplication implements DispersedApplication {
     return treeBelow(parent.height().value(), parentState).append(parent.commitment());
   }
 
-  /** The tree over the blocks below a height, given the state after the block at it. */
+  /**
+   * Returns the tree over the blocks below {@code height}, given the state after the block at that
+   * height.
+   */
   private BlockTree treeBelow(long height, StateRef state) {
     BlockTree tree = state.reference() instanceof BlockTree known ? known : decided;
     if (tree.size() != height) {

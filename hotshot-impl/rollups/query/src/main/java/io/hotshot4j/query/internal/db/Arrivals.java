@@ -26,14 +26,18 @@ final class Arrivals {
 
   private record Waiting(long height, CompletableFuture<Void> arrival) {}
 
-  /** Completes when there is a block at a height, or fails after a time. */
+  /**
+   * Returns a future that completes when the block at {@code height} is stored, or fails after the
+   * timeout.
+   */
   CompletableFuture<Void> await(long height, Duration timeout, LongSupplier latest) {
     CompletableFuture<Void> arrival = new CompletableFuture<>();
     Waiting waiting = new Waiting(height, arrival);
     all.add(waiting);
     CompletableFuture<Void> result =
         deadlines.orTimeout(arrival, timeout).whenComplete((done, failure) -> all.remove(waiting));
-    // Looked at after it is known here, or a block could come between the two.
+    // Check the height only after registering the waiter, or a block stored in between would be
+    // missed.
     if (latest.getAsLong() >= height) {
       arrival.complete(null);
     }
@@ -46,7 +50,7 @@ final class Arrivals {
     all.forEach(waiting -> waiting.arrival().completeExceptionally(new TimeoutException()));
   }
 
-  /** There is a block at a height now. */
+  /** Completes the waits for blocks up to this height, and notifies the listeners. */
   void announce(long height) {
     for (Waiting waiting : all) {
       if (waiting.height() <= height) {
@@ -56,12 +60,12 @@ final class Arrivals {
     tellListeners();
   }
 
-  /** Something came that was missing, though no higher block. */
+  /** Notifies the listeners that data was stored, such as a payload that was missing. */
   void tellListeners() {
     listeners.forEach(Runnable::run);
   }
 
-  /** Has one told of everything that comes from now on. */
+  /** Adds a listener that runs for each block or payload that is stored from now on. */
   void listen(Runnable listener) {
     listeners.add(listener);
   }
@@ -77,7 +81,7 @@ final class Arrivals {
     }
   }
 
-  /** How many wait. */
+  /** Returns the number of callers that are waiting. */
   int size() {
     return all.size();
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The open parts of one kind of query database.
  *
- * @param place what messages call it
+ * @param place the database's name in messages
  * @param file its files, if it is in a directory
  * @param server checks a server and creates its tables; empty for an embedded database
  */

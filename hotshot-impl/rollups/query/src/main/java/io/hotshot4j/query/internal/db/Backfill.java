@@ -34,7 +34,10 @@ import org.slf4j.LoggerFactory;
 public final class Backfill {
   private static final Logger LOG = LoggerFactory.getLogger(Backfill.class);
 
-  /** Equals the oldest height until blocks are pruned, which must never be added again. */
+  /**
+   * The setting with the lowest height that the backfill has reached. It equals the oldest height
+   * until blocks are pruned, which ends the backfill: pruned blocks must never be added again.
+   */
   private static final String FILLED_FROM = "filled_from";
 
   /** The height from which the tree is complete, if the database began at a snapshot. */
@@ -49,13 +52,16 @@ public final class Backfill {
   private final LongFunction<Optional<Entry>> log;
   private final Supplier<Optional<BlockTree>> earlierTree;
 
-  /** The value of {@link #TREE_FROM} with which nothing is left to do. */
+  /** The value of {@link #TREE_FROM} at which the tree needs no more work, or {@link #NONE}. */
   private long settled = NONE;
 
   /** The oldest height after the last attempt to add blocks. */
   private long filled;
 
-  /** Whether that attempt ended at the start of the log, which may get older blocks later. */
+  /**
+   * Whether the last attempt to add blocks ended at the start of the log, which may get older
+   * blocks later.
+   */
   private boolean wantsMore;
 
   /** The height from which {@link #complete} continues. */
@@ -79,7 +85,7 @@ public final class Backfill {
   }
 
   /**
-   * For one database.
+   * Creates the backfill of one database.
    *
    * @param log reads the consensus log
    * @param earlierTree the block tree at a height near the start of the log; not trusted
@@ -91,7 +97,9 @@ public final class Backfill {
     this(database, log, height -> Optional.empty(), earlierTree);
   }
 
-  /** The same, where {@code headers} reads the blocks whose payloads are missing. */
+  /**
+   * Creates a backfill that also adds blocks whose payloads are missing, read by {@code headers}.
+   */
   public Backfill(
       QueryDatabase database,
       LongFunction<Optional<DecidedBlock>> log,
@@ -103,7 +111,10 @@ public final class Backfill {
     database.coverage().backfills();
   }
 
-  /** Only with a DA committee can an unordered payload be decided, and it is void there. */
+  /**
+   * Converts a block to an entry, with an empty payload if the block is void. It is void if its
+   * namespaces are out of order, which can be decided only with a DA committee.
+   */
   private static Entry effective(DecidedBlock block) {
     boolean isVoid =
         !block.block().header().vidCommitment().equals(Hash.ZERO)
@@ -124,7 +135,7 @@ public final class Backfill {
   }
 
   /**
-   * Adds all that can be added, and warns once about the rest.
+   * Adds all older blocks that the log can supply, and warns once about those that it cannot.
    *
    * @param lastDecided the highest height in the log
    * @return the height below which the database needs no block of the log
@@ -133,7 +144,7 @@ public final class Backfill {
     long openings = database.coverage().openings();
     State state = state();
     if (state.treeFrom() > lastDecided) {
-      return 0; // Another sequencer began the database, and this one has yet to get there.
+      return 0; // Another sequencer's snapshot is ahead of this node's log.
     }
     if (state.treeFrom() != settled
         || state.isOpen()
@@ -154,7 +165,10 @@ public final class Backfill {
     return settled == NONE ? 0 : state.oldest();
   }
 
-  /** Read every second, so without the lock that writers of a shared database wait for. */
+  /**
+   * Reads the backfill's progress. This runs every second, so it does not take the lock that the
+   * writers of a shared database wait for.
+   */
   private State state() {
     return database.housekeeping().read(State::read);
   }
@@ -193,7 +207,8 @@ public final class Backfill {
   }
 
   /**
-   * Looks up some missing payloads. The engine delivers only those that were missing at its start.
+   * Copies some missing payloads from the log. The engine itself delivers only those that were
+   * missing at its start.
    */
   private void complete() {
     for (int i = 0; i < BLOCKS_AT_ONCE && incompleteUntil > 0; i++) {
@@ -256,7 +271,10 @@ public final class Backfill {
 
   // ---------------------------------------------------------------- the block tree
 
-  /** Returns the height from which the tree is complete now. */
+  /**
+   * Rebuilds the block tree over the restored blocks. Returns the height from which the tree is now
+   * complete, or {@link #NONE} if a block was pruned meanwhile.
+   */
   private long link(State state) {
     long oldest = state.oldest();
     BlockTree known = database.reader().treeBelow(state.treeFrom());
@@ -300,7 +318,11 @@ public final class Backfill {
     return start.size();
   }
 
-  /** Grows a tree to the oldest block, and on until a header or the known tree confirms it. */
+  /**
+   * Extends an untrusted earlier tree to the oldest block, and returns the result if it is genuine.
+   * To check that, it appends further blocks until the root matches a header or the {@code known}
+   * tree.
+   */
   private Optional<BlockTree> verified(BlockTree earlier, long oldest, BlockTree known) {
     Optional<BlockTree> atOldest = Optional.empty();
     BlockTree tree = earlier;
@@ -320,7 +342,10 @@ public final class Backfill {
     return tree.root().equals(known.root()) ? atOldest : Optional.empty();
   }
 
-  /** The smallest tree of at least this size whose peaks are all peaks of a larger one. */
+  /**
+   * Returns the smallest prefix of {@code tree} that has at least {@code min} blocks and whose
+   * peaks are all peaks of {@code tree}.
+   */
   private static BlockTree prefix(BlockTree tree, long min) {
     long size = tree.size();
     while (size > 0 && size - Long.lowestOneBit(size) >= min) {

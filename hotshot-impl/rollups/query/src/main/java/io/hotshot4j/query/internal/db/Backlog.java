@@ -27,29 +27,40 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps consensus independent of a database. The engine only reports how far the chain has come,
- * and never waits or fails. A thread copies the blocks after the database's latest one from the
- * node's log, whatever height the database has at that moment. Memory use does not depend on how
- * far it is behind.
+ * Copies decided blocks from the node's log to the database in the background, so that consensus
+ * does not depend on the database. The engine only reports how far the chain has come, and never
+ * waits or fails. A thread copies the blocks after the database's latest one, whatever height the
+ * database has at that moment. Memory use does not depend on how far it is behind.
  *
  * <p>For a database in files it stands by while a {@link LocalWriter} writes, and takes over to
  * replace damaged files or to catch up. Thread-safe.
  */
 public final class Backlog implements ArchiveWriter {
-  /** One transaction; small enough to end long before the server counts as unavailable. */
+  /**
+   * The most blocks in one database transaction. It must end long before the server counts as
+   * unavailable.
+   */
   static final int BLOCKS_AT_ONCE = 32;
 
   private static final long BYTES_AT_ONCE = 256 << 10;
   private static final long PAUSE_MILLIS = 1_000;
   private static final long SAVE_EVERY = TimeUnit.SECONDS.toNanos(10);
 
-  /** How long other sequencers get to notice a failover and fill a gap that this log cannot. */
+  /**
+   * How long to wait before skipping blocks that both the database and this log lack. Other
+   * sequencers get this time to notice a failover and fill the gap.
+   */
   static final long GAP_TIMEOUT = TimeUnit.SECONDS.toNanos(60);
 
-  /** The same if the database is empty, so that no block is lost by starting at a later one. */
+  /**
+   * Replaces {@link #GAP_TIMEOUT} if the database is empty, because skipping then loses no block.
+   */
   private static final long EMPTY_TIMEOUT = TimeUnit.SECONDS.toNanos(3);
 
-  /** Limits the work and the warnings if a disk damages each new file. */
+  /**
+   * The shortest time between replacements of damaged files. It limits the work and the warnings if
+   * a disk damages each new file.
+   */
   private static final long RENEW_EVERY = TimeUnit.SECONDS.toNanos(5);
 
   /** A block and the tree over the blocks below it. */
@@ -73,7 +84,7 @@ public final class Backlog implements ArchiveWriter {
   // Guarded by this.
   private final Lag lag = new Lag();
 
-  /** Over the blocks below the last decided one, so its size is that block's height. */
+  /** The tree over the blocks below the last decided one, so its size is that block's height. */
   private BlockTree tree = BlockTree.EMPTY;
 
   private @Nullable Entry latest;
@@ -112,7 +123,7 @@ public final class Backlog implements ArchiveWriter {
     return this;
   }
 
-  /** Leaves the writing to another, which continues after this tree. */
+  /** Stops copying and leaves the writing to another writer, which continues after this tree. */
   synchronized void standBy(BlockTree below) {
     tree = below;
     start = below.size();
@@ -165,7 +176,10 @@ public final class Backlog implements ArchiveWriter {
     return tree.size();
   }
 
-  /** At the restored snapshot, else at the highest known tree that the log confirms. */
+  /**
+   * Returns the height of the restored snapshot, or else that of the highest known block tree that
+   * a header in the log confirms.
+   */
   @Override
   public long resumeFrom(long lastDecided) {
     BlockTree resumed =
@@ -189,7 +203,10 @@ public final class Backlog implements ArchiveWriter {
         .max(Comparator.comparingLong(BlockTree::size));
   }
 
-  /** Whether a header in the log commits to a tree. A late leader's empty block does not. */
+  /**
+   * Returns whether the log's header at the tree's height commits to this tree. The empty block
+   * that the engine proposes for a late leader does not.
+   */
   private boolean isTrue(BlockTree below) {
     try {
       return log.at(below.size())
@@ -206,7 +223,10 @@ public final class Backlog implements ArchiveWriter {
     database.coverage().expect(lastDecided);
   }
 
-  /** Only for the height that {@link #resumeFrom} has returned. */
+  /**
+   * Returns the current block tree. The height must be the one that {@link #resumeFrom} has
+   * returned.
+   */
   @Override
   public synchronized BlockTree treeBelow(long height) {
     if (height != tree.size()) {
@@ -215,7 +235,10 @@ public final class Backlog implements ArchiveWriter {
     return tree;
   }
 
-  /** None while the database is unavailable: no payload is missing below a saved tree. */
+  /**
+   * Returns the heights of missing payloads, or none while the database is unavailable. That is
+   * safe because no payload is missing below a saved tree.
+   */
   @Override
   public List<Long> missingPayloads(int limit) {
     return database.ifAvailable(() -> database.reader().missingPayloads(limit)).orElse(List.of());
@@ -274,7 +297,7 @@ public final class Backlog implements ArchiveWriter {
     return Optional.ofNullable(latest).map(entry -> new Point(entry.block(), tree));
   }
 
-  /** For a node that has decided nothing since its start. */
+  /** Reads the latest block from the log, for a node that has decided nothing since its start. */
   private synchronized Optional<Point> tipInLog() {
     return log.at(tree.size()).map(entry -> new Point(entry.block(), tree));
   }
@@ -316,7 +339,7 @@ public final class Backlog implements ArchiveWriter {
       return retries.once(() -> work(stored, last));
     } catch (RuntimeException e) {
       if (database.height() < stored && database.damage().isEmpty()) {
-        return true; // It has lost blocks, so the next one is a lower one.
+        return true; // The database has lost blocks; continue from its new height.
       }
       if (!wasDamaged && database.damage().isPresent()) {
         return true; // The next step replaces the files.
@@ -417,8 +440,9 @@ public final class Backlog implements ArchiveWriter {
   }
 
   /**
-   * The log lacks the next block: it began at a snapshot, or the database has lost blocks. Starts
-   * at a later one, which discards the older blocks.
+   * Restarts the database at a later block, which discards its older blocks. This is needed if the
+   * log lacks the next block, because the log began at a snapshot or the database has lost blocks.
+   * Returns false while it waits for another sequencer to fill the gap.
    */
   private boolean skipGap(long stored) {
     long now = nanoClock.getAsLong();

@@ -26,7 +26,7 @@ final class ChainChanges {
   private final Dialect dialect;
   private final PayloadStore payloads;
 
-  /** A cache: one chain has only one tree of each size. */
+  /** The latest block tree, as a cache. It cannot be stale: a chain has one tree of each size. */
   private BlockTree tree = BlockTree.EMPTY;
 
   private volatile @Nullable String otherNetwork;
@@ -43,7 +43,7 @@ final class ChainChanges {
     return Optional.ofNullable(otherNetwork).or(() -> Optional.ofNullable(otherBlock));
   }
 
-  /** Requires the database to be a network's. An empty one gets the genesis block. */
+  /** Checks that the database belongs to this network. An empty one gets the genesis block. */
   void bind(Connection connection, Genesis genesis) throws SQLException {
     String hash = genesis.hash().toString();
     Optional<String> found = Schema.setting(connection, "genesis");

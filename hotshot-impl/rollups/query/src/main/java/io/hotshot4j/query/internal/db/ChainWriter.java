@@ -96,7 +96,10 @@ final class ChainWriter {
     return BlockTree.ofPeaks(height, peaks);
   }
 
-  /** Returns the root of a subtree. A block is in the tree once it has a child, which names it. */
+  /**
+   * Returns the root of a subtree of the block tree. Level 0 is read from the next block, which
+   * names its parent's hash.
+   */
   static Optional<Hash> readNode(Connection connection, int level, long index) throws SQLException {
     String sql = "SELECT hash FROM tree_nodes WHERE level = ? AND position = ?";
     return level == 0
@@ -119,7 +122,7 @@ final class ChainWriter {
   }
 
   /**
-   * The tree over blocks with the parent of one more.
+   * The block tree after appending the parent of one more block.
    *
    * @param completed the subtrees that this completes
    */

@@ -14,16 +14,19 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Runs all checkpoints of an SQLite file, and keeps its {@link PageSums} in step. Only checkpoints
- * change that file, and the write-ahead log names the pages that they change. The log starts over
- * at the next write, by when the checksums are synced; after a crash the start repeats both steps.
+ * Runs all checkpoints of an SQLite file, and keeps its {@link PageSums} up to date. Only
+ * checkpoints change that file, and the write-ahead log names the pages that they change. The log
+ * starts over at the next write, by when the checksums are synced; after a crash the start repeats
+ * both steps.
  *
  * <p>It holds a connection, because SQLite runs a checkpoint when the last one closes. Thread-safe,
  * but no transaction may write during {@link #run}.
  */
 final class Checkpoints implements AutoCloseable {
   /**
-   * A checkpoint makes its block wait for the disk. At 12 MiB fewer than 1 in 200 small ones do.
+   * The number of frames in the write-ahead log at which a checkpoint runs. A checkpoint makes the
+   * block being written wait for the disk; at this size, 12 MiB, fewer than 1 in 200 small blocks
+   * wait.
    */
   private static final int FRAMES = 3_000;
 
@@ -119,7 +122,9 @@ final class Checkpoints implements AutoCloseable {
     }
   }
 
-  /** The other connections must be closed. */
+  /**
+   * Closes the last connection and the files. The caller must close the other connections first.
+   */
   @Override
   public synchronized void close() throws IOException, SQLException {
     RandomAccessFile frames = log.file();

@@ -60,7 +60,8 @@ final class Compaction {
         LOG.info("rewriting the query database once, to free {} MiB", free >> 20);
         rewrite(sql);
       }
-      // Only a checkpoint truncates the file. The log may go once that is complete and recorded.
+      // Only a checkpoint truncates the file. The write-ahead log may be truncated once that
+      // checkpoint is complete and its checksums are recorded.
       if ((frees || rewrites || isUrgent) && checkpoints.run() && isUrgent) {
         pragma(sql, "wal_checkpoint(TRUNCATE)");
       }

@@ -8,8 +8,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Knows which answers a database may give. While it is damaged or being rebuilt it gives none.
- * While it may lack something that the node retains, an empty answer proves nothing. Thread-safe.
+ * Decides whether a database may answer queries. While it is damaged or being rebuilt, all reads
+ * fail. While it may lack something that the node retains, an empty answer proves nothing.
+ * Thread-safe.
  */
 public final class Coverage implements SqlChainReader.Gate {
   private static final long UNKNOWN = Long.MAX_VALUE;
@@ -45,12 +46,14 @@ public final class Coverage implements SqlChainReader.Gate {
     }
   }
 
-  /** Stops answers until the database has a height. */
+  /** Makes client reads fail until the database has reached this height. */
   void rebuildTo(long height) {
     goal = height;
   }
 
-  /** Stops answers until the database has the height that the engine will report. */
+  /**
+   * Makes client reads fail until the database has reached the height that the engine will report.
+   */
   void rebuild() {
     rebuildTo(UNKNOWN);
   }
@@ -69,7 +72,10 @@ public final class Coverage implements SqlChainReader.Gate {
     openings.incrementAndGet();
   }
 
-  /** Returns what {@link #restored} needs, before a backfill looks at the database. */
+  /**
+   * Returns the number of {@link #reopen} events so far. A backfill reads it before it looks at the
+   * database, and passes it to {@link #restored} afterwards.
+   */
   long openings() {
     return openings.get();
   }
@@ -100,7 +106,10 @@ public final class Coverage implements SqlChainReader.Gate {
                 + (until == UNKNOWN ? "" : ": it has block %s of %s".formatted(height, until)));
   }
 
-  /** Also looks afterwards, since the files may have been replaced during the read. */
+  /**
+   * Runs a read, and throws if the database is damaged or being rebuilt. It checks afterwards too,
+   * since the files may have been replaced during the read.
+   */
   @Override
   public <T> T pass(Supplier<T> read) {
     requireService();

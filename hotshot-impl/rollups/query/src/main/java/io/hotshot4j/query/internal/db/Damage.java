@@ -56,7 +56,7 @@ final class Damage {
         : Optional.empty();
   }
 
-  /** Records and logs the first finding. */
+  /** Records and logs damage, unless some is recorded already. */
   synchronized void note(String what) {
     if (found == null) {
       found = what;

@@ -30,13 +30,17 @@ final class DatabaseFile implements Pool {
   private static final int CONNECTIONS = 16;
 
   /**
-   * The checksums go first: without the database they would report it as lost. The database goes
-   * last, so that an interrupted move continues into the same directory.
+   * The database's files, in the order in which they are moved or deleted. The checksums go first:
+   * without the database they would report it as lost. The database goes last, so that an
+   * interrupted move continues into the same directory.
    */
   private static final List<String> FILES =
       List.of(PageSums.NAME, PageSums.LOG, PageSums.DATABASE + "-shm", PageSums.DATABASE);
 
-  /** The start verifies this much, in about a second. The {@link Scrubber} reads all. */
+  /**
+   * The number of 4 KiB blocks whose checksums are verified at the start, which takes about a
+   * second. The {@link Scrubber} verifies all.
+   */
   private static final long VERIFIED_AT_START = (1L << 30) / PageSums.BLOCK_BYTES;
 
   /** Up to this size, SQLite checks the structure of a file that has no checksums yet. */
@@ -57,7 +61,9 @@ final class DatabaseFile implements Pool {
     this.lock = lock;
   }
 
-  /** In memory: gone when closed, and everybody takes turns on the one connection. */
+  /**
+   * Creates a database in memory, which is lost when closed. All callers share its one connection.
+   */
   static Pool inMemory() {
     HikariDataSource pool = pool(source(new SQLiteConfig(), "jdbc:sqlite::memory:"), 1);
     try (Connection connection = pool.getConnection()) {
@@ -70,7 +76,7 @@ final class DatabaseFile implements Pool {
   }
 
   /**
-   * In the files of a directory, made if missing.
+   * Opens the database in a directory, and creates both if they are missing.
    *
    * @throws QueryException if it cannot be used
    */
@@ -120,7 +126,7 @@ final class DatabaseFile implements Pool {
       return open();
     } catch (SQLException e) {
       shut();
-      // A damaged file header has many symptoms.
+      // A damaged file header causes many different errors, so check the checksums too.
       Optional<String> shown = Damage.shownBy(directory, e);
       return Optional.of(
           (shown.isPresent() ? shown : FileCheck.pages(directory)).orElseThrow(() -> e));
@@ -176,8 +182,9 @@ final class DatabaseFile implements Pool {
   }
 
   /**
-   * Keeps the files, which may hold the only copy of a block that the log has lost. Only two
-   * databases are kept: the latest, and the first, because its successors came from that log.
+   * Moves the damaged files to a subdirectory, since they may hold the only copy of a block that
+   * the log has lost. Only two databases are kept: the latest, and the first, because its
+   * successors were filled from that log.
    */
   private void moveAside() throws IOException {
     Path aside = directory.resolve("replaced-first");
@@ -234,7 +241,10 @@ final class DatabaseFile implements Pool {
     void run() throws IOException, SQLException;
   }
 
-  /** The log keeps what a checkpoint fails to copy, as on a full disk. */
+  /**
+   * Runs a checkpoint step, and records any damage that it reveals. Other failures, such as a full
+   * disk, are only logged: the write-ahead log keeps what was not copied.
+   */
   private void checkpoint(Step step) {
     try {
       step.run();
@@ -313,7 +323,7 @@ final class DatabaseFile implements Pool {
     config.setMaximumPoolSize(connections);
     config.setMinimumIdle(1);
     if (connections == 1) {
-      // The database would go with its connection.
+      // Never retire the connection: closing it would delete an in-memory database.
       config.setMaxLifetime(0);
       config.setIdleTimeout(0);
     }

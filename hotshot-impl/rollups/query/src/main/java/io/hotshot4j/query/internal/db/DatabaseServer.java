@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Opens a database on a PostgreSQL server and brings its tables to this version. Everything asked
- * of it has an end, and no sequencer takes all its connections.
+ * Opens a database on a PostgreSQL server and migrates its tables to this version. Every request
+ * has a timeout, and a sequencer uses only a few of the server's connections.
  */
 final class DatabaseServer {
-  /** Nothing older is tested. */
+  /** The oldest PostgreSQL major version that is accepted. Nothing older is tested. */
   static final int OLDEST = 15;
 
   private static final int CONNECTIONS = 8;
@@ -26,7 +26,10 @@ final class DatabaseServer {
   private static final long IDLE_MILLIS = 60_000;
   private static final long VALIDATION_MILLIS = 1_000;
 
-  /** A migration holds the writers' lock, so it must not queue behind VACUUM or pg_dump. */
+  /**
+   * Limits a migration's wait for table locks. It holds the writers' lock, so it must not queue
+   * behind VACUUM or pg_dump.
+   */
   private static final String BRIEF_LOCKS = "SET LOCAL lock_timeout = '200ms'";
 
   private static final String MISSING_PRIVILEGE =
@@ -104,7 +107,9 @@ final class DatabaseServer {
     }
   }
 
-  /** Connects on demand, so it also succeeds while the server is down. */
+  /**
+   * Creates the connection pool. It connects on demand, so this succeeds while the server is down.
+   */
   static HikariDataSource pool(DatabaseAddress address) {
     AtomicReference<HikariPoolMXBean> connections = new AtomicReference<>();
     HikariConfig config = new HikariConfig();
@@ -117,7 +122,7 @@ final class DatabaseServer {
     config.setIdleTimeout(IDLE_MILLIS);
     config.setConnectionTimeout(CONNECTION_MILLIS);
     config.setValidationTimeout(VALIDATION_MILLIS);
-    // The server may be away again by now; whoever asks is told so.
+    // Do not fail if the server is down now. Each request for a connection reports that.
     config.setInitializationFailTimeout(-1);
     HikariDataSource pool = new HikariDataSource(config);
     connections.set(pool.getHikariPoolMXBean());

@@ -5,15 +5,15 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
-/** Where the databases differ; all other statements are the same for both. */
+/** The operations in which SQLite and PostgreSQL differ. All other SQL is the same for both. */
 interface Dialect {
-  /** A definition of {@link Schema}, which is in SQLite's words, in those of this database. */
+  /** Translates a statement of {@link Schema} from SQLite's syntax to this database's. */
   String definition(String sql);
 
   /** A query for the names of the existing tables. It locks none of them. */
   String tables();
 
-  /** To be called first in a transaction: until it ends nobody else writes. */
+  /** Keeps all other writers out until the transaction ends. Call it first in the transaction. */
   void lock(Connection connection) throws SQLException;
 
   /** Commits a transaction. */
@@ -22,8 +22,8 @@ interface Dialect {
   }
 
   /**
-   * Has the rows of a query come as they are read, and not all at once into memory. Before it is
-   * executed; its connection goes back to the pool afterwards.
+   * Makes a query fetch its rows as they are read, instead of loading all into memory. Call it
+   * before executing the query, and return the connection to the pool afterwards.
    */
   void stream(PreparedStatement select) throws SQLException;
 

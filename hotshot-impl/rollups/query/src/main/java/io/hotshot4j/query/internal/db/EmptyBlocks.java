@@ -26,7 +26,7 @@ public final class EmptyBlocks implements ArchiveWriter {
   private final List<Entry> held = new ArrayList<>();
   private CompletionStage<Void> flushed = CompletableFuture.completedStage(null);
 
-  /** The caller must {@link #flush} several times a second. */
+  /** Creates the writer. The caller must {@link #flush} several times a second. */
   public EmptyBlocks(QueryDatabase database) {
     this.database = database;
   }

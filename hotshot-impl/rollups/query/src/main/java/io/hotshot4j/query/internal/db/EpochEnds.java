@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The ends of past epochs, without gaps from the first. They are needed to verify any later block,
- * so they are never pruned. The caller commits.
+ * Stores the ends of past epochs, without gaps from the first. They are needed to verify any later
+ * block, so they are never pruned. The caller commits.
  *
  * <p>They are rows of the settings table. A table of their own would have to be created and granted
  * to each role, which a sequencer may have no right to do.
@@ -54,7 +54,8 @@ final class EpochEnds {
   }
 
   /**
-   * The roots go with their tree. It may have been forged, and the next one does not check them.
+   * Deletes the roots that {@link #keepRoots} saved, when their block tree is discarded. That tree
+   * may have been forged, and the next one does not check them.
    */
   static void forgetRoots(Connection connection) throws SQLException {
     Sql.update(connection, "DELETE FROM settings WHERE name LIKE ?", ROOT_BELOW + "%");

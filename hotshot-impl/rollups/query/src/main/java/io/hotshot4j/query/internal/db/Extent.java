@@ -7,7 +7,8 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which blocks a database has. Several sequencers may write to it, so each looks before it writes.
+ * The range of blocks that a database holds. Several sequencers may write to it, so each reads the
+ * range before it writes.
  *
  * @param oldest the lowest height above genesis that is kept, or will be
  * @param height of the highest block; 0 if there is only genesis or nothing at all
@@ -17,7 +18,7 @@ record Extent(long oldest, long height) {
       "SELECT COALESCE(MAX(height), 0),"
           + " (SELECT content FROM settings WHERE name = 'oldest') FROM blocks";
 
-  /** As a transaction sees it. */
+  /** Reads the range that the connection's current transaction sees. */
   static Extent read(Connection connection) throws SQLException {
     try (PreparedStatement select = connection.prepareStatement(SELECT);
         ResultSet rows = select.executeQuery()) {

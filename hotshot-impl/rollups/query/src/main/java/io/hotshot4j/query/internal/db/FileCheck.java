@@ -22,7 +22,10 @@ import org.sqlite.SQLiteConfig;
 
 /** Looks for damage in the files of a query database, which may be in use. Changes nothing. */
 public final class FileCheck {
-  /** A checkpoint in another process may explain a mismatch once, but not this often. */
+  /**
+   * How often a checksum mismatch is checked again before it counts as damage. A checkpoint in
+   * another process may explain a mismatch once, but not this often.
+   */
   private static final int ATTEMPTS = 3;
 
   private FileCheck() {}
@@ -53,7 +56,8 @@ public final class FileCheck {
   }
 
   private static List<String> withSqlite(Path directory) throws IOException, SQLException {
-    // Without a log nobody has the database open, and SQLite must not create one.
+    // Without a write-ahead log, no process has the database open, and this check must not make
+    // SQLite create a log.
     String mode = Files.exists(directory.resolve(PageSums.LOG)) ? "?mode=ro" : "?immutable=1";
     SQLiteConfig config = new SQLiteConfig();
     config.setReadOnly(true);
@@ -69,7 +73,10 @@ public final class FileCheck {
     return runs(directory, () -> config.createConnection(url), () -> {});
   }
 
-  /** Returns the damage that has left a marker, or has removed the database but not its sums. */
+  /**
+   * Returns a description of the damage if there is a marker file, or if the checksums exist but
+   * the database is missing or empty.
+   */
   static Optional<String> noted(Path directory) throws IOException {
     Path marker = directory.resolve(Damage.MARKER);
     if (Files.exists(marker)) {
@@ -98,7 +105,7 @@ public final class FileCheck {
           SortedSet<Long> logged = logged(directory);
           wrong.removeAll(logged);
           wrong.retainAll(sums.mismatches(first));
-          // A checkpoint that has just shortened the file.
+          // Ignore blocks past the end of the file: a checkpoint may have just shortened it.
           long length = directory.resolve(PageSums.DATABASE).toFile().length();
           wrong.removeIf(block -> !logged.isEmpty() && block * PageSums.BLOCK_BYTES >= length);
         }
@@ -128,7 +135,10 @@ public final class FileCheck {
                 directory.resolve(PageSums.DATABASE) + " is damaged: " + result.replace('\n', ' '));
   }
 
-  /** Reads the runs of both indexes, and calls a task after about each MiB. */
+  /**
+   * Verifies the run files of both indexes, and describes each damaged one. Calls {@code
+   * betweenSteps} after about each MiB.
+   */
   static List<String> runs(
       Path directory, SqlChainReader.Connections database, Runnable betweenSteps)
       throws IOException, SQLException {
@@ -152,7 +162,10 @@ public final class FileCheck {
     return found;
   }
 
-  /** A run is deleted after it has been merged or pruned. */
+  /**
+   * Returns whether the current manifest still lists a run. If not, the run was deleted after a
+   * merge or pruning, which is no damage.
+   */
   private static boolean stillLists(Optional<Manifest> now, Manifest before, int position) {
     return now.isPresent()
         && now.get().key().equals(before.key())

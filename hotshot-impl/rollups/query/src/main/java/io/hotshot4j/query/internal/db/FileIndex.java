@@ -37,7 +37,10 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
 
   /** See {@link HashIndex#HashIndex}. */
   record Tuning(int tableEntries, Executor background) {
-    /** A table takes 4 MiB, or 8 MiB if its last block was large. */
+    /**
+     * Returns the default tuning. An in-memory table then takes 4 MiB, or 8 MiB if its last block
+     * was large.
+     */
     static Tuning defaults() {
       return new Tuning(120_000, task -> DaemonThreads.start("query-index", task));
     }
@@ -155,7 +158,7 @@ final class FileIndex implements TransactionIndex, HashIndex.Owner {
     } catch (IOException e) {
       throw failure(READING, e);
     } catch (InternalError e) {
-      // The JVM's report of a mapped page that is unreadable or cut off.
+      // The JVM throws this for a memory-mapped page that is unreadable or truncated.
       throw database
           .dialect()
           .damaged("an index file in " + directory + " cannot be read: " + FailureText.describe(e));

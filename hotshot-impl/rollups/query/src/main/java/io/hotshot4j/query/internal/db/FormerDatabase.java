@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The H2 database of earlier versions. It stays until the present one holds all that it held, so
- * that nothing is lost and an earlier version could still go on from it.
+ * Deletes the H2 database of earlier releases once the current database holds all that it held.
+ * Until then nothing is lost, and an earlier release could still continue from it.
  */
 final class FormerDatabase {
   private static final Logger LOG = LoggerFactory.getLogger(FormerDatabase.class);
@@ -18,7 +18,10 @@ final class FormerDatabase {
 
   private final Path directory;
 
-  /** Height of the log; until it is known nothing is deleted. Changed by the writer only. */
+  /**
+   * The log's height, which the current database must reach before the old one is deleted. Nothing
+   * is deleted while it is unknown. Changed by the writer only.
+   */
   private long target = Long.MAX_VALUE;
 
   private boolean there;
@@ -28,7 +31,7 @@ final class FormerDatabase {
     this.there = Files.exists(directory.resolve(FILES.get(0)));
   }
 
-  /** The engine's log ends at a height. */
+  /** Sets the height of the engine's log, which the current database must reach. */
   void expect(long height) {
     target = height;
     if (there) {
@@ -40,7 +43,9 @@ final class FormerDatabase {
     }
   }
 
-  /** Deletes it if the present database goes as far as the log did and lacks no payload. */
+  /**
+   * Deletes the old database if the current one has reached the log's height and lacks no payload.
+   */
   void replacedBy(long height, SqlChainReader reader) {
     if (there && height >= target && reader.firstMissing(0, target + 1).isEmpty()) {
       there = false;

@@ -61,12 +61,15 @@ public final class Housekeeping implements Pruner {
     hasCopier = true;
   }
 
-  /** Whether the log may have blocks past the retention that the copier has yet to see. */
+  /**
+   * Returns whether a copier is set. The backfill then also restores blocks past the retention,
+   * which the copier has yet to see.
+   */
   boolean hasCopier() {
     return hasCopier;
   }
 
-  /** Shows the copier where the blocks start, after no more can be restored. */
+  /** Tells the copier the oldest stored height, once no older blocks can be restored. */
   void onRestored() {
     if (hasCopier) {
       onWriter(() -> copier.allows(database.oldest(), database.height()));
@@ -103,7 +106,7 @@ public final class Housekeeping implements Pruner {
     long from =
         Cutoff.of(
             retention, oldest, height, at -> used.computeIfAbsent(at, key -> timestamp(known, at)));
-    used.values().removeIf(millis -> millis == 0); // Missing now, but perhaps not later.
+    used.values().removeIf(millis -> millis == 0); // Do not cache missing blocks: they may arrive.
     timestamps = used;
     return from;
   }
@@ -140,8 +143,8 @@ public final class Housekeeping implements Pruner {
   }
 
   /**
-   * Another sequencer may prune first, so the guard is asked when blocks have half of their time
-   * left.
+   * Prunes a few blocks, and returns whether more are due. Another sequencer may prune first, so
+   * the guard is asked early, when blocks have half of their retention left.
    */
   private boolean pruneStep() {
     long oldest = database.oldest();

@@ -14,7 +14,7 @@ final class Lag {
   private long goalSince;
   private boolean isBehind;
 
-  /** The database is behind whenever it is below this height. */
+  /** Makes the database count as behind whenever it is below this height. */
   void require(long height) {
     required = Math.max(required, height);
   }

@@ -18,7 +18,10 @@ final class LatePayloads {
   private static final long NO_SCAN = Long.MAX_VALUE;
   private static final long MIN_PAUSE = TimeUnit.SECONDS.toNanos(10);
 
-  /** A scan takes at most a tenth of the time, since a node may never get some payloads. */
+  /**
+   * The pause after a scan, as a multiple of its duration. Scans thus take at most a tenth of the
+   * time, since a node may never get some payloads.
+   */
   private static final int PAUSE_FACTOR = 9;
 
   private final QueryDatabase database;

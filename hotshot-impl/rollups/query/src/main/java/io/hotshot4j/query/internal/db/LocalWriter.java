@@ -24,7 +24,10 @@ import org.slf4j.LoggerFactory;
 public final class LocalWriter implements ArchiveWriter {
   private static final Logger LOG = LoggerFactory.getLogger(LocalWriter.class);
 
-  /** The start waits for at most this many blocks to be written. */
+  /**
+   * The most blocks that a starting node waits for the database to write. A longer gap is filled in
+   * the background.
+   */
   static final int MAX_REPLAYED = 100;
 
   private static final CompletionStage<Void> DONE = CompletableFuture.completedStage(null);
@@ -89,7 +92,10 @@ public final class LocalWriter implements ArchiveWriter {
     return write(archive -> archive.addHeader(block, proof));
   }
 
-  /** The backlog does not stand by again while the database lacks this payload or its block. */
+  /**
+   * Writes a late payload directly, or passes it to the backlog if that is copying or the write
+   * fails. The backlog then keeps copying while the database lacks this payload or its block.
+   */
   @Override
   public CompletionStage<Void> addPayload(long height, Payload payload) {
     return backlog.standsBy()
@@ -109,7 +115,7 @@ public final class LocalWriter implements ArchiveWriter {
 
   private synchronized CompletionStage<Void> handOver(Throwable failure) {
     if (database.holdsOtherChain()) {
-      return CompletableFuture.failedStage(failure); // That is no damage, and may be a fork.
+      return CompletableFuture.failedStage(failure); // Not damage; possibly a fork.
     }
     LOG.debug("continuing from the log, which reports a failure that lasts", failure);
     direct = new EmptyBlocks(database);

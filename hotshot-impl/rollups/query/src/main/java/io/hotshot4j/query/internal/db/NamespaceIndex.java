@@ -8,7 +8,9 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** In which blocks a namespace has transactions; the caller commits. */
+/**
+ * Maintains the index of the blocks in which each namespace has transactions. The caller commits.
+ */
 final class NamespaceIndex {
   private static final String INSERT =
       "INSERT INTO namespace_blocks (namespace, height)"
@@ -20,12 +22,15 @@ final class NamespaceIndex {
 
   private NamespaceIndex() {}
 
-  /** Adds a block, unless it is not kept any more. */
+  /** Indexes a block under each of its namespaces, unless the block has been pruned. */
   static void insert(Connection connection, long height, NamespaceTable table) throws SQLException {
     execute(connection, INSERT, height, table);
   }
 
-  /** Takes out the blocks from a height up to another, exclusive, which are still there. */
+  /**
+   * Removes the blocks from {@code from} to {@code until}, exclusive, from the index. Their rows
+   * must still exist.
+   */
   static void forget(Connection connection, long from, long until) throws SQLException {
     try (PreparedStatement select = connection.prepareStatement(SELECT);
         ResultSet rows = Sql.bind(select, from, until).executeQuery()) {

@@ -23,7 +23,7 @@ final class PageSums implements AutoCloseable {
   static final String NAME = "chain.sums";
   static final int BLOCK_BYTES = 4096;
 
-  /** The number of blocks that {@link #mismatches} reads. */
+  /** The number of 4 KiB blocks that one call of {@link #mismatches} reads. */
   static final int STEP = 256;
 
   private static final int HEADER_BYTES = 2 * Long.BYTES;
@@ -32,7 +32,10 @@ final class PageSums implements AutoCloseable {
   private final RandomAccessFile sums;
   private final boolean isWritable;
 
-  /** The frames of a write-ahead log whose pages the checksums include. */
+  /**
+   * How far the checksums are up to date: the salt that identifies a write-ahead log, and the
+   * number of its frames that they cover.
+   */
   record Mark(long salt, long frames) {}
 
   PageSums(Path directory, boolean isWritable) throws IOException {
@@ -79,7 +82,10 @@ final class PageSums implements AutoCloseable {
     sums.getFD().sync();
   }
 
-  /** Returns those of the next {@link #STEP} blocks that have changed. Records unknown ones. */
+  /**
+   * Returns the blocks that do not match their checksums, among {@link #STEP} blocks from {@code
+   * first}. If all match and the file is writable, it records the checksums that were unknown.
+   */
   List<Long> mismatches(long first) throws IOException {
     int count = (int) Math.max(0, Math.min(STEP, blocks() - first));
     ByteBuffer stored = read(sums, HEADER_BYTES + first * Integer.BYTES, count * Integer.BYTES);
@@ -124,7 +130,7 @@ final class PageSums implements AutoCloseable {
     sums.write(computed.array());
   }
 
-  /** Beyond the end of the file it reads zeros. */
+  /** Reads a range of a file. Bytes beyond its end are zeros. */
   private static ByteBuffer read(RandomAccessFile file, long at, int length) throws IOException {
     byte[] bytes = new byte[length];
     file.seek(at);

@@ -5,13 +5,15 @@ import io.hotshot4j.api.types.Payload;
 
 /** The state of a block's payload on this node; stored by ordinal. */
 enum PayloadState {
-  /** Nothing yet. */
+  /** The payload has not arrived yet. */
   MISSING,
 
-  /** The payload, which is the one the header commits to. */
+  /** The node has the payload that the header commits to. */
   HELD,
 
-  /** There is none: what the header commits to is no payload in order, so it counts as empty. */
+  /**
+   * The header commits to no valid payload with ordered namespaces, so the block counts as empty.
+   */
   VOID;
 
   static PayloadState of(BlockHeader header, Payload payload) {

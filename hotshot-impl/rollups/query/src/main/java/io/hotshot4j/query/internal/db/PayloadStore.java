@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
  * is always copied, since the log might lose it and never get it again.
  */
 final class PayloadStore {
-  /** Up to this size a copy takes one page, and is quicker to read than the log. */
+  /**
+   * The largest payload that is copied into the database although the log has it. Such a copy takes
+   * one page, and is quicker to read than the log.
+   */
   static final int MAX_COPIED_BYTES = 4096;
 
   private static final String INSERT = "INSERT INTO payloads (height, content) VALUES (?, ?)";
@@ -153,7 +156,7 @@ final class PayloadStore {
     bySecondHash.rollBack();
   }
 
-  /** Does what is due between transactions. */
+  /** Flushes and merges the indexes' files if that is due. Call it between transactions. */
   void maintain() {
     byHash.maintain();
     bySecondHash.maintain();
@@ -170,7 +173,10 @@ final class PayloadStore {
   }
 
   private record Row(Optional<Bytes> content, Hash leaf, boolean isHeld) {
-    /** Verifies a small copy. Hashing a large one would slow every query of it. */
+    /**
+     * Reads a row, and checks a small payload against its commitment. A large one is not checked,
+     * because hashing it would slow every query of it.
+     */
     static Row read(ResultSet row) throws SQLException {
       Optional<Bytes> content = SqlChainReader.bytes(row, 1);
       boolean isHeld = row.getInt(3) == PayloadState.HELD.ordinal();
@@ -210,7 +216,10 @@ final class PayloadStore {
     return log.isPresent();
   }
 
-  /** After power loss or a restore the log may be behind, until the engine has the block again. */
+  /**
+   * Reads a payload from the consensus log, or throws. The failure is transient: after power loss
+   * or a restore, the log may lack the block until the engine has it again.
+   */
   private Bytes fromLog(long height, Hash leaf) {
     return log.flatMap(blocks -> blocks.payload(height, leaf))
         .orElseThrow(

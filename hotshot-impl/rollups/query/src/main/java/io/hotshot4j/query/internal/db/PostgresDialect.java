@@ -15,8 +15,9 @@ final class PostgresDialect implements Dialect {
   private static final int IDLE_SECONDS = 20;
 
   /**
-   * Each schema has a lock of its own; it is free when the transaction or its connection ends. At a
-   * higher isolation level the snapshot would precede the lock, and miss the last writer's rows.
+   * Statements that begin a write by taking the schema's advisory lock, which is released when the
+   * transaction or its connection ends. They select READ COMMITTED: at a higher isolation level the
+   * snapshot would precede the lock, and miss the last writer's rows.
    */
   private static final String LOCK =
       "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; "
@@ -28,7 +29,7 @@ final class PostgresDialect implements Dialect {
 
   private final String place;
 
-  /** With what to call the database in messages. */
+  /** Creates the dialect. {@code place} is the database's name in messages. */
   PostgresDialect(String place) {
     this.place = place;
   }
@@ -59,14 +60,19 @@ final class PostgresDialect implements Dialect {
     }
   }
 
-  /** The driver does so within a transaction only; the pool ends it. */
+  /**
+   * Makes the query fetch a few rows at a time. The driver does that only within a transaction,
+   * which the pool ends when the connection is returned.
+   */
   @Override
   public void stream(PreparedStatement select) throws SQLException {
     select.getConnection().setAutoCommit(false);
     select.setFetchSize(ROWS_AT_ONCE);
   }
 
-  /** Whatever a server refuses may be mended there while the node runs. */
+  /**
+   * Returns a transient failure, because any fault can be fixed on the server while the node runs.
+   */
   @Override
   public QueryException failure(String what, SQLException cause) {
     return new QueryException(

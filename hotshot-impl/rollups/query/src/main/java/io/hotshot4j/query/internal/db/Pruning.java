@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Prunes old blocks, or all before a later beginning; the caller commits. It keeps the data that
- * the proofs and totals of the remaining blocks need.
+ * Deletes old blocks, or all blocks when the chain restarts at a snapshot. It keeps the data that
+ * the proofs and totals of the remaining blocks need. The caller commits.
  */
 final class Pruning {
-  /** Tables with a height of their own for each row. */
+  /** The tables whose rows are keyed by block height. */
   private static final List<String> BY_HEIGHT =
       List.of("payloads", "namespaces", "missing_payloads", "blocks");
 
@@ -25,7 +25,9 @@ final class Pruning {
 
   private Pruning() {}
 
-  /** Forgets the blocks from the oldest one that is kept up to another, exclusive. */
+  /**
+   * Deletes the blocks from {@code oldest} to {@code until}, exclusive, and returns {@code until}.
+   */
   static long forget(Connection connection, long oldest, long until) throws SQLException {
     EpochEnds.keepRoots(connection, oldest, until);
     NamespaceIndex.forget(connection, oldest, until);
@@ -33,7 +35,7 @@ final class Pruning {
       Sql.update(
           connection, "DELETE FROM " + table + " WHERE height >= ? AND height < ?", oldest, until);
     }
-    // A subtree is needed as long as one beside it has a block that is kept.
+    // Proofs need a subtree's root as long as its sibling has a block that is kept.
     for (int level = 1; level <= TREE_LEVELS && until >> level > 0; level++) {
       Sql.update(
           connection,
@@ -47,8 +49,8 @@ final class Pruning {
   }
 
   /**
-   * Begins anew with a block whose payload and proof are not there, so the next one is the oldest
-   * that is kept.
+   * Deletes all blocks but genesis, and restarts the chain at a snapshot's block. That block has no
+   * payload or proof, so the next one counts as the oldest.
    */
   static void begin(Connection connection, Block at, BlockTree below) throws SQLException {
     for (String table : BY_HEIGHT) {
@@ -65,7 +67,9 @@ final class Pruning {
     keepOldest(connection, height + 1);
   }
 
-  /** Those of level 0 are in the headers. */
+  /**
+   * Returns the tree's peaks as nodes to store. It omits a peak of level 0, which a header holds.
+   */
   static List<TreeNode> peaks(BlockTree tree) {
     List<TreeNode> nodes = new ArrayList<>();
     long done = 0;

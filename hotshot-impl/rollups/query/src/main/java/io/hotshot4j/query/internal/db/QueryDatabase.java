@@ -31,10 +31,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The chain for queries, in an embedded database or on a server. Fed in the order of the chain,
- * each block in one transaction of the database, on a thread of its own; reads are in {@link
- * SqlChainReader}. Several sequencers of a network may feed one database on a server: each writes
- * what is not there yet and checks the rest.
+ * Stores the chain for queries, in an embedded database or on a server. One thread writes the
+ * blocks in chain order, each within one database transaction; reads are in {@link SqlChainReader}.
+ * Several sequencers of a network may share one database on a server: each writes the blocks that
+ * are missing and checks the rest.
  */
 public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(QueryDatabase.class);
@@ -55,7 +55,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   private final SqlChainReader served;
   private volatile long height;
 
-  /** Above genesis. */
+  /** The lowest stored height above genesis. */
   private volatile long oldest = 1;
 
   private final Reindexer namespaces = Reindexer.ofNamespaces(this);
@@ -103,13 +103,13 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
         this::secondHashes);
   }
 
-  /** In memory, gone when closed. */
+  /** Creates a database in memory, which is lost when closed. */
   public static QueryDatabase inMemory() {
     return on(Backend.inMemory());
   }
 
   /**
-   * In files of a directory, made if missing, and made anew if they are damaged.
+   * Opens the database in a directory. Its files are created if missing, and replaced if damaged.
    *
    * @throws QueryException if the directory cannot be used
    */
@@ -117,7 +117,10 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return inDirectory(directory, Optional.empty(), FileIndex.Tuning.defaults());
   }
 
-  /** The same, but large payloads are read from a log instead of being stored again. */
+  /**
+   * Opens the database in a directory, and reads large payloads from a log instead of storing them
+   * again.
+   */
   public static QueryDatabase inDirectory(Path directory, PayloadLog log) {
     return inDirectory(directory, Optional.of(log), FileIndex.Tuning.defaults());
   }
@@ -135,7 +138,8 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
   }
 
   /**
-   * On a server. If that is unavailable, {@link #trouble} says so and it is opened later.
+   * Opens a database on a server. If the server is unavailable, {@link #trouble} reports that, and
+   * the database is opened later.
    *
    * @throws QueryException if the server refuses the address, the role or the tables
    */
@@ -157,7 +161,10 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     }
   }
 
-  /** Runs at the start and after each failure, since another server may answer by then. */
+  /**
+   * Checks the server, if any, and loads the stored range and the indexing progress. It runs at the
+   * start and after each failure, since another server may answer by then.
+   */
   private void prepare(Optional<Runnable> server) {
     server.ifPresent(Runnable::run);
     refresh();
@@ -172,7 +179,10 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return file.flatMap(open -> open.damage.found());
   }
 
-  /** Replaces damaged files by an empty database, which answers again once it has a height. */
+  /**
+   * Replaces damaged files by an empty database, which serves clients again once it has reached the
+   * height {@code goal}.
+   */
   void renew(long goal) {
     DatabaseFile files = file.orElseThrow();
     housekeeping.onWriter(
@@ -233,7 +243,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     epochs = known;
   }
 
-  /** Prunes and shrinks this database on demand. */
+  /** Returns the controls that prune and shrink this database. */
   public Housekeeping housekeeping() {
     return housekeeping;
   }
@@ -248,7 +258,9 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return writer.trouble().or(chain::mismatch).or(() -> filler.get()).or(coverage::outage);
   }
 
-  /** Adds the failures of what copies the log to {@link #trouble}. */
+  /**
+   * Sets a source of further failures for {@link #trouble}: those of the task that copies the log.
+   */
   void watch(Supplier<Optional<String>> failure) {
     filler = failure;
   }
@@ -278,22 +290,25 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     }
   }
 
-  /** How many wait for a block that is still to come. */
+  /** Returns the number of callers that wait for a future block. */
   public int waiting() {
     return arrivals.size();
   }
 
-  /** Reads whatever is stored. */
+  /** Returns the internal reader, which also answers during a rebuild. */
   public SqlChainReader reader() {
     return reader;
   }
 
-  /** Reads for clients, which fail while the database is damaged or being rebuilt. */
+  /**
+   * Returns the reader for clients, whose reads fail while the database is damaged or being
+   * rebuilt.
+   */
   public SqlChainReader served() {
     return served;
   }
 
-  /** Returns what decides which answers may be given. */
+  /** Returns the gate that decides whether the database may answer clients. */
   public Coverage coverage() {
     return coverage;
   }
@@ -316,7 +331,11 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return payloads.readsLog() ? Math.min(oldest, height) : height;
   }
 
-  /** Where others have forgotten the blocks that this node has last, it begins again. */
+  /**
+   * Returns the highest height that both the node and the database have. Returns 0, to replay from
+   * the start, if the database lacks the tree at that height, as after another sequencer has pruned
+   * it.
+   */
   @Override
   public long resumeFrom(long lastDecided) {
     long known = Math.min(height, lastDecided);
@@ -350,7 +369,10 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     return begin(at, below, stored -> true);
   }
 
-  /** The same, but does nothing unless the height that the transaction finds passes a test. */
+  /**
+   * Restarts the chain at a snapshot's block, but only if the database's height, as read in the
+   * same transaction, passes the test {@code stored}.
+   */
   CompletionStage<Void> begin(Block at, BlockTree below, LongPredicate stored) {
     return run(
         () -> {
@@ -364,7 +386,7 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
               writing(at.height().value()),
               (connection, there) ->
                   stored.test(there.height()) ? chain.begin(connection, there, at, below) : there);
-          coverage.reopen(); // A backfill may have looked just before the commit.
+          coverage.reopen(); // Again: a backfill may have looked before the commit.
         });
   }
 
@@ -410,7 +432,10 @@ public final class QueryDatabase implements BlockArchive, AutoCloseable {
     Extent make(Connection connection, Extent there) throws SQLException;
   }
 
-  /** One transaction. What it finds is remembered even if it then fails. */
+  /**
+   * Runs an update in one transaction. The range of blocks that it finds is cached even if the
+   * update then fails.
+   */
   private Extent update(String what, Update update) {
     Extent after =
         atOnce(

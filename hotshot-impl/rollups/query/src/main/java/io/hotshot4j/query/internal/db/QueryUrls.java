@@ -11,17 +11,21 @@ public final class QueryUrls {
   private static final String FORM =
       "expected " + PREFIX + "//HOST/DATABASE?user=NAME (HOST:PORT if the port is not 5432)";
 
-  /** Above the statement timeout, so that a working server reports a slow statement itself. */
+  /**
+   * How long a connection waits for an answer. It exceeds the statement timeout, so that a working
+   * server reports a slow statement itself.
+   */
   private static final int SILENCE_SECONDS = PostgresDialect.STATEMENT_SECONDS + 5;
 
   private QueryUrls() {}
 
   /**
-   * Reads an address.
+   * Parses and checks a PostgreSQL JDBC URL.
    *
-   * @param url as the driver takes it, with what it says behind the question mark
+   * @param url the URL, with its parameters
    * @param password of the user; absent if the URL has it or none is needed
-   * @throws IllegalArgumentException if it is none, without repeating it: it may hold a password
+   * @throws IllegalArgumentException if the URL is invalid; the message omits it, since it may hold
+   *     a password
    */
   public static DatabaseAddress parse(String url, Optional<char[]> password) {
     String place = url.split("\\?", 2)[0];

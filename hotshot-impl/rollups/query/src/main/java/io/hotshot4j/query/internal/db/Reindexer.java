@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds the blocks that an earlier release wrote to an index that it lacked, the latest first, while
- * the node does its work. Ends by itself, and goes on at the next start if it was not done.
+ * Adds the blocks that an earlier release wrote to an index that did not exist then. It works in
+ * the background, from the latest block down, and continues at the next start if it has not
+ * finished.
  */
 final class Reindexer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Reindexer.class);
@@ -39,7 +40,9 @@ final class Reindexer implements AutoCloseable {
           + " ON totals.level = 0 AND totals.position = blocks.height"
           + " WHERE blocks.height >= ? AND blocks.height < ?";
 
-  /** It works a fifth of the time. */
+  /**
+   * The pause after a step, as a multiple of its duration, so the thread works a fifth of the time.
+   */
   private static final int PAUSE_FACTOR = 4;
 
   private static final long MIN_PAUSE = TimeUnit.MILLISECONDS.toNanos(1);
@@ -50,7 +53,10 @@ final class Reindexer implements AutoCloseable {
   private final Work work;
   private final CountDownLatch closing = new CountDownLatch(1);
 
-  /** Stays set after a failure. */
+  /**
+   * Whether the thread has been started. It stays set after a failure, which prevents a restart
+   * until {@link #load}.
+   */
   private final AtomicBoolean isRunning = new AtomicBoolean();
 
   private volatile boolean hasFailed;
@@ -68,12 +74,14 @@ final class Reindexer implements AutoCloseable {
     this.work = work;
   }
 
-  /** For the index by namespace. */
+  /** Creates the reindexer for the index by namespace. */
   static Reindexer ofNamespaces(QueryDatabase database) {
     return new Reindexer(database, NAMESPACES_FROM, 64, Reindexer::namespaces);
   }
 
-  /** For the later places of transactions that were decided more than once. */
+  /**
+   * Creates the reindexer for the later positions of transactions that were decided more than once.
+   */
   static Reindexer ofRepeats(QueryDatabase database) {
     return new Reindexer(database, REPEATS_FROM, 1_024, Reindexer::repeats);
   }
@@ -84,7 +92,10 @@ final class Reindexer implements AutoCloseable {
     Schema.putSetting(connection, REPEATS_FROM, "1");
   }
 
-  /** Reads the progress, which begins at the latest block. Called on the writer. */
+  /**
+   * Loads the stored progress. Without any, indexing starts at the latest block. Called on the
+   * writer.
+   */
   void load() {
     from =
         database.change(
@@ -106,7 +117,9 @@ final class Reindexer implements AutoCloseable {
     return height;
   }
 
-  /** Continues on a thread of its own, if there is anything to do. Returns whether there is. */
+  /**
+   * Starts the background thread if blocks remain to be indexed, and returns whether any remain.
+   */
   boolean wake() {
     boolean isDue = !isDone();
     if (isDue && isRunning.compareAndSet(false, true)) {
@@ -151,7 +164,7 @@ final class Reindexer implements AutoCloseable {
       }
       throw e;
     }
-    // A rebuilt database has nothing left to do.
+    // Keep the minimum: a database that was rebuilt meanwhile has nothing left to index.
     write(database, connection -> keep(connection, Math.min(from, first)));
     from = Math.min(from, first);
   }
@@ -196,7 +209,10 @@ final class Reindexer implements AutoCloseable {
     }
   }
 
-  /** Stores the namespace tables that a reader had to compute. The next one repeats a failure. */
+  /**
+   * Stores the namespace tables that a reader had to compute. A failure is only logged, since the
+   * next reader computes them again.
+   */
   static void keepTables(QueryDatabase database, Map<Long, NamespaceTable> tables) {
     try {
       write(

@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Retries what a database server refuses, and remembers why. Thread-safe. */
+/**
+ * Retries steps that fail transiently on the database, and remembers the last failure. Thread-safe.
+ */
 final class RetryPolicy implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RetryPolicy.class);
 
-  /** A server that takes longer for one step counts as unavailable. */
+  /** How long one step may take before the server counts as unavailable. */
   static final Duration SILENCE = Duration.ofSeconds(5);
 
   private final long pauseMillis;
@@ -24,7 +26,7 @@ final class RetryPolicy implements AutoCloseable {
   private volatile @Nullable String trouble;
   private volatile @Nullable Long busySince;
 
-  /** With the pause before a retry. */
+  /** Creates a policy that pauses for {@code pauseMillis} before each retry. */
   RetryPolicy(long pauseMillis, LongSupplier nanoClock) {
     this.pauseMillis = pauseMillis;
     this.nanoClock = nanoClock;
@@ -67,7 +69,10 @@ final class RetryPolicy implements AutoCloseable {
     }
   }
 
-  /** Stops the current step's clock for a part of it, and restarts it afterwards. */
+  /**
+   * Runs a part of a step that does not count towards {@link #SILENCE}. The step's timer restarts
+   * afterwards.
+   */
   <T> T unwatched(Supplier<T> part) {
     Long since = busySince;
     busySince = null;

@@ -6,13 +6,14 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
 /**
- * Sums over blocks whose payloads come in any order. An entry of level l holds the sum of {@code
- * 256^l} heights, so a change touches one entry of each level and a sum reads at most 255 of each.
+ * Keeps the sums of transactions and bytes over blocks, whose payloads may arrive in any order. An
+ * entry of level l holds the sum of {@code 256^l} heights, so a change touches one entry of each
+ * level and a sum reads at most 255 of each.
  */
 final class RunningTotals {
   private static final int BITS = 8;
 
-  /** The highest level is read as a whole, however many entries it has. */
+  /** The number of levels. A sum reads all entries of the highest level, however many it has. */
   private static final int LEVELS = 5;
 
   private static final String ADD =
@@ -27,7 +28,7 @@ final class RunningTotals {
 
   private RunningTotals() {}
 
-  /** Counts more, or less, at a height. */
+  /** Adds to the totals of a height. The amounts may be negative. */
   static void add(Connection connection, long height, Totals more) throws SQLException {
     if (more.equals(Totals.NONE)) {
       return;
@@ -41,14 +42,14 @@ final class RunningTotals {
     }
   }
 
-  /** Lets go of what no sum over heights from one on needs. */
+  /** Deletes the entries that no sum up to {@code from} or a later height needs. */
   static void forget(Connection connection, long from) throws SQLException {
     for (int level = 0; level < LEVELS - 1; level++) {
       Sql.update(connection, DELETE, level, from >> BITS * (level + 1) << BITS);
     }
   }
 
-  /** The sum over all heights up to and including one. */
+  /** Returns the sum over all heights up to and including {@code height}. */
   static Totals upTo(Connection connection, long height) throws SQLException {
     Totals sum = Totals.NONE;
     Sql.Row<Totals> totals = row -> new Totals(row.getLong(1), row.getLong(2));

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Tables of the query database, in SQLite's words. Totals are kept as {@link RunningTotals}, so
- * that a count over a range is a few look-ups.
+ * Defines the query database's tables, in SQLite's syntax, and migrates them. Totals are kept as
+ * {@link RunningTotals}, so that a count over a range is a few look-ups.
  */
 final class Schema {
   private static final String SETTINGS =
@@ -32,10 +32,11 @@ final class Schema {
               + " proof BLOB)",
           "CREATE INDEX IF NOT EXISTS blocks_by_payload"
               + " ON blocks (payload_commitment, payload_state, height)",
-          // Beside the blocks, so that a payload that comes later moves nothing.
+          // Payloads have their own table, so that storing one later does not move its block's row.
           "CREATE TABLE IF NOT EXISTS payloads (height INTEGER PRIMARY KEY, content BLOB NOT NULL)",
-          // Beside them too, so that what a payload lacks is proven without reading it. A block
-          // that an earlier version wrote has none until it is asked for.
+          // Namespace tables are separate too, so that a namespace's absence is proven without
+          // reading the payload. A block from an earlier release gets its row when it is first
+          // read.
           "CREATE TABLE IF NOT EXISTS namespaces (height INTEGER PRIMARY KEY, entries BLOB NOT NULL)",
           "CREATE TABLE IF NOT EXISTS namespace_blocks ("
               + "namespace INTEGER NOT NULL,"
@@ -62,19 +63,22 @@ final class Schema {
   /**
    * A migration from one version to the next.
    *
-   * @param version of the tables when its statements are done
-   * @param statements which change nothing when they are done again
+   * @param version the schema version after the statements have run
+   * @param statements idempotent SQL statements
    */
   record Step(int version, List<String> statements) {}
 
-  /** Ascending. A new one goes to the end; those that were released stay as they are. */
+  /**
+   * The migrations, by ascending version. Add new ones at the end, and never change a released one.
+   */
   private static final List<Step> STEPS = List.of(new Step(4, TABLES));
 
   static final String VERSION = "" + STEPS.get(STEPS.size() - 1).version();
 
   /**
-   * An SQLite file has its transactions in a {@link FileIndex} instead. An earlier release rebuilds
-   * a file of this version; on a server it would refuse it, so the version stays 4 there.
+   * The migration to version 5, for SQLite files only. It adds the journals of the {@link
+   * FileIndex}, which replaces the table of transactions. A server stays at version 4, because an
+   * earlier release would refuse version 5 there, whereas it rebuilds such a file.
    */
   private static final Step IN_FILES =
       new Step(
@@ -96,13 +100,17 @@ final class Schema {
 
   /**
    * Creates missing tables and migrates older ones; current tables are only read. Returns the
-   * version, which differs if a later release made the tables, or if no step leads from it to here.
+   * resulting schema version. That is not the current one if a later release made the tables, or if
+   * they are too old to migrate.
    */
   static String create(Connection connection, Dialect dialect) throws SQLException {
     return create(connection, dialect, STEPS);
   }
 
-  /** The same for an SQLite file. */
+  /**
+   * Creates or migrates the tables of an SQLite file, like {@code create}, and returns their
+   * version.
+   */
   static String createInFile(Connection connection) throws SQLException {
     List<Step> steps = Stream.concat(STEPS.stream(), Stream.of(IN_FILES)).toList();
     return create(connection, new SqliteDialect(Optional.empty()), steps);
@@ -123,7 +131,8 @@ final class Schema {
     }
     for (Step step : steps) {
       for (String sql : step.statements()) {
-        // Even a statement that changes nothing needs ownership, and may lock its table.
+        // Run only the statements that are needed. Even one that changes nothing needs ownership of
+        // its table, and may lock it.
         if (step.version() > found || (step.version() == found && !existing.contains(table(sql)))) {
           execute(connection, dialect.definition(sql));
         }

@@ -70,7 +70,7 @@ final class Scrubber implements AutoCloseable {
     } catch (IOException | SQLException | CancellationException e) {
       LOG.debug("cannot verify the query database now: {}", e.toString());
     }
-    // Files that were closed meanwhile cannot be read either.
+    // Ignore the result if the files were closed or replaced meanwhile, which also fails reads.
     if (closing.getCount() > 0 && file.checkpoints().equals(pages)) {
       found.ifPresent(file.damage::note);
     }

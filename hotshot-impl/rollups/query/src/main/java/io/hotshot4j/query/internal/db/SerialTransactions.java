@@ -5,13 +5,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * Changes that are made as a whole or not at all, one after the other whoever makes them.
+ * Runs database transactions one at a time, even if several processes write.
  *
  * @param pool of connections
  * @param dialect of the database
  */
 record SerialTransactions(Pool pool, Dialect dialect) {
-  /** Changes of one transaction; what they read is not changed by others meanwhile. */
+  /** The body of one transaction. No other writer changes the data while it runs. */
   interface Changes<T> {
     T make(Connection connection) throws SQLException;
   }
@@ -22,15 +22,15 @@ record SerialTransactions(Pool pool, Dialect dialect) {
   }
 
   /**
-   * Makes them.
+   * Runs the changes in one transaction, and returns their result.
    *
-   * @param what is said of a failure
+   * @param the start of the error message if they fail
    */
   <T> T make(String what, Changes<T> changes) {
     return make(what, changes, dialect::commit);
   }
 
-  /** The same, with more to do around the commit. */
+  /** Runs the changes in one transaction, which {@code commit} ends. */
   <T> T make(String what, Changes<T> changes, Commit commit) {
     try (Connection connection = pool.getConnection()) {
       T result = make(connection, changes, commit);
@@ -41,7 +41,10 @@ record SerialTransactions(Pool pool, Dialect dialect) {
     }
   }
 
-  /** For SQLite: on return, these changes and all earlier ones survive power loss. */
+  /**
+   * Runs the changes in one transaction, so that they and all earlier ones survive power loss on
+   * return. For SQLite only.
+   */
   <T> T makeSynced(String what, Changes<T> changes) {
     try (Connection connection = pool.getConnection();
         Statement pragma = connection.createStatement()) {
@@ -73,8 +76,8 @@ record SerialTransactions(Pool pool, Dialect dialect) {
       connection.rollback();
       connection.setAutoCommit(true);
     } catch (SQLException e) {
-      // SQLite has done so by itself, as on a full disk, and the driver does not know. A server
-      // does when the connection ends.
+      // Discard the connection. SQLite has rolled back by itself, as on a full disk, without the
+      // driver knowing. A server rolls back when the connection ends.
       cause.addSuppressed(e);
       pool.evict(connection);
     }

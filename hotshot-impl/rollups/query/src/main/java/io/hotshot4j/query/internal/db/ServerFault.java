@@ -25,7 +25,10 @@ final class ServerFault {
     return withHint(reason(failure), hint(state(failure)));
   }
 
-  /** A failure while the database is opened; transient if it may pass by itself. */
+  /**
+   * Translates a failure while the database is opened. The result is transient if the fault may end
+   * by itself.
+   */
   static QueryException atStart(DatabaseAddress address, SQLException failure) {
     String user = address.user();
     String state = state(failure);
@@ -93,8 +96,9 @@ final class ServerFault {
   }
 
   /**
-   * Unreachable, starting or stopping, full, read-only during a failover, a deadlock, a timeout, or
-   * a certificate that is being replaced.
+   * Returns whether an SQL state is a fault that may end by itself. These are a server that is
+   * unreachable, starting, stopping, full or read-only during a failover; a deadlock; a timeout;
+   * and a certificate that is being replaced.
    */
   private static boolean mayPass(String state) {
     return Stream.of("08", "57", "53", "40", READ_ONLY, "25P03", "55P03", NO_TLS)

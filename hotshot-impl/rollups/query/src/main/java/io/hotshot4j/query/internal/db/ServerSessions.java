@@ -55,7 +55,7 @@ final class ServerSessions implements DataSource {
             + address.pin(facts.schema()).map(name -> "; SET search_path = " + name).orElse(""));
   }
 
-  /** The address has the timeouts. */
+  /** Does nothing, because the database's address defines the timeouts. */
   @Override
   public void setLoginTimeout(int seconds) {}
 

@@ -144,7 +144,10 @@ public final class SqlChainReader implements ChainReader {
     return payloads.read(this, height);
   }
 
-  /** When a block was proposed; 0 if it is forgotten, which others may have done just now. */
+  /**
+   * Returns a block's timestamp, or 0 if it is pruned, which another sequencer may have done just
+   * now.
+   */
   long timestampMillis(long height) {
     return number("SELECT timestamp_millis FROM blocks WHERE height = ?", height).orElse(0L);
   }
@@ -173,7 +176,7 @@ public final class SqlChainReader implements ChainReader {
     return new SyncState(missing, missingPayloads(SyncState.NAMED));
   }
 
-  /** The lowest heights whose payload is missing, at most so many. */
+  /** Returns the lowest heights whose payload is missing, at most {@code limit}. */
   List<Long> missingPayloads(int limit) {
     return all(
         "SELECT height FROM missing_payloads ORDER BY height LIMIT ?",
@@ -254,12 +257,15 @@ public final class SqlChainReader implements ChainReader {
     return with(connection -> Sql.first(connection, sql, mapping, parameters));
   }
 
-  /** All rows, which are few. */
+  /** Returns all rows of a query. Use it only for small results. */
   <T> List<T> all(String sql, Sql.Row<T> mapping, Object... parameters) {
     return read(sql, false, mapping, each -> true, parameters);
   }
 
-  /** Stops reading after the first row that wants no more; rows behind it take no memory. */
+  /**
+   * Returns the rows of a query up to and including the first that fails {@code more}. Later rows
+   * take no memory.
+   */
   <T> List<T> some(String sql, Sql.Row<T> mapping, Predicate<T> more, Object... parameters) {
     return read(sql, true, mapping, more, parameters);
   }

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 
 /** Reads the chain backwards from the tables. */
 public final class SqlLatestReader implements LatestReader {
-  /** A page of transactions ends when so much was read for it. */
+  /** A page of transactions ends once this many payload bytes have been read for it. */
   private static final int ENOUGH_READ = 32 << 20;
 
   private static final String BLOCKS =
@@ -25,7 +25,9 @@ public final class SqlLatestReader implements LatestReader {
       "SELECT height FROM namespace_blocks WHERE namespace = ? AND height <= ?"
           + " ORDER BY height DESC LIMIT ?";
 
-  /** Goes from one to the next, so that it does not count their blocks. */
+  /**
+   * Counts the distinct namespaces by seeking from each to the next, without scanning their blocks.
+   */
   private static final String COUNT_NAMESPACES =
       "WITH RECURSIVE each (number, namespace) AS ("
           + "SELECT 1, MIN(namespace) FROM namespace_blocks UNION ALL"
@@ -70,7 +72,8 @@ public final class SqlLatestReader implements LatestReader {
   public Page transactions(TransactionPlace from, int max, Which which) {
     List<Listed> found = new ArrayList<>();
     long read = 0;
-    // A block may have nothing up to the place where this begins.
+    // Two spare heights: the first block may have no match up to the starting position, and the
+    // last one starts the next page.
     for (long height : heights(which, from.height(), max + 2)) {
       int start = height == from.height() ? from.index() : Integer.MAX_VALUE;
       if (found.size() == max || read >= ENOUGH_READ) {
@@ -86,7 +89,10 @@ public final class SqlLatestReader implements LatestReader {
     return new Page(found, Optional.empty());
   }
 
-  /** Gives the index at which to go on in this block; negative if it has no more. */
+  /**
+   * Adds a block's matching transactions to {@code found}, from index {@code start} down, until the
+   * page is full. Returns the index at which to continue, or -1 if the block has no more.
+   */
   private int add(
       List<Listed> found, NamespaceReader.Indexed block, int start, int max, Which which) {
     List<Transaction> all = chain.namespaces().payload(block.height()).transactions();
@@ -108,7 +114,9 @@ public final class SqlLatestReader implements LatestReader {
     return index >= run.first() ? index : -1;
   }
 
-  /** Heights of blocks with such transactions, the latest first. */
+  /**
+   * Returns the heights of the blocks with transactions that match the filter, the latest first.
+   */
   private List<Long> heights(Which which, long from, int max) {
     if (which instanceof OfNamespace one) {
       return chain.all(WITH_NAMESPACE, row -> row.getLong(1), one.namespace(), from, max);

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 
 /** Reads namespace tables, and stores those that an earlier release did not write. */
 public final class SqlNamespaceReader implements NamespaceReader {
-  /** Blocks are read in parts that take about as much memory. */
+  /** One read returns blocks until they take about this much memory. */
   private static final int PART_BYTES = 4 << 20;
 
   private static final String SELECT =
@@ -33,9 +33,9 @@ public final class SqlNamespaceReader implements NamespaceReader {
   private final Consumer<Map<Long, NamespaceTable>> completion;
 
   /**
-   * With where to read.
+   * Creates a reader.
    *
-   * @param completion keeps what was missing
+   * @param completion stores the namespace tables that were missing and had to be computed
    */
   SqlNamespaceReader(SqlChainReader chain, Consumer<Map<Long, NamespaceTable>> completion) {
     this.chain = chain;
@@ -101,12 +101,12 @@ public final class SqlNamespaceReader implements NamespaceReader {
                     .transactions()
                     .subList(run.first(), run.first() + run.count())
                     .stream()
-                    .map(Transaction::detached) // The payload may be far longer.
+                    .map(Transaction::detached) // Copy, to free the whole payload.
                     .toList())
         .orElse(List.of());
   }
 
-  /** The payload of a block that is there. */
+  /** Returns the payload of a stored block, or throws if it is missing. */
   Payload payload(long height) {
     Bytes encoded =
         chain

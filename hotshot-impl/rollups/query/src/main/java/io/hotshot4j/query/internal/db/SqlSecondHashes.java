@@ -39,14 +39,17 @@ public final class SqlSecondHashes implements SecondHashes {
   /** The lowest height that is not indexed; absent until the first look-up. */
   private static final String NEXT = "second_hashes_next";
 
-  /** The ranges of heights below that whose payloads could not be read, as pairs of bounds. */
+  /**
+   * The setting with the ranges of heights below {@link #NEXT} whose payloads could not be read, as
+   * pairs of bounds.
+   */
   private static final String GAPS = "second_hashes_gaps";
 
   private static final int BLOCKS_AT_ONCE = 256;
   private static final int BYTES_AT_ONCE = 1 << 20;
   private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A look-up waits so long for an index that is at most so many blocks behind. */
+  /** How long a look-up waits for an index that is at most {@link #WAIT_BLOCKS} blocks behind. */
   private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private static final long WAIT_BLOCKS = 2_048;
@@ -104,7 +107,7 @@ public final class SqlSecondHashes implements SecondHashes {
     }
   }
 
-  /** Returns false if the step failed, or the time is up. */
+  /** Requests an indexing step and waits for it. Returns false if it failed, or the time is up. */
   private boolean awaitStep(long deadline) {
     try {
       long left = deadline - System.nanoTime();
@@ -127,7 +130,10 @@ public final class SqlSecondHashes implements SecondHashes {
     return requested;
   }
 
-  /** Works at most half of the time. */
+  /**
+   * Runs one indexing step and schedules the next, pausing so that it works at most half of the
+   * time.
+   */
   private void follow() {
     long start = System.nanoTime();
     boolean isBehind = false;
@@ -233,7 +239,10 @@ public final class SqlSecondHashes implements SecondHashes {
     return blocks;
   }
 
-  /** Stops where the database has changed since the blocks were read. */
+  /**
+   * Indexes the blocks that were read, and returns the next height to index. It stops where the
+   * database has changed since they were read.
+   */
   private long write(Connection connection, long from, List<Read> blocks) throws SQLException {
     Progress progress = Progress.read(connection);
     if (progress.next() != from) {
@@ -289,7 +298,7 @@ public final class SqlSecondHashes implements SecondHashes {
     return Schema.number(connection, NEXT);
   }
 
-  /** Has the blocks from a height on indexed again, because a payload has been added there. */
+  /** Makes the index restart at this height, because a payload has been added there. */
   static void rewind(Connection connection, long height) throws SQLException {
     if (next(connection).orElse(0L) > height) {
       Schema.putSetting(connection, NEXT, Long.toString(height));

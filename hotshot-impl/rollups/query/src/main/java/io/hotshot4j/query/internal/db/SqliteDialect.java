@@ -8,11 +8,14 @@ import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** SQLite, of which one process has the files for itself. */
+/** The dialect of SQLite, whose files only one process uses. */
 final class SqliteDialect implements Dialect {
   private final Optional<Damage> damage;
 
-  /** With the record of damage to the files; absent in memory. */
+  /**
+   * Creates the dialect. {@code damage} records damage to the files, and is empty for a database in
+   * memory.
+   */
   SqliteDialect(Optional<Damage> damage) {
     this.damage = damage;
   }
@@ -27,17 +30,22 @@ final class SqliteDialect implements Dialect {
     return "SELECT name FROM sqlite_master WHERE type = 'table'";
   }
 
-  /** Transactions begin with the lock, see {@link DatabaseFile}. */
+  /**
+   * Does nothing, because {@link DatabaseFile} makes each transaction take the lock as it begins.
+   */
   @Override
   public void lock(Connection connection) {}
 
-  /** The driver's {@code commit} begins another transaction, and may fail after committing. */
+  /**
+   * Commits by switching to auto-commit. The driver's {@code commit} would begin another
+   * transaction, and may fail after committing.
+   */
   @Override
   public void commit(Connection connection) throws SQLException {
     connection.setAutoCommit(true);
   }
 
-  /** Rows always come so. */
+  /** Does nothing, because SQLite always fetches rows as they are read. */
   @Override
   public void stream(PreparedStatement select) {}
 

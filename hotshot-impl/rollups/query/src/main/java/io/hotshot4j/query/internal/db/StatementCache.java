@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class StatementCache implements InvocationHandler {
   private final Connection connection;
 
-  /** The statements' texts are constants, so there are few. They close with the connection. */
+  /**
+   * The prepared statements that are not in use, by their SQL. The texts are constants, so there
+   * are few. They close with the connection.
+   */
   private final Map<String, PreparedStatement> idle = new HashMap<>();
 
   private StatementCache(Connection connection) {
@@ -47,7 +50,10 @@ final class StatementCache implements InvocationHandler {
     private final String sql;
     private final PreparedStatement statement;
 
-    /** The driver releases a statement after some errors. */
+    /**
+     * Whether a call has failed. The statement is then not reused, since the driver releases it
+     * after some errors.
+     */
     private boolean hasFailed;
 
     Reused(String sql, PreparedStatement statement) {

@@ -29,7 +29,10 @@ final class TableIndex implements TransactionIndex {
           + " DO UPDATE SET height = excluded.height, position = excluded.position"
           + " WHERE transactions.height < excluded.height";
 
-  /** An earlier release that prunes a shared database leaves rows behind. */
+  /**
+   * Finds a hash's lowest position among the retained blocks. It filters by height, because an
+   * earlier release that prunes a shared database leaves rows behind.
+   */
   private static final String FIND =
       "SELECT height, position FROM transactions WHERE hash IN (?, ?) AND height >= ?"
           + " ORDER BY height LIMIT 1";
@@ -39,7 +42,10 @@ final class TableIndex implements TransactionIndex {
   private final byte[] prefix;
   private final byte[] repeatPrefix;
 
-  /** Indexes share one table, so that the schema stays as released; a prefix tells them apart. */
+  /**
+   * Creates an index whose keys start with {@code prefix}. All indexes share one table, so that the
+   * schema stays as released.
+   */
   TableIndex(String prefix) {
     this.prefix = prefix.getBytes(StandardCharsets.US_ASCII);
     this.repeatPrefix = ("r" + prefix).getBytes(StandardCharsets.US_ASCII);
@@ -85,7 +91,10 @@ final class TableIndex implements TransactionIndex {
     return here;
   }
 
-  /** Records a repeated hash. Returns whether it moved down, because a higher block came first. */
+  /**
+   * Records a hash that is indexed already. Returns whether its position moved to this block, which
+   * happens if a higher block was indexed first.
+   */
   private boolean move(
       Connection connection, Hash hash, long height, int position, List<Long> displaced)
       throws SQLException {
@@ -113,7 +122,7 @@ final class TableIndex implements TransactionIndex {
         PreparedStatement delete =
             connection.prepareStatement(
                 "DELETE FROM transactions WHERE hash IN (?, ?) AND height = ?")) {
-      // Each may have some MiB.
+      // A payload may have several MiB.
       select.setFetchSize(1);
       try (ResultSet rows = Sql.bind(select, from, until).executeQuery()) {
         while (rows.next()) {

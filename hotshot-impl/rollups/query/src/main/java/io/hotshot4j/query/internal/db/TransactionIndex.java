@@ -19,7 +19,7 @@ interface TransactionIndex {
   Optional<TransactionPlace> find(SqlChainReader chain, Hash hash);
 
   /**
-   * Adds the hashes of a block, and returns how many of them have their place there now.
+   * Adds the hashes of a block, and returns how many of them now have their lowest position in it.
    *
    * @param displaced receives the former height of each hash that moves down
    */
@@ -42,7 +42,7 @@ interface TransactionIndex {
   /** Discards the changes that were not committed. */
   default void rollBack() {}
 
-  /** Does what is due between transactions. */
+  /** Does the index's upkeep, such as flushing and merging files. Call it between transactions. */
   default void maintain() {}
 
   /** Opens the index again, after its database has been replaced by an empty one. */

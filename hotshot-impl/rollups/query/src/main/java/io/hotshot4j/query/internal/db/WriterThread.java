@@ -15,11 +15,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/** The one thread that changes a database, and what it knows about its health. Thread-safe. */
+/**
+ * The one thread that writes to a database. It also tracks whether the database is available.
+ * Thread-safe.
+ */
 final class WriterThread implements AutoCloseable {
   private static final long PAUSE_MILLIS = 1_000;
 
-  /** The first connection also loads the driver. */
+  /**
+   * How long the first attempt may take. It is longer than the others, since it also loads the
+   * driver.
+   */
   private static final Duration OPENING = Duration.ofSeconds(10);
 
   private final String place;
@@ -32,7 +38,10 @@ final class WriterThread implements AutoCloseable {
   /** Used by the thread only. */
   private boolean isPrepared;
 
-  /** With what runs before the first step, and again after each transient failure. */
+  /**
+   * Creates the thread. {@code preparation} runs before the first step, and again after each
+   * transient failure.
+   */
   WriterThread(String place, boolean isRemote, Runnable preparation) {
     this.place = place;
     this.isRemote = isRemote;
@@ -110,7 +119,10 @@ final class WriterThread implements AutoCloseable {
     }
   }
 
-  /** Runs a part of a step whose duration says nothing about the server. */
+  /**
+   * Runs a part of a step that does not count towards the server's timeout, because its duration
+   * says nothing about the server.
+   */
   <T> T unwatched(Supplier<T> part) {
     return retries.unwatched(part);
   }

@@ -18,12 +18,12 @@ final class Fingerprint {
   private final ByteBuffer output = ByteBuffer.allocate(Hash.LENGTH);
   private final MessageDigest digest = Sha256.digest();
 
-  /** Never negative. */
+  /** The upper half of the fingerprint. It is never negative. */
   long high;
 
   long low;
 
-  /** For use by the calling thread. */
+  /** Creates a reusable fingerprint with this key, for use by one thread. */
   Fingerprint(Bytes key) {
     key.copyTo(input, 0);
   }

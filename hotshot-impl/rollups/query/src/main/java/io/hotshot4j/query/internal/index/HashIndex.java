@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * the index matches the blocks.
  */
 public final class HashIndex implements AutoCloseable {
-  /** What the owner does for {@link #maintain}. */
+  /** The callbacks through which {@link #maintain} stores its results and reports failures. */
   public interface Owner {
     /**
      * Stores a manifest and deletes the journal up to a record, atomically, or throws.
@@ -51,7 +51,7 @@ public final class HashIndex implements AutoCloseable {
   private final Bytes key;
   private final int tableEntries;
 
-  /** The writing thread needs it only to change the fields below. */
+  /** Guards the fields below. The writing thread takes it only to change them, not to read them. */
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
   private MemTable active = new MemTable();
@@ -68,7 +68,10 @@ public final class HashIndex implements AutoCloseable {
   private RunFiles.@Nullable Job flush;
   private RunFiles.@Nullable Job merge;
 
-  /** After a failure, nothing is written until new entries find the active table full. */
+  /**
+   * Whether writing a run has failed. No run is then written until new entries find the active
+   * table full.
+   */
   private boolean isPostponed;
 
   /** Whether entries were added since the last {@link #maintain}. */
@@ -145,14 +148,19 @@ public final class HashIndex implements AutoCloseable {
     boolean passes(long high, long low);
   }
 
-  /** In a short loop over one table, the processor waits for several cache misses at once. */
+  /**
+   * Sets {@code passed} for each fingerprint that the filter passes. The loop is short and reads
+   * one table, so that the processor overlaps several cache misses.
+   */
   private static void mark(Filter filter, long[] highs, long[] lows, boolean[] passed) {
     for (int i = 0; i < passed.length; i++) {
       passed[i] |= filter.passes(highs[i], lows[i]);
     }
   }
 
-  /** Starts changes. They have no effect unless they are committed before the next other call. */
+  /**
+   * Starts a batch of changes. They have no effect unless they are committed before any other call.
+   */
   public Batch batch() {
     return new Batch();
   }
@@ -167,7 +175,7 @@ public final class HashIndex implements AutoCloseable {
     private Batch() {}
 
     /**
-     * Adds the hashes of a block, and returns how many of them have their lowest place there now.
+     * Adds the hashes of a block, and returns how many of them now have their lowest place in it.
      *
      * @param displaced receives the former height of each hash that moves down
      */
@@ -258,7 +266,10 @@ public final class HashIndex implements AutoCloseable {
           : Optional.empty();
     }
 
-    /** Look-ups wait meanwhile, so that nobody sees a block without its entries, or the reverse. */
+    /**
+     * Commits the owner's transaction and applies this batch. Look-ups wait meanwhile, so that no
+     * reader sees a block without its entries, or the reverse.
+     */
     public <E extends Exception> void commit(Commit<E> commit) throws E {
       if (clears) {
         abandonJobs();
@@ -282,7 +293,10 @@ public final class HashIndex implements AutoCloseable {
     }
   }
 
-  /** Differs from the last one, because a database need not sync a change that changes nothing. */
+  /**
+   * Returns a manifest with a new serial number. It must differ from the last one, because a
+   * database need not sync a write that changes nothing.
+   */
   private Manifest nextManifest(long from, List<Run> listed) {
     return new Manifest(
         key,
@@ -292,7 +306,7 @@ public final class HashIndex implements AutoCloseable {
         listed.stream().map(Run::seal).toList());
   }
 
-  /** Returns a new manifest of the present state, with the seals of the open files. */
+  /** Returns a new manifest of the present state, with the checksums (seals) of the open files. */
   public Manifest sealed() {
     return nextManifest(floor, runs);
   }
@@ -366,7 +380,10 @@ public final class HashIndex implements AutoCloseable {
     owner.postponed(cause);
   }
 
-  /** Puts a run in the place of others or, if there are none, of the frozen table. */
+  /**
+   * Adds a new run in place of the {@code replaced} runs or, if there are none, of the frozen
+   * table.
+   */
   private void install(Owner owner, List<Run> replaced, Run run) {
     List<Run> next = new ArrayList<>(runs);
     next.add(replaced.isEmpty() ? runs.size() : runs.indexOf(replaced.get(0)), run);
@@ -385,7 +402,10 @@ public final class HashIndex implements AutoCloseable {
     obsolete.addAll(replaced);
   }
 
-  /** A pruned entry hides older entries for its hash, so only the oldest runs can go. */
+  /**
+   * Deletes obsolete runs, and the oldest runs whose entries are all pruned. A newer run must stay
+   * even then, because a pruned entry hides older entries for its hash.
+   */
   private void dropPruned(Owner owner) {
     int pruned = 0;
     while (pruned < runs.size() && runs.get(pruned).highest() < floor) {

@@ -43,7 +43,8 @@ public record Manifest(Bytes key, long serial, long floor, List<Long> runs, List
   }
 
   /**
-   * Adds the result of {@link #encodeSeals}, unless an earlier release has changed the manifest.
+   * Returns a copy with the seals that {@link #encodeSeals} wrote. It ignores them if an earlier
+   * release has changed the manifest since.
    */
   public Manifest withSeals(String text) {
     return text.matches(serial + "( [0-9]{1,10}){" + runs.size() + "}+")
@@ -56,7 +57,10 @@ public record Manifest(Bytes key, long serial, long floor, List<Long> runs, List
         : this;
   }
 
-  /** Returns the seals as a line of their own, because earlier releases read the other one. */
+  /**
+   * Encodes the seals. They are stored apart from the result of {@link #encode}, whose format
+   * earlier releases read.
+   */
   public String encodeSeals() {
     return serial + seals.stream().map(seal -> " " + seal).collect(Collectors.joining());
   }

@@ -7,12 +7,16 @@ import java.util.Arrays;
 final class MemTable {
   private static final int WORDS = 3;
 
-  /** In the order of insertion. */
+  /**
+   * The entries in the order of insertion, three words each: the fingerprint's halves and the
+   * place.
+   */
   private long[] entries = new long[WORDS * 8];
 
   /**
-   * An entry's number plus one, at or after the slot that its leading bits select. The bits that no
-   * number needs are those of the fingerprint, so a search rarely reads another entry.
+   * The open-addressing table. A used slot holds an entry's number plus one, at or after the slot
+   * that the fingerprint's leading bits select. Its spare upper bits hold bits of the fingerprint,
+   * so a search rarely reads another entry.
    */
   private int[] slots = new int[16];
 
@@ -96,7 +100,10 @@ final class MemTable {
     return (int) bits & -slots.length;
   }
 
-  /** The slots are almost in order, so an insertion sort takes linear time. */
+  /**
+   * Returns the entries sorted by fingerprint. The slots are almost in order, so an insertion sort
+   * takes linear time.
+   */
   Cursor sorted() {
     long[] sorted = new long[WORDS * size];
     int end = 0;

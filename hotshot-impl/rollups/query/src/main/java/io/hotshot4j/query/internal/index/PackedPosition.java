@@ -6,7 +6,7 @@ import io.hotshot4j.query.TransactionPlace;
 final class PackedPosition {
   static final long NONE = -1;
 
-  /** A payload of 4 MiB has at most 2^20 transactions. */
+  /** The bits for a transaction's index. A payload of 4 MiB has at most 2^20 transactions. */
   private static final int INDEX_BITS = 22;
 
   private PackedPosition() {}
@@ -18,7 +18,7 @@ final class PackedPosition {
     return height << INDEX_BITS | index;
   }
 
-  /** Negative for {@link #NONE}. */
+  /** Returns the height of a packed position, which is negative for {@link #NONE}. */
   static long height(long position) {
     return position >> INDEX_BITS;
   }

@@ -28,13 +28,19 @@ final class Run {
   static final int LINE_BYTES = 64;
   static final int FILTER_WORDS = 7;
 
-  /** On average; the filter then passes about 0.3% of absent fingerprints. */
+  /**
+   * The average number of entries in a bucket. Its filter then passes about 0.3% of absent
+   * fingerprints.
+   */
   static final int BUCKET_ENTRIES = 32;
 
-  /** Chance never fills a bucket this far. */
+  /** The most entries in a bucket. Random fingerprints never fill one this far. */
   static final int MAX_BUCKET_ENTRIES = 512;
 
-  /** Keeps the lines within one mapping, and a merge within a minute. */
+  /**
+   * The most entries in a run. It keeps the lines within one memory mapping, and a merge within a
+   * minute.
+   */
   static final long MAX_ENTRIES = 1 << 28;
 
   private static final int LINE_WORDS = LINE_BYTES / Long.BYTES;
@@ -49,7 +55,10 @@ final class Run {
   private final long seal;
   private final LongBuffer lines;
 
-  /** Not a channel, which the interrupt of one reader would close for all. Guarded by itself. */
+  /**
+   * The file, for reading entries. It is not a channel, which the interrupt of one reader would
+   * close for all. Guarded by itself.
+   */
   private final RandomAccessFile file;
 
   private Run(Path path, long id, ByteBuffer header, LongBuffer lines) throws IOException {
@@ -97,7 +106,10 @@ final class Run {
     throw new DamagedIndexException(path.toString());
   }
 
-  /** Not through the mapping, where an unreadable sector would crash the process. */
+  /**
+   * Computes the checksum of the lines. It reads from the channel, because an unreadable sector in
+   * the mapping would crash the process.
+   */
   private static long readLinesChecksum(FileChannel channel, int buckets, Bytes key)
       throws IOException {
     CRC32C crc = linesChecksum(key);
@@ -144,7 +156,7 @@ final class Run {
     return 1L << (low >>> (6 * word));
   }
 
-  /** Covers a bucket's entries and its filter. */
+  /** Returns the checksum of a bucket's entries and its filter. */
   static int checksum(byte[] entries, int from, int length, ByteBuffer filter) {
     CRC32C crc = new CRC32C();
     crc.update(entries, from, length);
@@ -160,7 +172,10 @@ final class Run {
     return size;
   }
 
-  /** The checksum of the lines, which cover the entries. */
+  /**
+   * Returns the checksum of the lines, which identifies the run's content: the lines hold the
+   * checksums of the entries.
+   */
   long seal() {
     return seal;
   }
@@ -175,7 +190,7 @@ final class Run {
     return mayHave(high, low) ? search(bucket(high, buckets), high, low) : PackedPosition.NONE;
   }
 
-  /** Asks only the filter, which passes every fingerprint that is here. */
+  /** Returns false if the Bloom filter rules the fingerprint out. It reads no entries. */
   boolean mayHave(long high, long low) {
     int bucket = bucket(high, buckets);
     // Without branches, so that the processor fetches the lines of several look-ups at once.
@@ -183,7 +198,8 @@ final class Run {
     for (int word = 0; word < FILTER_WORDS; word++) {
       unset |= filterBit(low, word) & ~lines.get(bucket * LINE_WORDS + 1 + word);
     }
-    // A line that was zeroed while the file is open would reject everything.
+    // Pass if the line was zeroed while the file is open, so that the search finds the damage. Its
+    // filter would reject everything.
     boolean isBlank = lines.get(bucket * LINE_WORDS) == 0;
     return unset == 0 || isBlank;
   }
