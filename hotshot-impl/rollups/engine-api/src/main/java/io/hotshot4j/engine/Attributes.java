@@ -46,12 +46,18 @@ record Attributes(long timestamp, Bytes feeRecipient, Hash prevRandao, Hash beac
     return Hash.of(bytes.putLong(VIEW_OFFSET, bytes.getLong(VIEW_OFFSET) ^ view).array());
   }
 
-  /** Returns whether these are attributes of a view's block under the second rules. */
+  /**
+   * Returns whether these attributes are those of this view's block under the second rules of
+   * {@link Fees}, which allow fee addresses.
+   */
   boolean hasSecondRules(View view) {
     return equals(of(timestamp, feeRecipient, view, beaconRoot, true));
   }
 
-  /** The same for a decided block whose view is not known, because it is pruned. */
+  /**
+   * Returns whether a decided block follows the second rules of {@link Fees}, which allow fee
+   * addresses. It does not need the block's view, which may be pruned.
+   */
   static boolean hasSecondRules(Hash prevRandao, Hash beaconRoot) {
     byte[] expected = secondRandao(beaconRoot, 0).toByteArray();
     return Arrays.equals(prevRandao.toByteArray(), 0, VIEW_OFFSET, expected, 0, VIEW_OFFSET);

@@ -86,13 +86,19 @@ record BlockChecker(Parts parts, Consumer<EmbeddedExecutionBlock> onAccepted) {
     return execute(embedded, after);
   }
 
-  /** An application around this one may resume lower, and have decided blocks replayed. */
+  /**
+   * Returns whether this block is decided already. An application that wraps this one may resume at
+   * a lower height, and the node then replays decided blocks.
+   */
   private boolean isDecided(Block block) {
     return !block.height().isAfter(parts.follower().height())
         && parts.chain().block(block.height().value()).block().equals(block);
   }
 
-  /** INVALID counts only if the client repeats it once it is known to be on this chain. */
+  /**
+   * Has the client execute a proposed block, and returns the verdict. INVALID counts only if the
+   * client repeats it after a resynchronization has shown that it is on this chain.
+   */
   private Verdict execute(EmbeddedExecutionBlock proposed, StateRef after) throws JsonException {
     Optional<Status> first = firstAttempt(proposed);
     Status status = first.isPresent() && first.get().isValid() ? first.get() : retry(proposed);

@@ -25,8 +25,9 @@ import java.util.function.Function;
  */
 final class BlockProducer {
   /**
-   * Besu holds back an empty block for 800 ms if it is still building one with transactions, and
-   * for at most 500 ms otherwise.
+   * An empty block that takes this long to fetch means that the client was still building. Besu
+   * holds back an empty block for 800 ms if it is still building one with transactions, and for at
+   * most 500 ms otherwise.
    */
   private static final long UNFINISHED_MILLIS = 750;
 
@@ -91,9 +92,10 @@ final class BlockProducer {
   }
 
   /**
-   * A leader that is asked too early keeps its view until the next block is due, and the next
-   * leader builds that block. If it answered at once, a faulty member could hurry through the
-   * honest leaders' views and build every block itself.
+   * Returns how long a leader that is asked too early waits before it proposes an empty block. It
+   * keeps its view until the next execution block is due, and the next leader builds that block. If
+   * it answered at once, a faulty member could hurry through the honest leaders' views and build
+   * every block itself.
    */
   private Duration waitingTime(Tip parent, BuildContext context, BlockStamp stamp) {
     if (stamp.end().isPresent()) {

@@ -14,7 +14,8 @@ import java.util.Optional;
  */
 record BlockRules(ForkSchedule forks, Fees fees, int minStep) {
   /**
-   * A header may be this far ahead of the clock, and an honest leader dates its block by the clock.
+   * The most that an execution block's timestamp may lag behind its header's. A header may be this
+   * far ahead of the clock, and an honest leader dates its execution block by the clock.
    */
   private static final long MAX_BEHIND_SECONDS = 12;
 

@@ -9,18 +9,23 @@ import java.time.Duration;
  * chain. Thread-safe.
  */
 final class BuildTime {
-  /** Geth stops filling a block after 2 s. */
+  /** The longest build time. More would not help, since Geth stops filling a block after 2 s. */
   private static final long LONGEST_MILLIS = 2500;
 
-  /** The builds that stay within the period after the longest time has not helped. */
+  /**
+   * After the longest build time has not helped, this many builds pass before it is tried again.
+   */
   private static final int PAUSE = 50;
 
-  /** Each block with transactions lowers the known need by this factor, to find out if it holds. */
+  /**
+   * The factor by which each block with transactions lowers {@link #tooShortMillis}, to probe
+   * whether a shorter time is enough again.
+   */
   private static final double DECAY = 127 / 128.0;
 
   private final long configuredMillis;
 
-  /** The most that leaves the rest of the period for deciding the block. */
+  /** The longest build time that leaves enough of the block period for deciding the block. */
   private final long withinPeriodMillis;
 
   private long millis;
@@ -75,7 +80,7 @@ final class BuildTime {
       millis = LONGEST_MILLIS;
     } else {
       pausedBuilds = millis < LONGEST_MILLIS ? pausedBuilds : PAUSE;
-      startOver(); // Time is not what these transactions lack.
+      startOver(); // More time does not get these transactions included.
     }
   }
 
@@ -85,7 +90,8 @@ final class BuildTime {
   }
 
   /**
-   * Records a block that has used little gas, and so cannot justify a time that slows the chain.
+   * Records a block that used little gas. That resets a build time that is long enough to slow the
+   * chain, since such a block does not need it.
    */
   synchronized void onLightBlock() {
     if (millis > Math.max(configuredMillis, withinPeriodMillis)) {
@@ -94,7 +100,10 @@ final class BuildTime {
     }
   }
 
-  /** A block cannot be trimmed, but with less time a client builds a smaller or an empty one. */
+  /**
+   * Shortens the build time after a block exceeded the network's limits. A block cannot be trimmed,
+   * but with less time a client builds a smaller or an empty one.
+   */
   synchronized void onTooLarge() {
     millis /= 8;
     tooShortMillis = 0;

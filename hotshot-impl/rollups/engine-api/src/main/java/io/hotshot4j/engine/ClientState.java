@@ -28,12 +28,15 @@ final class ClientState {
   /** The block at which the network begins. Its number is 0 until the client is identified. */
   private volatile BlockId anchor;
 
-  /** The block 0 of a client that had the anchor. */
+  /** The hash of block 0 of the last client that had the anchor; empty until one had it. */
   private Optional<Hash> genesisHash = Optional.empty();
 
   private volatile ForkChoice confirmed;
 
-  /** What the client reported last. Even if it is busy and does not confirm this, it is a floor. */
+  /**
+   * The fork choice that the client last reported. Its {@code safe} and {@code finalized} blocks
+   * are lower limits, even if the client is busy and does not confirm them.
+   */
   private ForkChoice claimed;
 
   /** Signals a client that must not be used, however often it is asked. */
@@ -52,14 +55,17 @@ final class ClientState {
     }
   }
 
-  /** Refuses a client without the anchor, unless the caller finds that it may yet get that. */
+  /**
+   * Signals a client that lacks the anchor, the network's first block. The client is refused unless
+   * the caller finds that it may still sync that block.
+   */
   static final class MissingAnchor extends Refusal {
     private static final long serialVersionUID = 1L;
 
-    /** Describes what the client lacks. */
+    /** A description of what the client lacks, for messages. */
     final String lack;
 
-    /** Whether it has another block 0 than an earlier client that had the anchor. */
+    /** Whether the client's block 0 differs from that of an earlier client that had the anchor. */
     final boolean isForeign;
 
     MissingAnchor(Refusal refusal, String lack, boolean isForeign) {
@@ -133,7 +139,10 @@ final class ClientState {
     return found;
   }
 
-  /** Otherwise Besu applies the earlier algorithm's rules to the next block, and builds none. */
+  /**
+   * Refuses a client that has not reached the terminal total difficulty at the network's first
+   * block. Besu would apply the earlier algorithm's rules to the next block, and build none.
+   */
   private void requireTerminal(BlockId first) throws JsonException {
     Optional<BigInteger> total = api.totalDifficulty(first.hash());
     if (total.isPresent() && total.get().compareTo(forks.terminalDifficulty) < 0) {
@@ -182,7 +191,9 @@ final class ClientState {
     return api.block("latest").orElse(anchor);
   }
 
-  /** Finds out where the client is. Its position counts only if it answers VALID to it. */
+  /**
+   * Reads the client's fork choice. It counts as confirmed only if the client answers VALID to it.
+   */
   void locate(BlockId latest) throws JsonException {
     BlockId finalized = marked("finalized", marks().finalized());
     BlockId safe = marked("safe", marks().safe());
@@ -193,13 +204,20 @@ final class ClientState {
     }
   }
 
-  /** A transient error looks like a missing label, and must not move the label back. */
+  /**
+   * Returns the client's block with a label, "safe" or "finalized", or else {@code lastKnown}. It
+   * asks twice, because a transient error looks like a missing label and must not move the label
+   * back.
+   */
   private BlockId marked(String label, BlockId lastKnown) throws JsonException {
     Optional<BlockId> first = api.marked(label);
     return first.isPresent() ? first.get() : api.marked(label).orElse(lastKnown);
   }
 
-  /** A client that has lost its last blocks may still name one of them. */
+  /**
+   * Returns {@code marked} if it lies between {@code lowest} and {@code latest}, or else {@code
+   * lowest}. A client that has lost its last blocks may still name one of them.
+   */
   private static BlockId upTo(BlockId latest, BlockId marked, BlockId lowest) {
     return marked.number() <= latest.number() && marked.number() >= lowest.number()
         ? marked
@@ -283,7 +301,7 @@ final class ClientState {
     }
     ForkChoice choice = marks().withHead(parent);
     if (!choice.equals(confirmed)) {
-      choose(choice); // In a call of its own: a client that refuses to build may keep its head.
+      choose(choice); // A separate call: a client that refuses to build may keep its head.
     }
     return api.startBuilding(choice, attributes, withdrawals);
   }

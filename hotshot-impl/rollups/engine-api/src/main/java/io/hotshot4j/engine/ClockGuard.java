@@ -11,7 +11,10 @@ import java.util.Set;
  * than 15 s ahead of its clock, and remembers that until it is restarted. On the worker thread.
  */
 final class ClockGuard {
-  /** A client accepts this node's tokens only while its clock is at most 60 s behind. */
+  /**
+   * The greatest age of a block that a slow client can see as over 15 s in the future. A client
+   * accepts this node's tokens only while its clock is at most 60 s behind.
+   */
   private static final long OLDEST_SECONDS = 60 - 15;
 
   /** Besu gives this reason for every rule about a header. */
@@ -31,7 +34,7 @@ final class ClockGuard {
     this.clock = clock;
   }
 
-  /** Throws if the client's clock may be the reason for its answer. */
+  /** Throws if the client has rejected a block, and its slow clock may be the reason. */
   void requireVerdict(ExecutionBlock block, EngineApi.Status status) throws RpcException {
     if (!status.isInvalid()) {
       return;

@@ -37,7 +37,7 @@ record DecidedChain(Function<BlockHeight, Optional<DecidedBlock>> blocks) {
     return blocks.apply(new BlockHeight(height)).isPresent();
   }
 
-  /** Returns the execution block after one that is not the latest. */
+  /** Returns the execution block that follows {@code previous}, which must not be the latest. */
   EmbeddedExecutionBlock after(EmbeddedExecutionBlock previous) {
     return from(previous.carrier().height().value() + 1);
   }

@@ -21,7 +21,7 @@ final class Decisions {
   /** The height that L1 has settled, until the client is told. */
   private final AtomicLong settled = new AtomicLong();
 
-  // Guarded by this. Until the start, the follower is too.
+  // Guarded by this, as is the follower until the worker starts.
   private BlockHeight resumed = BlockHeight.GENESIS;
   private boolean isStarted;
 
@@ -41,7 +41,7 @@ final class Decisions {
     resumed = lastDecided;
   }
 
-  /** Throws if the node lacks the block that shows the L1 position. */
+  /** Starts the worker. Throws if the node lacks the block that holds the L1 position. */
   synchronized void start() {
     try {
       var unused = positions.decided();
@@ -53,14 +53,15 @@ final class Decisions {
   }
 
   /**
-   * An application around this one may resume lower. The node then replays decided blocks during
-   * its start, so they cannot wait until it is attached.
+   * Returns whether the node is replaying this decided block during its start, as it does if a
+   * wrapping application resumes lower. Such a block must not wait for the worker, which starts
+   * only when the node is attached.
    */
   synchronized boolean isReplayed(BlockHeight height) {
     return !isStarted && !height.isAfter(resumed);
   }
 
-  /** Continues after the block of a snapshot, unless that is behind. */
+  /** Continues after the block of a snapshot, unless the node is past that block already. */
   synchronized CompletableFuture<?> restore(Block at) {
     if (isStarted) {
       return worker.run(

@@ -64,7 +64,7 @@ final class EngineApi {
           error.isNull() ? "" : Json.excerpt(error.text()));
     }
 
-    /** Reads the answer about a block. A VALID that names another block is no answer. */
+    /** Parses the client's answer about a block. Throws if it is VALID but names another block. */
     static Status about(Hash block, Json json) throws JsonException {
       Status status = of(json);
       if (status.isValid() && !status.latestValid().orElse(block).equals(block)) {
@@ -129,7 +129,10 @@ final class EngineApi {
     return all;
   }
 
-  /** The answer does not name a fork, but lists its precompiled and system contracts. */
+  /**
+   * Parses one fork of the answer to {@code eth_config}. The answer does not name the fork, so this
+   * infers it from the precompiled and system contracts.
+   */
   private static Activation activation(Json fork) throws JsonException {
     Json contracts = fork.field("precompiles");
     Json system = fork.field("systemContracts");
@@ -237,7 +240,10 @@ final class EngineApi {
     return Status.about(block.hash(), rpc.call(fork.newPayload(), parameters.toArray()));
   }
 
-  /** Sets the fork choice. A client that lacks one of the blocks has not executed it. */
+  /**
+   * Sets the fork choice. If the client lacks one of its blocks, the status is neither VALID nor
+   * INVALID.
+   */
   Status choose(ForkChoice choice) throws JsonException {
     try {
       return Status.about(choice.head().hash(), update(choice, null).field("payloadStatus"));

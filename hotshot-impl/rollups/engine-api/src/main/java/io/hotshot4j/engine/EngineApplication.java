@@ -76,7 +76,7 @@ import org.jspecify.annotations.Nullable;
  *       address as {@code inbox}, which keeps the bridge open.
  * </ul>
  */
-@SuppressWarnings("deprecation") // PositionWriter has been released.
+@SuppressWarnings("deprecation") // PositionWriter is deprecated, but is released API.
 public sealed class EngineApplication implements ManagedApplication, PositionWriter
     permits PrunableApplication {
   private final ClientThreads threads = new ClientThreads("hotshot-engine");
@@ -364,7 +364,10 @@ public sealed class EngineApplication implements ManagedApplication, PositionWri
     peers.start(running, follower::tip);
   }
 
-  /** A client usually diverges by rejecting a certified block, which only the node can tell. */
+  /**
+   * Stops the worker if the node has failed with a divergence. A client usually diverges by
+   * rejecting a certified block, and only the node knows that the block is certified.
+   */
   private void onNodeFailed(Throwable cause) {
     if (cause instanceof DivergenceException divergence) {
       worker.stop(divergence);

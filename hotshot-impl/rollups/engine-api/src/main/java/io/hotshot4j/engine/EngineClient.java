@@ -26,7 +26,10 @@ public final class EngineClient implements AutoCloseable {
   static final SettingName JWT_SECRET =
       new SettingName("JWT_SECRET", "the secret in EngineClient.builder");
 
-  /** Holds the largest block in hexadecimal, and 16 MiB for its blobs, which is about 60. */
+  /**
+   * The size limit of a response. It fits the largest block in hexadecimal, plus 16 MiB for about
+   * 60 blobs.
+   */
   private static final int MAX_RESPONSE_BYTES = 2 * Genesis.MOST_BLOCK_BYTES + (16 << 20);
 
   private final Http http = Http.withoutProxy("hotshot-engine-http", MAX_RESPONSE_BYTES);

@@ -7,8 +7,8 @@ import io.hotshot4j.api.types.Proposer;
 
 /**
  * Names the account that receives the fees of a block, unless the leader has a {@linkplain
- * EngineApplication.Builder#feeAddress fee address}. Every member checks it until the chain allows
- * fee addresses.
+ * EngineApplication.Builder#feeAddress fee address}. Every member checks a block's recipient
+ * against this function until the chain allows fee addresses.
  */
 @FunctionalInterface
 public interface FeeRecipients {

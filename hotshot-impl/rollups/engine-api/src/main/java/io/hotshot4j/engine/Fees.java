@@ -12,15 +12,18 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * The recipients of fees. Under the first rules they follow from the proposer, and under the second
- * the leader names any. A block's {@code prevRandao} shows its rules, and a chain keeps the second
- * once it has them. Thread-safe.
+ * Determines who receives a block's fees. Under the first rules, the recipient follows from the
+ * proposer. Under the second, the leader names any address. A block's {@code prevRandao} shows its
+ * rules, and a chain keeps the second once it has them. Thread-safe.
  */
 final class Fees {
   private static final Logger LOG = LoggerFactory.getLogger(Fees.class);
   private static final int SURVEYS_BEFORE_WARNING = 30;
 
-  /** The voters learn of the last approval up to two surveys after the leader. */
+  /**
+   * The number of unanimous surveys in a row after which a leader proposes the switch to fee
+   * addresses. The voters learn of the last approval up to two surveys after the leader.
+   */
   private static final int SURVEYS_BEFORE_SWITCH = 4;
 
   /** The genesis rules of a network that starts with fee addresses. */
@@ -30,12 +33,18 @@ final class Fees {
   private final FeeRecipients recipients;
   private final Optional<Bytes> address;
 
-  /** A member that approves but does not vote must not cost each leader its view. */
+  /**
+   * Spaces out the proposals of the switch, so that a member that approves but does not vote cannot
+   * cost each leader its view.
+   */
   private final Interval attempts;
 
   private final Interval warnings;
 
-  /** Why this member neither proposes the switch nor votes for it. */
+  /**
+   * Why this member neither proposes the switch to fee addresses nor votes for it; empty if all
+   * members approve.
+   */
   private volatile Optional<String> obstacle =
       Optional.of("no member is known to approve the switch");
 
@@ -82,7 +91,10 @@ final class Fees {
     return Attributes.of(timestamp, recipient, place.view(), place.parentLeaf(), isSecond);
   }
 
-  /** Notes a valid block, and returns why this member must not vote for it. */
+  /**
+   * Records a valid block. If it switches to fee addresses without all members' approval, returns
+   * that as the reason to withhold the vote.
+   */
   Optional<String> onProposed(Tip parent, Tip block) {
     if (allowsAddressesAfter(Optional.of(parent)) || !block.hasSecondRules()) {
       return Optional.empty();
@@ -92,7 +104,8 @@ final class Fees {
   }
 
   /**
-   * Takes the members' approvals, once a second.
+   * Updates the state of the switch to fee addresses from the members' approvals. Called once a
+   * second.
    *
    * @param decided the latest decided block, if it is known
    */

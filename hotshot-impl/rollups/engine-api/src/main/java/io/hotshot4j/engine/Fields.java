@@ -84,7 +84,10 @@ record Fields(
     return fields;
   }
 
-  /** Ethereum allows a gas limit of up to 2^63 - 1, which is above the range of a counter. */
+  /**
+   * Reads a non-negative amount of gas. It is not read as a counter, because Ethereum allows a gas
+   * limit of up to 2^63 - 1, which is above a counter's range.
+   */
   private static long gas(CanonicalReader in, String what) throws DecodeException {
     long value = in.i64();
     if (value < 0) {

@@ -35,7 +35,7 @@ final class Follower {
   /** The blocks above the tip that the client has executed, by hash. */
   private final Map<Hash, EmbeddedExecutionBlock> executed = new HashMap<>();
 
-  /** What L1 has settled; empty if blocks are finalized when they are decided. */
+  /** The latest block that L1 has settled; empty if blocks are finalized when they are decided. */
   private Optional<BlockId> settled;
 
   /** The latest decided execution block; null until the node or the client has told it. */
@@ -52,7 +52,7 @@ final class Follower {
   /**
    * Creates a follower that has not talked to the client yet.
    *
-   * @param progress told before each block that a client that is behind has to catch up on
+   * @param progress receives a message for each block while the client is catching up
    */
   Follower(
       ClientState client,
@@ -163,7 +163,8 @@ final class Follower {
     try {
       client.identify(clock.instant().getEpochSecond());
     } catch (ClientState.MissingAnchor e) {
-      // It may get an anchor from its peers. If the node has blocks, they tell more later.
+      // The client may still sync the anchor from its peers. If the node has blocks, they show
+      // later whether it can.
       if (!peers.isEnabled || lastDecided.equals(BlockHeight.GENESIS) && !peers.hasPeers()) {
         throw e.reason();
       }
@@ -174,7 +175,10 @@ final class Follower {
     }
   }
 
-  /** A client without the anchor may sync if its chain could end below that. */
+  /**
+   * Checks the client's chain, and returns the anchor, the network's first block. A client without
+   * the anchor is told to sync if its chain may end below that block, and is otherwise refused.
+   */
   private Tip identify() throws JsonException {
     try {
       return client.identify(clock.instant().getEpochSecond());
@@ -183,7 +187,7 @@ final class Follower {
         throw e;
       }
       if (client.latest().number() >= highestAnchor()) {
-        // It is refused, unless it has imported the anchor since the first question.
+        // Ask again: this refuses the client, unless it has just imported the anchor.
         return client.identify(clock.instant().getEpochSecond());
       }
       throw syncFromPeers(e.lack);
@@ -199,8 +203,8 @@ final class Follower {
     if (stored.isPresent()) {
       return chain.numbered(0, stored.get()).number() - 1;
     }
-    // Nothing tells a new client from one of another chain. Without peers, it cannot be used
-    // anyway.
+    // A new client looks the same as one of another chain, so set no limit. Without peers, it
+    // cannot be used anyway.
     boolean isPruned = height.value() > 0 && !chain.has(1);
     return isPruned || peers.hasPeers() ? Long.MAX_VALUE : 0;
   }
@@ -286,8 +290,9 @@ final class Follower {
   }
 
   /**
-   * The client is identified and has the parent, so a rejection shows that it has diverged. One is
-   * not enough, because some clients answer INVALID to a fault of their own.
+   * Throws unless the client has answered VALID for a decided block. The client is identified and
+   * has the parent, so a second rejection shows that it has diverged. One is not enough, because
+   * some clients answer INVALID to a fault of their own.
    */
   private void requireExecuted(Status status, EmbeddedExecutionBlock decided) throws JsonException {
     if (status.isInvalid()) {

@@ -19,7 +19,10 @@ final class ForkCheck {
   private static final Duration INTERVAL = Duration.ofMinutes(1);
   private static final int CHECKS_PER_WARNING = 60;
 
-  /** Exceeds the difference between the two clocks that the client's authentication accepts. */
+  /**
+   * The clock difference that the comparison tolerates. It exceeds the one that the client's
+   * authentication accepts.
+   */
   private static final long SKEW_SECONDS = 120;
 
   private final EngineApi api;
@@ -68,7 +71,10 @@ final class ForkCheck {
     return found;
   }
 
-  /** The client names its current fork, and the next and last ones if there are any. */
+  /**
+   * Returns how the client's forks differ from the node's schedule, if they do. {@code theirs} has
+   * the client's current fork, then its next and last ones if there are any.
+   */
   private Optional<String> compare(List<EngineApi.Activation> theirs) {
     for (EngineApi.Activation each : theirs) {
       if (each.hasUnknownContract() || changesNothingKnown(each, theirs)) {
@@ -93,7 +99,10 @@ final class ForkCheck {
         : Optional.of("the node has %s, but its client has %s".formatted(forks, describe(theirs)));
   }
 
-  /** Returns whether a fork that the node lacks looks like an earlier one, even in its blobs. */
+  /**
+   * Returns whether the client has a fork that the node's schedule lacks, with the same contracts
+   * and blob schedule as an earlier one. It must then change something unknown.
+   */
   private boolean changesNothingKnown(EngineApi.Activation later, List<EngineApi.Activation> all) {
     return later.blobs().isPresent()
         && !forks.times().contains(later.seconds())

@@ -14,14 +14,15 @@ final class GasLimitWarning {
   private static final long GAS_PER_TRANSACTION = 21_000;
 
   /**
-   * A zero byte costs 4 gas. Refunds for clearing storage pay for the keys of an access list, which
-   * take 33 bytes each.
+   * The least gas for ten bytes of a block before Prague. A zero byte costs 4 gas. Refunds for
+   * clearing storage pay for the keys of an access list, which take 33 bytes each.
    */
   private static final long GAS_PER_TEN_BYTES = 39;
 
   /**
-   * A zero byte costs 10 gas (EIP-7623), but 6 of them, or 7 with refunds, also pay for an access
-   * list, whose keys take 33 bytes for 1,900 gas.
+   * The least gas for ten bytes of a block from Prague on. A zero byte costs 10 gas (EIP-7623), but
+   * 6 of them, or 7 with refunds, also pay for an access list, whose keys take 33 bytes for 1,900
+   * gas.
    */
   private static final long GAS_PER_TEN_BYTES_FROM_PRAGUE = 89;
 

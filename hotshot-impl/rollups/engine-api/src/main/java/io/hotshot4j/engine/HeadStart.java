@@ -30,7 +30,7 @@ final class HeadStart {
   private final BuildTime buildTime;
   private final InstantSource clock;
 
-  /** This member's key, which its first build tells. */
+  /** This member's key; null until its first build reveals it. */
   private @Nullable PublicKey own;
 
   /** The latest accepted block, if this member leads the next view and has not built on it yet. */
@@ -94,7 +94,7 @@ final class HeadStart {
     return true;
   }
 
-  /** Lets the next build begin when its block is due. */
+  /** Skips the head start once, so that the next build begins only when its block is due. */
   void skipNext() {
     skipsNext = true;
   }

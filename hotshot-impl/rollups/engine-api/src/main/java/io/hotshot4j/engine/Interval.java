@@ -2,7 +2,7 @@ package io.hotshot4j.engine;
 
 import java.time.InstantSource;
 
-/** A time during which something is not repeated. Thread-safe. */
+/** A cooldown period, which limits how often an action is repeated. Thread-safe. */
 final class Interval {
   private final long minMillis;
   private final long maxMillis;
@@ -25,7 +25,7 @@ final class Interval {
     return new Interval(1000 * first, 1000 * most, clock);
   }
 
-  /** A clock that is set far back also ends it. */
+  /** Returns whether the interval has ended. A clock that is set far back also ends it. */
   synchronized boolean isOver() {
     return Math.abs(clock.millis() - began) >= millis;
   }

@@ -25,7 +25,7 @@ record Notice(boolean approvesFeeAddresses, List<Long> forks) {
     return out.toBytes();
   }
 
-  /** Ignores other flags and trailing bytes, which a later release may add. */
+  /** Decodes a notice. It ignores other flags and trailing bytes, which a later release may add. */
   static Notice decode(Bytes frame) throws DecodeException {
     CanonicalReader in = new CanonicalReader(frame);
     in.u8();

@@ -52,7 +52,7 @@ final class Notices {
       Notice notice = Notice.decode(Bytes.wrap(frame));
       Heard before = heard.put(from, new Heard(notice, now));
       if (before == null || !before.notice().equals(notice)) {
-        nextBroadcast = now; // It has probably just started.
+        nextBroadcast = now; // Answer at once: it has probably just started.
       }
     } catch (DecodeException e) {
       LOG.debug("ignoring the notice of {}: {}", from, e.getMessage());

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * timeout at the same moment. Thread-safe.
  */
 final class Pacer {
-  /** Leaders that cannot build propose empty blocks. This many are tried in one slot. */
+  /**
+   * The most blocks that are requested in one slot. One may not be enough, because a leader that
+   * cannot build proposes an empty block.
+   */
   private static final int REQUESTS_PER_SLOT = 4;
 
   private final SlotSchedule pace;

@@ -20,7 +20,7 @@ final class PeerForkCheck {
   private final List<Long> own;
   private final InstantSource clock;
 
-  // The limits do not depend on the text, which a faulty member could vary.
+  // Rate limits for the log. They ignore the message's text, which a faulty member could vary.
   private final Interval warnings;
   private final Interval remarks;
 

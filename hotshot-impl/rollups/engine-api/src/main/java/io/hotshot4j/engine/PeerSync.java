@@ -8,11 +8,14 @@ import io.hotshot4j.support.internal.json.JsonException;
 import java.util.Optional;
 
 /**
- * Has a client get from its own peers the blocks that the node cannot send. It names only a decided
- * hash, against which the client verifies all that it downloads. On the worker thread.
+ * Makes the client fetch from its own peers the blocks that the node cannot send. It gives the
+ * client only a decided hash, against which the client verifies all that it downloads. On the
+ * worker thread.
  */
 final class PeerSync {
-  /** A client that is restarted forgets the target's payload, so it is sent again this often. */
+  /**
+   * The target block is sent again after this many attempts, because a restarted client forgets it.
+   */
   private static final int ATTEMPTS_PER_PAYLOAD = 20;
 
   private final EngineApi api;
@@ -28,7 +31,10 @@ final class PeerSync {
 
   private int attempts;
 
-  /** Signals that the client is not usable yet, but needs no decided block to wait for it. */
+  /**
+   * Signals that the client is syncing from its peers. It is not usable yet, but decided blocks
+   * need not wait for it.
+   */
   static final class Underway extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -51,7 +57,7 @@ final class PeerSync {
   }
 
   /**
-   * Returns whether the client is still at work. While it downloads a state, it may have blocks
+   * Returns whether the client is still syncing. While it downloads a state, it may have blocks
    * that it cannot execute on, and a fork choice that names one would disturb it.
    */
   boolean isBusy() throws JsonException {
@@ -97,7 +103,7 @@ final class PeerSync {
             .formatted(peers.map(count -> count + " connected").orElse("number unknown"));
   }
 
-  /** Returns whether the client may sync, and reports a peer. */
+  /** Returns whether syncing from peers is enabled, and the client reports at least one peer. */
   boolean hasPeers() {
     return isEnabled && peers().orElse(0L) > 0;
   }

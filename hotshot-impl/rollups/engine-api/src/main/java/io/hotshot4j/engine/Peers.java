@@ -36,7 +36,9 @@ final class Peers {
     return wrapped.router;
   }
 
-  /** Does nothing unless the node's transport is wrapped. */
+  /**
+   * Starts to exchange notices once a second. Does nothing unless the node's transport is wrapped.
+   */
   void start(HotShotNode node, Supplier<Optional<Tip>> decided) {
     Notices exchange = notices;
     if (exchange != null) {

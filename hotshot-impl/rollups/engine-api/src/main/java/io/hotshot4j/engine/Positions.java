@@ -30,10 +30,15 @@ import org.jspecify.annotations.Nullable;
  * execution hash can have different entries. Used on the worker thread, once that has started.
  */
 final class Positions {
-  /** The fields, the requests, and the lengths of entries. */
+  /**
+   * The bytes that a block needs beside its L1 entry: for its fields, its requests, and the lengths
+   * of the payload's entries.
+   */
   private static final int OTHER_BYTES = 1 << 10;
 
-  /** What an application that follows L1 is given. */
+  /**
+   * The source of L1 batches and the rules that validate them, for an application that follows L1.
+   */
   record Following(L1Source source, L1Rules rules) {
     static Following of(Genesis genesis, L1Source source, Verifier verifier) {
       if (!source.equals(L1Source.NONE)) {
@@ -44,7 +49,10 @@ final class Positions {
     }
   }
 
-  /** The reference of a state before the first batch. Later ones have the position itself. */
+  /**
+   * The {@link StateRef} reference of a state before the first L1 batch. Later states have their
+   * position as the reference.
+   */
   private static final Object INACTIVE = new Object();
 
   /** The latest decided header that shows the position, or the genesis. */
@@ -165,7 +173,10 @@ final class Positions {
 
   // ---------------------------------------------------------------- undecided blocks
 
-  /** Returns the position in a state. One without a reference is that of the decided block. */
+  /**
+   * Returns the L1 position of a state. A state without a reference is that of the last decided
+   * block.
+   */
   Optional<L1Position> in(StateRef state) {
     if (state.reference() instanceof L1Position position) {
       return Optional.of(position);
@@ -179,7 +190,7 @@ final class Positions {
     return new StateRef(commitment, following.isEmpty() ? null : reference);
   }
 
-  /** Returns an entry for this member's block, if there is one. */
+  /** Returns the L1 entry to put into this member's block, if there is one. */
   Optional<L1Entry> entry(Optional<L1Position> parent, Epoch epoch, boolean ends) {
     return following.flatMap(
         it -> new L1Step(parent, committees.apply(epoch), ends).choose(it.source()));

@@ -11,19 +11,28 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Adds snapshots. It is a class of its own because the engine detects them by the type. */
+/**
+ * The application with snapshots enabled. It is a class of its own because the engine detects
+ * support for snapshots by the type.
+ */
 final class PrunableApplication extends EngineApplication implements SnapshotApplication {
   PrunableApplication(Builder builder) {
     super(builder);
   }
 
-  /** A snapshot is empty: its header has the hash of the execution block, which says the rest. */
+  /**
+   * Returns an empty snapshot. The header has the execution block's hash, which identifies the
+   * whole state.
+   */
   @Override
   public CompletionStage<Bytes> snapshot(DecidedBlock at) {
     return CompletableFuture.completedStage(Bytes.EMPTY);
   }
 
-  /** On a chain that may follow L1, the header must show the position. */
+  /**
+   * Returns whether a node can start from this block. On a chain that may follow L1, its header
+   * must hold the L1 position.
+   */
   @Override
   public boolean canSnapshot(Block at) {
     return positions.canStartAt(at);
@@ -52,7 +61,10 @@ final class PrunableApplication extends EngineApplication implements SnapshotApp
                 "a snapshot must be empty, but has " + snapshot.length() + " bytes"));
   }
 
-  /** Keeps the latest execution block, which all clients could lose, and the L1 position. */
+  /**
+   * Keeps the node from pruning the latest execution block, which all clients could lose, and the
+   * block that holds the L1 position.
+   */
   @Override
   public Optional<BlockHeight> oldestNeededBlock() {
     Optional<Tip> tip = follower.tip();

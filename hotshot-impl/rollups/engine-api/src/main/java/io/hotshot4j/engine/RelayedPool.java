@@ -50,7 +50,10 @@ record RelayedPool(Optional<Relay> relay, PoolEntries entries) {
         : Optional.empty();
   }
 
-  /** Sends the client the transactions among decided messages. It refuses any other data. */
+  /**
+   * Sends the client the forced transactions among the messages of a decided L1 entry. The client
+   * refuses data that is not a transaction.
+   */
   void force(L1Entry entry) {
     for (L1Message message : entry.batch().messages()) {
       if (message.namespace() == ExecutionBlock.TRANSACTIONS_NAMESPACE) {

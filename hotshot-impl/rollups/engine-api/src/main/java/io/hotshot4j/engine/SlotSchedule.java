@@ -17,7 +17,7 @@ record SlotSchedule(long periodMillis, long idleMillis) {
 
   /** Returns the timing with which only the slots trigger blocks. */
   Timing timing(Timing base) {
-    // Above zero, so that no block is built on an uncertified parent.
+    // The minimum propose time is above zero, so that no block is built on an uncertified parent.
     Duration least = Duration.ofNanos(1);
     // A leader has a quarter of the timeout, and may have to wait out a parent that is dated ahead.
     Duration needed = DATING_AHEAD.plusMillis(periodMillis).multipliedBy(5);

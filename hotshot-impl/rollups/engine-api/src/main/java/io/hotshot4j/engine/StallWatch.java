@@ -9,7 +9,10 @@ import java.util.Optional;
  * propose empty HotShot blocks. Thread-safe.
  */
 final class StallWatch {
-  /** Covers a block that is dated 12 s ahead, and a few failed views. */
+  /**
+   * How long a block may be overdue, at least, before that counts as a stall. It covers a block
+   * that is dated 12 s ahead, and a few failed views.
+   */
   private static final long MIN_GRACE_MILLIS = 30_000;
 
   private final InstantSource clock;

@@ -32,7 +32,10 @@ record Tip(
     return new Tip(id, timestamp, height, view, proposedMillis, isSecond);
   }
 
-  /** Returns false for the anchor, and for a block that is known only from the client. */
+  /**
+   * Returns whether the HotShot block that carries this one is known. That is false for the anchor,
+   * and for a block that is known only from the client.
+   */
   boolean isCarried() {
     return height.value() > 0;
   }

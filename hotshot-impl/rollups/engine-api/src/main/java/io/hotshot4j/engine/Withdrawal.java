@@ -12,10 +12,13 @@ import java.util.Optional;
 /**
  * A withdrawal of the Engine API, which mints coins without running code. Here it is a deposit.
  *
- * @param index that of the message from L1
+ * @param index the index of the message from L1
  */
 record Withdrawal(long index, Bytes address, long gwei) {
-  /** Returns what a block mints. A bridge sends an amount only with an address. */
+  /**
+   * Returns the deposits of an L1 entry, which its block mints. A bridge sends an amount only with
+   * an address as the message's data.
+   */
   static List<Withdrawal> of(Optional<L1Entry> entry) {
     return entry.stream()
         .flatMap(found -> found.batch().messages().stream())

@@ -53,7 +53,9 @@ final class Worker {
     T run() throws JsonException;
   }
 
-  /** The executor has one thread, and discards tasks once it is shut down. */
+  /**
+   * Creates a worker. The executor must have one thread, and discard tasks once it is shut down.
+   */
   Worker(ScheduledExecutorService thread, Step synchronization) {
     this.thread = thread;
     this.synchronization = synchronization;
@@ -111,7 +113,8 @@ final class Worker {
   }
 
   /**
-   * Runs a step that synchronization can replace. On the thread.
+   * Runs a step that updates the client, and falls back on a full synchronization if it fails. On
+   * the worker thread.
    *
    * @return completes once either has succeeded or the client syncs from its peers, and fails only
    *     if the member must stop
@@ -154,7 +157,7 @@ final class Worker {
       stop(e.reason());
     } catch (PeerSync.Underway e) {
       retry(String.valueOf(e.getMessage()), "");
-      usable.complete(null); // The client's target must follow the decided blocks.
+      usable.complete(null); // Let decisions continue: the sync target must follow them.
     } catch (JsonException | HotShotException | UncheckedIOException e) {
       failures.incrementAndGet();
       retry(

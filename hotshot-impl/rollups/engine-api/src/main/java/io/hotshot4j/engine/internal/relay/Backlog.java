@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The transactions that the client has yet to be sent, and those that it has had. Any peer can fill
- * the queue, because the node applies its quotas later. The transactions for a block have passed
- * the quotas, so they have a queue of their own that goes first. Thread-safe.
+ * Queues the transactions to send to the client, and remembers those that it has had. Any peer can
+ * fill the queue, because the node applies its quotas later. The transactions for a block have
+ * passed the quotas, so they have a queue of their own that goes first. Thread-safe.
  */
 final class Backlog {
   private static final int MAX_REMEMBERED = 100_000;
@@ -31,7 +31,7 @@ final class Backlog {
   private CompletableFuture<Void> preferredSent = CompletableFuture.completedFuture(null);
   private long queuedBytes;
 
-  /** When a transaction was first seen, and when the client may have lost it. */
+  /** When a transaction was first seen, and from when it may be sent to the client again. */
   private record Seen(long firstNanos, long retryNanos) {}
 
   Backlog(LongSupplier nanoTime, Duration period) {
@@ -45,7 +45,10 @@ final class Backlog {
     add(transaction, MAX_QUEUED_BYTES);
   }
 
-  /** The same with capacity that peers cannot use. */
+  /**
+   * Queues a transaction like {@code add}, but may also use reserved capacity that peers cannot
+   * fill.
+   */
   void force(RawTransaction transaction) {
     add(transaction, MAX_QUEUED_BYTES + FORCED_BYTES);
   }
@@ -54,7 +57,7 @@ final class Backlog {
     Hash hash = transaction.hash();
     Bytes raw = transaction.raw();
     if (isDue(hash) && !queued.containsKey(hash) && queuedBytes + size(raw) <= capacity) {
-      // A slice would keep its whole frame in memory.
+      // Copy the bytes: a slice would keep its whole frame in memory.
       queued.put(hash, Bytes.wrap(raw.toByteArray()));
       queuedBytes += size(raw);
     }
@@ -73,7 +76,10 @@ final class Backlog {
     return preferredSent;
   }
 
-  /** A client that restarts loses its pool, so what is still pending is sent again. */
+  /**
+   * Returns whether a transaction is new, or due to be sent again. Pending transactions are resent
+   * because a client that restarts loses its pool.
+   */
   private boolean isDue(Hash hash) {
     Seen entry = seen.get(hash);
     return entry == null || nanoTime.getAsLong() - entry.retryNanos() >= 0;
@@ -122,7 +128,10 @@ final class Backlog {
     seen.remove(hash);
   }
 
-  /** Forgets a transaction and returns true if it is old. An unknown one is new. */
+  /**
+   * Returns whether a transaction has outlived its lifetime, and forgets it if so. The lifetime of
+   * an unknown one starts now.
+   */
   synchronized boolean expire(Hash hash) {
     Seen entry = seen.get(hash);
     long now = nanoTime.getAsLong();

@@ -148,7 +148,10 @@ final class ClientPool {
     }
   }
 
-  /** Besu lacks txpool_content. For any other client, the error of that call is the useful one. */
+  /**
+   * Lists the pool with Besu's own method, since Besu lacks {@code txpool_content}. If that fails
+   * too, it throws the original error, which is the useful one for any other client.
+   */
   private List<Json> listOnBesu(JsonException original) throws JsonException {
     try {
       return rpc.call("txpool_besuTransactions").items();

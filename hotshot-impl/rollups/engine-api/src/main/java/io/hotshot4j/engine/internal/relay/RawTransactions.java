@@ -73,7 +73,10 @@ public final class RawTransactions {
     fields.end("the signature");
   }
 
-  /** The bridge hashes these bytes as they are, so another encoding would change the signer. */
+  /**
+   * Throws unless an access list is in canonical RLP. The bridge hashes these bytes as they are, so
+   * another encoding would change the signer.
+   */
   private static void requireAccessList(RlpReader list) throws DecodeException {
     while (list.hasMore()) {
       RlpReader entry = list.list("an entry of the access list");
@@ -122,7 +125,7 @@ public final class RawTransactions {
       throw new RpcException("transactions of type " + type + " are not relayed");
     }
     Hash expected = transaction.field("hash").hash();
-    Json given = transaction.field("raw"); // Besu has this, but omits a pending authorizationList.
+    Json given = transaction.field("raw"); // Besu has "raw", but omits a pending authorizationList.
     Bytes raw =
         !given.isNull() && hash(given.bytes()).equals(expected)
             ? given.bytes()

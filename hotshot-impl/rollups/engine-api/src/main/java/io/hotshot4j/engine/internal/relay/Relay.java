@@ -39,7 +39,10 @@ public final class Relay {
   private static final long RECONCILE_NANOS = TimeUnit.SECONDS.toNanos(15);
   private static final long LOG_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** While the client is unreachable, each queued transaction would wait for the timeout. */
+  /**
+   * How long calls are skipped after one has failed. Otherwise each queued transaction would wait
+   * for the timeout while the client is unreachable.
+   */
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final ClientPool pool;
@@ -53,7 +56,10 @@ public final class Relay {
   /** Whether the node has had no capacity for a transaction since the pool was last listed. */
   private final AtomicBoolean missed = new AtomicBoolean();
 
-  /** Whether the log says that the node refuses transactions because its key is removed. */
+  /**
+   * Whether the warning that the node refuses transactions, because its key is removed, has been
+   * logged.
+   */
   private final AtomicBoolean refused = new AtomicBoolean();
 
   // On the thread.
@@ -134,7 +140,10 @@ public final class Relay {
     unlogged = 0;
   }
 
-  /** A transaction that a removed node refuses is offered again, because its key may return. */
+  /**
+   * Handles the node's answer to a submitted transaction. One that a removed node refuses is
+   * offered again, because the node's key may be admitted again.
+   */
   private void submit(
       CompletionStage<SubmitResult> answer, Hash hash, ClientPool.Receiver receiver) {
     var unused =
@@ -165,7 +174,11 @@ public final class Relay {
     }
   }
 
-  /** An observer lists the pool regularly, since nobody else can offer what has expired again. */
+  /**
+   * Passes the client's new transactions to the receiver. It lists the whole pool again if the node
+   * has missed some. An observer also does so regularly, since nobody else can offer its expired
+   * transactions again.
+   */
   private void poll(ClientPool.Receiver receiver, boolean leads) throws JsonException {
     long now = nanoTime.getAsLong();
     if ((now - rescannedNanos >= RESCAN_NANOS && missed.getAndSet(false))
@@ -191,7 +204,7 @@ public final class Relay {
     send();
   }
 
-  /** Queues a transaction from L1, for which peers cannot take the space. Does not block. */
+  /** Queues a forced transaction from L1, in capacity that peers cannot fill. Does not block. */
   public void force(RawTransaction transaction) {
     backlog.force(transaction);
     send();
@@ -213,7 +226,10 @@ public final class Relay {
     return backlog.expire(hash);
   }
 
-  /** Each transaction is a task of its own, so that polls get their turn. */
+  /**
+   * Sends the queued transactions to the client. Each is a task of its own, so that polls get their
+   * turn.
+   */
   private void send() {
     if (!backlog.isEmpty() && sending.compareAndSet(false, true)) {
       thread.execute(
