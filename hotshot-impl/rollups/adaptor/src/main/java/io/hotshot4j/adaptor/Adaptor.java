@@ -358,7 +358,10 @@ public final class Adaptor implements AutoCloseable {
       }
     }
 
-    /** The result does not see later changes of this builder. */
+    /**
+     * Returns a function that connects the HotShot client. Later changes of this builder do not
+     * affect it.
+     */
     private Supplier<HotShotClient> connector(CloseableStack parts, Optional<Checkpoint> stored) {
       Supplier<List<URI>> more = further;
       UnaryOperator<HotShotClient> configure = client;

@@ -30,7 +30,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** An adaptor's use of its contract. Nothing is read or written until that proves to be its own. */
+/**
+ * Reads the rollup's contract on L1 for an adaptor, and posts batches to it. It does neither until
+ * it has checked that the contract belongs to this rollup.
+ */
 final class ContractLink {
   private final L1Client l1;
   private final WriterSettings settings;

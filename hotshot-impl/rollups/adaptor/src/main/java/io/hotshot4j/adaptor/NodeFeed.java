@@ -21,7 +21,10 @@ import org.slf4j.LoggerFactory;
 final class NodeFeed implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeFeed.class);
 
-  /** Without transactions the position must still move, or pruning would overtake it. */
+  /**
+   * How often the position is stored while there are no transactions. It must still advance, or the
+   * network's pruning would overtake it.
+   */
   private static final Duration IDLE_STORE = Duration.ofSeconds(1);
 
   private static final long CLOSE_SECONDS = 10;
@@ -33,7 +36,10 @@ final class NodeFeed implements AutoCloseable {
   private final Scheduler time;
   private final Follower follower;
 
-  /** Held during calls to the node, because an interrupt would close its file channels. */
+  /**
+   * Held during calls to the rollup node, so that {@link #close} can wait for them: an interrupt
+   * would close the node's file channels.
+   */
   private final ReentrantLock calling = new ReentrantLock();
 
   private volatile boolean closed;

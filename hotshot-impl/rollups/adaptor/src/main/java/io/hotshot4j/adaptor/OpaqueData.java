@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Phase 1 data with all entries of a namespace, as {@code doc/spec/rollup.md} specifies it. */
+/**
+ * Encodes and decodes the phase 1 data that holds all entries of a namespace, as {@code
+ * doc/spec/rollup.md} specifies it.
+ */
 final class OpaqueData {
   private static final int FORMAT = 2;
 

@@ -36,7 +36,10 @@ final class OpaqueOutbox implements AutoCloseable {
   private final SubmitApi hotshot;
   private final EnvelopeSubmitter<Entry> submitter;
 
-  /** The start of each record, so that one rollup's transactions never reach another. */
+  /**
+   * The genesis hash and namespace. They start each record, so that one rollup's transactions never
+   * reach another.
+   */
   private final Bytes prefix;
 
   private final OutboxLog<Entry> log;
@@ -44,7 +47,10 @@ final class OpaqueOutbox implements AutoCloseable {
   private final Map<Hash, Entry> waiting = new LinkedHashMap<>();
   private final Set<Entry> ready = new LinkedHashSet<>();
 
-  /** Those of an earlier run. They may be in blocks that the feed has not read yet. */
+  /**
+   * The pending transactions of an earlier run. They are resubmitted only once the feed has caught
+   * up, since they may be in blocks that it has not read yet.
+   */
   private final List<Entry> recovered;
 
   private long bytes;

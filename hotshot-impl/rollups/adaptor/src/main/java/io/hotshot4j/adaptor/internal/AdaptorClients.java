@@ -18,7 +18,10 @@ public final class AdaptorClients {
 
   private AdaptorClients() {}
 
-  /** Returns whether {@link #connect} has failed because a node is down, not a setting wrong. */
+  /**
+   * Returns whether {@link #connect} has failed because nodes are down, rather than because a
+   * setting is wrong.
+   */
   public static boolean isOutage(RuntimeException failure) {
     return failure instanceof ClientException
         && !(failure.getCause() instanceof IllegalArgumentException);
@@ -26,7 +29,8 @@ public final class AdaptorClients {
 
   /** Fetches the genesis from any node, and returns a client that prefers the fixed nodes. */
   public static HotShotClient connect(Hash genesis, List<URI> fixed, Supplier<List<URI>> further) {
-    // Fixed nodes would get the token, so only the first client has the further ones among them.
+    // Only this temporary client lists the further nodes as fixed ones, because fixed nodes are
+    // sent the token.
     try (HotShotClient first = HotShotClient.connect(genesis, allNodes(fixed, further).get())) {
       return HotShotClient.of(first.genesis(), fixed).withFurtherNodes(further);
     }

@@ -42,7 +42,7 @@ public final class Backlog {
   private final Source source;
   private final Supplier<Filter> filter;
 
-  /** The filter when the range was begun. */
+  /** The filter with which the remembered range was read. */
   private Filter assumed = () -> any -> true;
 
   private Predicate<OrderedTransaction> counts = assumed.begin();
@@ -71,7 +71,10 @@ public final class Backlog {
     };
   }
 
-  /** Returns whether a block from {@code from} up to but excluding {@code until} may have one. */
+  /**
+   * Returns whether a block from {@code from} up to but excluding {@code until} may have a rollup
+   * transaction.
+   */
   boolean hasTransaction(long from, long until) throws IOException, InterruptedException {
     if (from >= until) {
       return false;
@@ -88,14 +91,18 @@ public final class Backlog {
       try {
         source.read(emptyUntil, blocks -> extend(blocks) && emptyUntil < until);
       } catch (Unavailable e) {
-        // A needless commitment only costs gas, and moves the contract past the pruned blocks.
+        // Assume that there is a transaction. A needless commitment only costs gas, and moves the
+        // contract past the pruned blocks.
         return true;
       }
     }
     return emptyUntil < until;
   }
 
-  /** Stops at the first block with a transaction, since checking signatures is expensive. */
+  /**
+   * Extends the range without transactions by these blocks, and returns false if it finds one. It
+   * stops there, since checking signatures is expensive.
+   */
   private boolean extend(NamespaceBlocks blocks) {
     for (OrderedTransaction envelope : blocks.transactions()) {
       if (counts.test(envelope)) {

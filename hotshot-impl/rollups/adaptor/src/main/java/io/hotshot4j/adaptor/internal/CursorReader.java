@@ -13,7 +13,10 @@ import java.util.function.LongConsumer;
 
 /** Reads how far a rollup contract is written in L1's finalized block. */
 public final class CursorReader implements FinalityPoller.Reader {
-  /** The contract of phase 1 does not record whether a block's last part has arrived. */
+  /**
+   * Counts the parts of a block. The phase 1 contract does not record whether a block's last part
+   * has arrived.
+   */
   @FunctionalInterface
   public interface Parts {
     /** Returns the number of parts in which phase 1 writes the HotShot block at this height. */
@@ -24,7 +27,9 @@ public final class CursorReader implements FinalityPoller.Reader {
   private final Parts parts;
   private final FinalizedValue<Cursor> finalized = new FinalizedValue<>();
 
-  /** Read again after a failure. */
+  /**
+   * Whether the contract is of phase 1. It is empty until read, and is read again after a failure.
+   */
   private Optional<Boolean> phase1 = Optional.empty();
 
   /** Creates a reader for the contract at an address. */

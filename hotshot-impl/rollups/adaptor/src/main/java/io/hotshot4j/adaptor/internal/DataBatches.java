@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Phase 1: posts the rollup's inputs themselves. Only a transaction causes a call; other records
- * wait for the first one. Not thread-safe.
+ * Builds the batches of phase 1, which post the rollup's inputs themselves to L1. Only a
+ * transaction causes a call; other records wait for the next transaction. Not thread-safe.
  */
 public final class DataBatches implements Batches {
   private final Backlog.Source source;
@@ -32,7 +32,10 @@ public final class DataBatches implements Batches {
   /** The parts of one block's record. */
   public record Cut(long height, List<Bytes> parts, boolean hasTransaction) {}
 
-  /** Turns the entries of whole blocks into records. It is right for any blocks below a height. */
+  /**
+   * A function that turns the entries of whole blocks into records. It is valid for the blocks
+   * below {@code until}.
+   */
   public record Format(Function<List<OrderedTransaction>, List<Cut>> cut, long until) {}
 
   /** Creates a source of batches, which has none while the format is unknown. */

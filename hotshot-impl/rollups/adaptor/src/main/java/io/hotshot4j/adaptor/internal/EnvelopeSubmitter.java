@@ -38,7 +38,10 @@ public record EnvelopeSubmitter<E extends InFlightEnvelopes.PendingEnvelope>(
     }
   }
 
-  /** Envelopes that become ready during one batch share the next. */
+  /**
+   * Submits batches until none is left. Envelopes that become ready during one batch share the
+   * next.
+   */
   private void submitAll() {
     for (SubmitBatch<E> batch = outbox.nextBatch(); !batch.isEmpty(); batch = outbox.nextBatch()) {
       submit(batch);
@@ -50,14 +53,15 @@ public record EnvelopeSubmitter<E extends InFlightEnvelopes.PendingEnvelope>(
     outbox.update(inFlight -> inFlight.submitted(failures));
   }
 
-  /** Asks about the envelopes that take too long. Blocks. */
+  /** Asks HotShot for the status of overdue envelopes, and resubmits the undecided ones. Blocks. */
   public void check() {
     List<E> overdue = new ArrayList<>();
     outbox.update(inFlight -> overdue.addAll(inFlight.overdue()));
     SubmitBatch<E> again = new SubmitBatch<>();
     try {
       for (E entry : overdue) {
-        // One by one, so that an envelope whose status always fails does not stay first.
+        // Restart each timer just before asking, so that an envelope whose status request always
+        // fails does not stay first.
         outbox.update(inFlight -> inFlight.asking(entry));
         TransactionStatus status = hotshot.status(entry.envelope());
         if (status.isDecided()) {

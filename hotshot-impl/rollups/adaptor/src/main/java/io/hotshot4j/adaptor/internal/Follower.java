@@ -28,7 +28,10 @@ public final class Follower implements AutoCloseable {
   private static final Duration HEIGHT_CHECK = Duration.ofSeconds(2);
   private static final Duration TICK = Duration.ofMillis(100);
 
-  /** Only a newer release can go on. The adaptor keeps running, and is not ready. */
+  /**
+   * The pause after an unknown protocol version, which only a newer release can read. The adaptor
+   * keeps running, and is not ready.
+   */
   private static final Duration UNTIL_UPGRADED = Duration.ofHours(1);
 
   /** One pass over the namespace, which starts at the node's position. */
@@ -253,7 +256,10 @@ public final class Follower implements AutoCloseable {
     }
   }
 
-  /** A stream retries forever without giving a reason, such as that its next block is pruned. */
+  /**
+   * Finds out why the feed has not advanced since the last check, by asking for its next block. The
+   * stream itself retries forever without giving a reason, such as that the block is pruned.
+   */
   private void explainStall(long height) {
     long next = reached();
     boolean isStalled = next == awaited && next > 0 && nodeProblem.isEmpty();

@@ -6,24 +6,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The data of one call of the rollup contract in phase I, up to the limits of the contract and of
- * L1's nodes. Not thread-safe.
+ * Builds one {@code forceBatches} call of the phase 1 rollup contract, within the size limits of
+ * the contract and of L1's nodes. Not thread-safe.
  */
 final class ForcedParts {
   private static final String FORCE = "forceBatches(uint64,uint32,(uint64,uint32,bytes)[])";
 
-  /** The contract's bound on transactions, which has room for the longest one. */
+  /** The contract's limit on the bytes of all parts in one call. The largest part fits. */
   static final int MAX_BYTES = Records.PART_BYTES;
 
   /**
-   * Most data of the call. Nodes take no transaction above 128 KiB, and a short part is longer in a
-   * call than by itself; what is left is for everything else that a transaction has.
+   * The limit on the encoded call data. L1's nodes take no transaction above 128 KiB, and the rest
+   * is for its other fields. It is checked apart from {@link #MAX_BYTES}, because encoding adds
+   * much to short parts.
    */
   static final int MAX_DATA = 127 * 1024;
 
   private static final int WORD = 32;
 
-  /** Where it is, height, number, where its transactions are, and their length. */
+  /**
+   * The ABI words that a part takes beside its data: its offset, height and number, and the data's
+   * offset and length.
+   */
   private static final int WORDS_OF_PART = 5;
 
   private final long nextHeight;
@@ -32,13 +36,16 @@ final class ForcedParts {
   private int bytes;
   private int data = 4 + 4 * WORD;
 
-  /** Behind what stands in the contract: it refuses the call if that is something else. */
+  /**
+   * Starts a call that continues from this cursor. The contract refuses the call if its own cursor
+   * differs.
+   */
   ForcedParts(long nextHeight, int nextPart) {
     this.nextHeight = nextHeight;
     this.nextPart = nextPart;
   }
 
-  /** Takes the next part; false if it has no room. */
+  /** Adds the next part, or returns false if it does not fit. */
   boolean add(long height, int number, Bytes transactions) {
     int more = WORD * (WORDS_OF_PART + (transactions.length() + WORD - 1) / WORD);
     if (bytes + transactions.length() > MAX_BYTES || data + more > MAX_DATA) {
@@ -50,7 +57,7 @@ final class ForcedParts {
     return true;
   }
 
-  /** The call's data. */
+  /** Returns the encoded call data. */
   Bytes call() {
     return new AbiWriter().number(nextHeight).number(nextPart).list(parts).call(FORCE);
   }

@@ -23,10 +23,10 @@ public record Identity(
   private static final String PUSH4 = "63";
 
   /**
-   * Reads a contract. Its code shows which functions it has, because a failed call does not: that
-   * may be the provider's fault.
+   * Reads a contract's identity. It finds out from the bytecode which functions exist, because a
+   * failed call may be the provider's fault.
    *
-   * @param advice ends the error if the address has no rollup contract
+   * @param advice is appended to the error message if the address has no rollup contract
    */
   public static Identity read(Rpc provider, EthereumAddress address, String advice)
       throws IOException {

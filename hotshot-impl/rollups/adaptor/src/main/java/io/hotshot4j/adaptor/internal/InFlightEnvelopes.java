@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 public final class InFlightEnvelopes<E extends InFlightEnvelopes.PendingEnvelope> {
   private static final Logger LOG = LoggerFactory.getLogger(InFlightEnvelopes.class);
 
-  /** After this, HotShot is asked about an envelope. */
+  /** How long an envelope may stay undecided before HotShot is asked for its status. */
   private static final long OVERDUE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /** The pause after a failed submission. */
@@ -31,7 +31,9 @@ public final class InFlightEnvelopes<E extends InFlightEnvelopes.PendingEnvelope
   /** The number of envelopes that one check asks about, at most. */
   private static final int MAX_QUESTIONS = 100;
 
-  /** An envelope on its way through HotShot. */
+  /**
+   * A submitted envelope, which is one entry of the rollup's namespace, whose outcome is awaited.
+   */
   public interface PendingEnvelope {
     /** Returns the bytes to submit. Any thread may call it. */
     Bytes envelope();
@@ -42,7 +44,7 @@ public final class InFlightEnvelopes<E extends InFlightEnvelopes.PendingEnvelope
 
   /** The outbox's transactions. */
   public interface Source<E> {
-    /** Returns whether a batch is worth starting. */
+    /** Returns whether transactions may be ready to submit, so that a batch is worth starting. */
     boolean mayHaveMore();
 
     /** Takes back an envelope that no node accepted, or that was decided before it was sent. */
@@ -91,7 +93,7 @@ public final class InFlightEnvelopes<E extends InFlightEnvelopes.PendingEnvelope
     send();
   }
 
-  /** Removes the envelopes that have arrived, and submits what is ready. */
+  /** Removes the envelopes that have no pending transaction left, and submits what is ready. */
   public void tidy() {
     inFlight.keySet().removeIf(entry -> entry.pending().isEmpty());
     late.retainAll(inFlight.keySet());
@@ -165,7 +167,10 @@ public final class InFlightEnvelopes<E extends InFlightEnvelopes.PendingEnvelope
         .toList();
   }
 
-  /** If the feed is past an envelope and did not report it, it was decided before it was sent. */
+  /**
+   * Handles an envelope that HotShot reports as decided at a height. If the feed has passed that
+   * height without reporting it, it was decided before this submission, and is recalled.
+   */
   void decided(E entry, long height) {
     if (height < fedUntil) {
       recall(entry, true);

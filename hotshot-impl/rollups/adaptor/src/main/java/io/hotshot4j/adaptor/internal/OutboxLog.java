@@ -34,7 +34,7 @@ public final class OutboxLog<T> implements AutoCloseable {
   private static final long MIN_BYTES = 256 << 10;
   private static final int MAX_RECORD = 1 << 20;
 
-  /** How often {@link #needsRewrite} says no after a rewrite has failed. */
+  /** For how many calls {@link #needsRewrite} returns false after a rewrite has failed. */
   private static final int TICKS_AFTER_FAILURE = 40;
 
   /** Converts transactions to records, which must be longer than a hash. */
@@ -86,7 +86,7 @@ public final class OutboxLog<T> implements AutoCloseable {
           continue;
         }
         T transaction = codec.decode(Bytes.wrap(record));
-        // Behind those before it: the last one with a nonce counts.
+        // Move a repeated transaction to the end: of those with one nonce, the last counts.
         found.remove(codec.hash(transaction));
         found.put(codec.hash(transaction), transaction);
       }
@@ -100,7 +100,7 @@ public final class OutboxLog<T> implements AutoCloseable {
           e.getMessage());
     }
     List<T> stored = List.copyOf(found.values());
-    damaged = true; // Until the end that may be cut off is gone.
+    damaged = true; // Until the rewrite removes a possibly truncated record.
     rewrite(stored);
     return stored;
   }

@@ -19,7 +19,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A rollup contract, which takes the batches of phase 1 if it has an operator. */
+/**
+ * Picks a rollup contract's batches by its phase: those of phase 1 if it has an operator, and
+ * otherwise those of phase 2.
+ */
 public final class Phases implements Destination {
   private final Payer payer;
   private final Batches phase1;

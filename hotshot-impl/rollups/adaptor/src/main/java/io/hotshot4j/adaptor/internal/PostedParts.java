@@ -31,10 +31,16 @@ public final class PostedParts implements AutoCloseable {
       Keccak.hash(Bytes.ofUtf8("Forced(uint64,uint64,uint32,bytes)"));
   private static final int WORD = Hash.LENGTH;
 
-  /** A long download outlasts an outage of the provider. */
+  /**
+   * The number of consecutive failures of the provider at which a download gives up. It is high so
+   * that a long download survives an outage.
+   */
   private static final int MAX_FAILURES = 20;
 
-  /** A back end that lags may leave out the last block's events without an error. */
+  /**
+   * How often the last events are read again if they do not match the accumulator. A provider's
+   * back end that lags may leave out the last block's events without an error.
+   */
   private static final int MAX_REREADS = 6;
 
   private final FileChannel file;
@@ -86,7 +92,7 @@ public final class PostedParts implements AutoCloseable {
     Hash accumulator =
         Hash.of(
             contract.read(Json.quantity(last), "accumulator()", new AbiWriter(), 1).toByteArray());
-    int added = 0; // The events in the blocks from "from" on that are already in the file.
+    int added = 0; // Counts events since block "from" that are already in the file.
     for (int rereads = 0; rereads <= MAX_REREADS && !sum.equals(accumulator); rereads++) {
       Thread.sleep(pause.toMillis() * rereads);
       LogSearch search = LogSearch.oldestFirst(contract, List.of(FORCED), from, last);
@@ -126,7 +132,10 @@ public final class PostedParts implements AutoCloseable {
     }
   }
 
-  /** An event's data is the height, the part's number, an offset, a length and the part. */
+  /**
+   * Appends an event's part to the file, and updates the running hash. The event's data is the
+   * height, the part's number, an offset, a length and the part.
+   */
   private void add(Json event) throws IOException {
     Bytes words;
     try {

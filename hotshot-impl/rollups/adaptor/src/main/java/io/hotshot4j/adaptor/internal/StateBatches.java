@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Phase 2: one finalized state, signed by the members, fixes all blocks below it. While those have
- * no rollup transaction, states go only to the light client, to keep its escape hatch closed. The
- * ends of epochs come first, whether or not there is a batch.
+ * Builds the batches of phase 2, in which one finalized state, signed by the members, commits to
+ * all blocks below it. While those have no rollup transaction, states go only to the light client,
+ * to keep its escape hatch closed. The ends of epochs come first, whether or not there is a batch.
  */
 public record StateBatches(
     LongSupplier hotshotHeight, Backlog backlog, Updates updates, Duration maxStateAge)
@@ -44,7 +44,7 @@ public record StateBatches(
     long height = hotshotHeight.getAsLong();
     long written = rollup.number("sequencedUntil()");
     boolean hasBatch = backlog.hasTransaction(written, height);
-    // The backlog's blocks may have shown that the epoch has ended.
+    // Ask again: reading the backlog's blocks may have revealed the end of an epoch.
     Optional<Bytes> update =
         updates.towards(address.toString(), hasBatch || isOld(lightClient) ? height : 0);
     if (update.isPresent()) {
@@ -58,7 +58,11 @@ public record StateBatches(
         : Optional.empty();
   }
 
-  /** The rollup contract takes the same arguments as the light client, and passes them on. */
+  /**
+   * Turns an {@code update} call into a batch. It goes to the light client if it ends an epoch or
+   * there is nothing to sequence. Otherwise it goes to the rollup contract, which takes the same
+   * arguments and passes them on.
+   */
   private static Batch batch(Bytes update, boolean hasBatch, EthereumAddress lightClient)
       throws IOException {
     Bytes arguments = update.slice(4, update.length() - 4);
@@ -70,14 +74,20 @@ public record StateBatches(
     return new Batch(call.raw(arguments).toBytes(), false);
   }
 
-  /** Given a state that is not newer, the rollup contract uses the light client's own. */
+  /**
+   * Returns arguments with an all-zero state. Given a state that is not newer, the rollup contract
+   * uses the light client's own.
+   */
   private static AbiWriter noState() {
     AbiWriter arguments = new AbiWriter();
     Collections.nCopies(STATE_WORDS, Hash.ZERO).forEach(arguments::word);
     return arguments.bytes(Bytes.EMPTY).bytes(Bytes.EMPTY);
   }
 
-  /** The light client measures the age, so it is L1's clock that counts, as for the hatch. */
+  /**
+   * Returns whether the light client's newest state is older than {@code maxStateAge}. The contract
+   * measures the age, so L1's clock counts, as for the escape hatch.
+   */
   private boolean isOld(Contract lightClient) throws IOException {
     AbiWriter age = new AbiWriter().number(maxStateAge.toSeconds());
     return !maxStateAge.isZero()

@@ -10,7 +10,10 @@ import java.util.function.Supplier;
 
 /** The HotShot calls that an outbox makes. An envelope is an entry of the rollup's namespace. */
 public interface SubmitApi {
-  /** Half of a sequencer's limit, so that a request in base64 stays below 1 MiB. */
+  /**
+   * The size limit of an envelope. It is half of a sequencer's limit, so that a request in base64
+   * stays below 1 MiB.
+   */
   int MAX_ENVELOPE_BYTES = 512 << 10;
 
   /** Submits an envelope without waiting for a node, so that several can share a request. */
