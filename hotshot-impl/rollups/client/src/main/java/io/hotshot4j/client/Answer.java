@@ -19,19 +19,19 @@ record Answer(int status, byte[] body) {
     return status == 404 && code().equals(code);
   }
 
-  /** The word for programs of an error. */
+  /** Returns the machine-readable code of an error response, or an empty string. */
   String code() {
     return first(CODE, "");
   }
 
-  /** An error in words, fit for a log. */
+  /** Describes an error response in one short, printable line for the log. */
   String problem() {
     String text = first(MESSAGE, text());
     String cut = text.length() > LONGEST_ECHO ? text.substring(0, LONGEST_ECHO) + "..." : text;
     return "the node returned %s %s: %s".formatted(status, code(), cut.replaceAll("[^ -~]", "?"));
   }
 
-  /** The body as text, of which a node sends little. */
+  /** Returns the start of the body as text. An honest node's text responses are short. */
   String text() {
     int length = Math.min(body.length, 4 * LONGEST_ECHO);
     return new String(body, 0, length, StandardCharsets.UTF_8);

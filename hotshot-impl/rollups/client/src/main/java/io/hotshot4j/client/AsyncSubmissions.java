@@ -11,8 +11,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 
 /**
- * Takes transactions from node to node without a waiting thread, retries them while pools are full,
- * and limits the memory that they hold. Any thread.
+ * Submits transactions asynchronously, with failover from node to node. It retries them while pools
+ * are full, and limits the memory that they hold. Any thread.
  */
 final class AsyncSubmissions {
   static final int MAX_BYTES = 32 << 20;
@@ -20,7 +20,7 @@ final class AsyncSubmissions {
   /** About the size of the objects that track one transaction. */
   static final int OVERHEAD_BYTES = 512;
 
-  /** The default pauses before these add up to 11 seconds. */
+  /** The most retries while pools are full. The default pauses before them add up to 11 seconds. */
   static final int RETRIES = 7;
 
   private final FailoverList failover;
@@ -50,7 +50,7 @@ final class AsyncSubmissions {
       if (!connections.isOwnThread()) {
         room.acquire(bytes);
       } else if (!room.tryAcquire(bytes)) {
-        // This thread may be the one that would make room.
+        // Do not block a client thread, which may be the one that would free capacity.
         return notSent(
             "%s MiB of submissions are pending, and a callback cannot wait for them; submit later"
                 .formatted(MAX_BYTES >> 20),
@@ -119,7 +119,7 @@ final class AsyncSubmissions {
                     failed(FutureFailures.cause(failure));
                   }
                 } catch (RuntimeException | Error e) {
-                  fail(e); // From the listener.
+                  fail(e); // Thrown by the listener.
                 }
               });
     }

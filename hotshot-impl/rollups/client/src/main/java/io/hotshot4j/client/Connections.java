@@ -27,7 +27,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP to all nodes, bounded in bytes and time, until it is closed. Any thread. */
+/**
+ * Sends HTTP requests to all nodes, with limits on response size and time, until it is closed. Any
+ * thread.
+ */
 final class Connections implements AutoCloseable {
   private final ClientThreads own = new ClientThreads("hotshot-client");
   private final ExecutorService threads = Executors.newCachedThreadPool(own);
@@ -44,7 +47,7 @@ final class Connections implements AutoCloseable {
               .connectTimeout(Duration.ofSeconds(5))
               .build());
 
-  /** Where answers are checked. */
+  /** Returns the executor on which responses are verified. */
   ExecutorService threads() {
     return threads;
   }
@@ -78,8 +81,8 @@ final class Connections implements AutoCloseable {
   /**
    * Sends a request.
    *
-   * @param maxBytes bytes of the answer
-   * @param timeout until all of it is there
+   * @param maxBytes the size limit of the response
+   * @param timeout the time limit for the whole response
    * @return the answer, or a {@link NodeFault} that says why there is none
    */
   CompletableFuture<Answer> send(HttpRequest request, int maxBytes, Duration timeout) {
@@ -136,7 +139,7 @@ final class Connections implements AutoCloseable {
     return sent;
   }
 
-  /** Has what a result is made of cancelled together with it. */
+  /** Returns {@code result}, and makes cancelling it also cancel {@code source}. */
   static <T> CompletableFuture<T> linked(CompletableFuture<?> source, CompletableFuture<T> result) {
     result.whenComplete(
         (value, failure) -> {
@@ -163,7 +166,7 @@ final class Connections implements AutoCloseable {
     return new CompletionException(failure);
   }
 
-  /** Waits; says whether it was closed meanwhile. */
+  /** Waits for this time, and returns true early if the client is closed. */
   boolean pause(long nanos) throws InterruptedException {
     return closed.await(nanos, TimeUnit.NANOSECONDS);
   }

@@ -18,10 +18,13 @@ import java.util.function.LongSupplier;
  * must bring a valid new end, and the node has a limited time for all pages together.
  */
 final class EndsFetch {
-  /** As a target: all that the node has. */
+  /** The target that fetches all ends that the node has. */
   static final Epoch ALL = new Epoch(View.MAX_VALUE);
 
-  /** A page ends after a mebibyte; an end of the largest committee has less than that. */
+  /**
+   * The size limit of a page. A node ends a page after 1 MiB, and an end of the largest committee
+   * takes less than that.
+   */
   private static final int PAGE_BYTES = 8 << 20;
 
   private static final int PAGE_ENDS = 64;
@@ -37,7 +40,7 @@ final class EndsFetch {
   private final Duration responseTime;
   private final LongSupplier nanos;
 
-  /** Only the node's time counts, not the verification. */
+  /** The time left for all pages. Only waiting for the node counts, not the verification. */
   private Duration timeLeft;
 
   EndsFetch(
@@ -97,7 +100,7 @@ final class EndsFetch {
             connections.threads());
   }
 
-  /** Returns whether the node has more. */
+  /** Verifies and adds the ends of one page. Returns whether there are more to fetch. */
   private boolean take(Epoch from, Bytes page) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(page);
     long latest = reader.counter("latest epoch");

@@ -14,7 +14,10 @@ import java.util.function.Supplier;
 
 /** A client's nodes. One is in use, and the next takes over when it fails. Thread-safe. */
 final class FailoverList {
-  /** A further node may drop submissions without ever failing. */
+  /**
+   * How long the client uses further nodes before it tries the fixed ones again. A further node may
+   * drop submissions without ever failing.
+   */
   private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(1);
 
   private final List<NodeConnection> fixed;
@@ -47,7 +50,7 @@ final class FailoverList {
 
   private void refresh() {
     if (used >= fixed.size() && nanos.getAsLong() - leftFixedAt >= LONGEST_ABSENCE.toNanos()) {
-      // If the fixed nodes still fail, the next further one has its turn.
+      // Try the fixed nodes again. If they still fail, the next further node has its turn.
       Collections.rotate(nodes.subList(fixed.size(), nodes.size()), fixed.size() - used - 1);
       used = 0;
     }
@@ -79,7 +82,7 @@ final class FailoverList {
     return nodes.get(used);
   }
 
-  /** All of them, beginning with the one in use. */
+  /** Returns all nodes, beginning with the one in use. */
   synchronized List<NodeConnection> inOrder() {
     refresh();
     List<NodeConnection> order = new ArrayList<>(nodes.subList(used, nodes.size()));
@@ -87,7 +90,7 @@ final class FailoverList {
     return order;
   }
 
-  /** One that is not in use, another each time; empty if there is no other. */
+  /** Returns a node that is not in use, a different one each time; empty if there is no other. */
   synchronized Optional<NodeConnection> other() {
     if (size() == 1) {
       return Optional.empty();
@@ -96,7 +99,10 @@ final class FailoverList {
     return Optional.of(nodes.get((used + 1 + compared) % nodes.size()));
   }
 
-  /** Goes on with the node after one, unless somebody has left that already. */
+  /**
+   * Switches to the node after {@code left}, unless another caller has already switched away from
+   * it.
+   */
   void leave(NodeConnection left, String reason) {
     leave(left, after(left), reason);
   }
@@ -106,7 +112,7 @@ final class FailoverList {
     return nodes.get((nodes.indexOf(node) + 1) % nodes.size());
   }
 
-  /** Goes on with a better one. */
+  /** Switches from {@code left} to {@code next}, unless {@code left} is no longer in use. */
   void leave(NodeConnection left, NodeConnection next, String reason) {
     left.doubt();
     synchronized (this) {
@@ -116,12 +122,12 @@ final class FailoverList {
       if (used < fixed.size()) {
         leftFixedAt = nanos.getAsLong();
       }
-      used = Math.max(0, nodes.indexOf(next)); // It may no longer be offered.
+      used = Math.max(0, nodes.indexOf(next)); // It may have left the list.
     }
     listener.nodeLeft(left.uri(), reason);
   }
 
-  /** Nobody is left; all are tried again after a while. */
+  /** Tells the listener that all nodes have failed, and will be retried after this pause. */
   void allFailed(Duration pause) {
     listener.allFailed(pause);
   }

@@ -387,7 +387,7 @@ public final class HotShotClient implements AutoCloseable {
     return new L1MessageStream(stream(L1Entry.NAMESPACE, from), from);
   }
 
-  /** Asks one node after the other. */
+  /** Sends a request to one node after another, and returns the first successful answer. */
   private <T> T ask(Function<NodeConnection, CompletableFuture<T>> question) {
     requireOpen();
     Round round = new Round(failover);

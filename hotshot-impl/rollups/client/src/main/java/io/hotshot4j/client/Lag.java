@@ -19,7 +19,7 @@ final class Lag {
   private final FailoverList failover;
   private final long maxLagNanos;
 
-  /** How long the node in use has taken for all that it was asked. */
+  /** The total time that the node in use has taken to answer, in nanoseconds. */
   private long taken;
 
   private long received;
@@ -36,22 +36,22 @@ final class Lag {
     this.maxLagNanos = timeouts.lag().toNanos();
   }
 
-  /** An answer has come, or a failure. */
+  /** Records the duration and size of a response or a failure of the node in use. */
   void answered(long takenNanos, int bytes) {
     taken += takenNanos;
     received += bytes;
   }
 
-  /** All is as at the beginning: another node is in use. */
+  /** Discards the other node's claim, because the client has switched nodes. */
   void forget() {
     claim = null;
   }
 
   /**
-   * Another node that may have had a block for too long.
+   * Returns another node that has claimed the next block for too long, if there is one.
    *
    * @param next height of the block that is waited for
-   * @param takenNanos by the node in use for what it is asked now
+   * @param takenNanos how long the node in use has taken for its current request
    */
   Optional<NodeConnection> suspicion(long next, long takenNanos) {
     Claim known = claim;
@@ -84,7 +84,7 @@ final class Lag {
     }
   }
 
-  /** How long another node may have a block before the one in use. */
+  /** Returns how long another node may have a block before the one in use counts as lagging. */
   long maxMillis() {
     return TimeUnit.NANOSECONDS.toMillis(maxLagNanos);
   }

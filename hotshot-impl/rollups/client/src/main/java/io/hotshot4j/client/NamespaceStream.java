@@ -27,7 +27,7 @@ public final class NamespaceStream implements AutoCloseable {
   private final Lag lag;
   private final Consumer<NamespaceBlocks> onVerified;
 
-  /** Height of the first block that was not given yet. */
+  /** The height of the first block that has not been returned yet. */
   private long next;
 
   private int failures;
@@ -104,7 +104,9 @@ public final class NamespaceStream implements AutoCloseable {
     }
   }
 
-  /** Waits a little, for the end of a pause or an answer. */
+  /**
+   * Waits up to {@code nanos} for the end of a pause or for an answer, and returns any new blocks.
+   */
   private Optional<NodeConnection.Batch> attempt(long nanos) throws InterruptedException {
     long pause = pausedUntil - System.nanoTime();
     if (pause > 0) {
@@ -121,7 +123,7 @@ public final class NamespaceStream implements AutoCloseable {
       }
       if (asked.takenNanos() < NANOS_BETWEEN_POLLS) {
         pausedUntil =
-            System.nanoTime() + NANOS_BETWEEN_POLLS; // It does not wait as it was asked to.
+            System.nanoTime() + NANOS_BETWEEN_POLLS; // The node did not wait; avoid a busy loop.
       }
       return compare(asked.node(), 0);
     } catch (TimeoutException e) {
@@ -146,7 +148,9 @@ public final class NamespaceStream implements AutoCloseable {
     return asked;
   }
 
-  /** Has the following blocks fetched while the consumer deals with these. */
+  /**
+   * Advances past a verified batch, and prefetches the next blocks while the consumer processes it.
+   */
   private NodeConnection.Batch take(NodeConnection.Batch batch) {
     onVerified.accept(batch.blocks());
     next = batch.blocks().until();
@@ -179,7 +183,10 @@ public final class NamespaceStream implements AutoCloseable {
     }
   }
 
-  /** Goes on with another node if that one proves to have what the one in use does not give. */
+  /**
+   * Switches to another node if that one delivers the next block, for which the node in use is
+   * late. Returns the blocks that it delivered.
+   */
   private Optional<NodeConnection.Batch> compare(NodeConnection used, long takenNanos)
       throws InterruptedException {
     Optional<NodeConnection> suspicion = lag.suspicion(next, takenNanos);
@@ -202,7 +209,7 @@ public final class NamespaceStream implements AutoCloseable {
       return Optional.of(take(answer.get()));
     } catch (TimeoutException | NodeFault | CancellationException e) {
       asked.cancel();
-      return Optional.empty(); // It claims more than it has; the one in use stays.
+      return Optional.empty(); // The other node did not prove its claim, so do not switch.
     }
   }
 

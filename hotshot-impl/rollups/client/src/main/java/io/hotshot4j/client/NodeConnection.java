@@ -32,17 +32,26 @@ import java.util.concurrent.CompletableFuture;
  * verification causes a {@link NodeFault}. Thread-safe.
  */
 final class NodeConnection {
-  /** A genesis of the largest committee with the longest application part takes less. */
+  /**
+   * The size limit of a genesis. One with the largest committee and the longest application data is
+   * smaller.
+   */
   private static final int GENESIS_BYTES = 2 << 20;
 
-  /** Beside a whole block: other blocks up to a mebibyte, and a certificate of as much. */
+  /**
+   * The bytes that a response may have beyond one whole block. They cover up to 1 MiB of other
+   * blocks, and a certificate of up to 1 MiB.
+   */
   private static final int PROOF_BYTES = 6 << 20;
 
   private static final int SMALL_BYTES = 64 * 1024;
   private static final int MAX_BLOCKS = 10_000;
   private static final String BINARY = "application/octet-stream";
 
-  /** Nodes take the JDK's default for release 2, which cannot verify later epochs or versions. */
+  /**
+   * Identifies this client to nodes. They treat the JDK's default user agent as release 2, which
+   * cannot verify later epochs or versions.
+   */
   private static final String USER_AGENT = "hotshot-client/3";
 
   private final URI uri;
@@ -52,7 +61,7 @@ final class NodeConnection {
   private final Optional<String> token;
   private final SubmitQueue submissions;
 
-  /** Whether it has said that it is of the network, since it last failed. */
+  /** Whether the node has returned this network's genesis since it last failed. */
   private volatile boolean isMember;
 
   /** The latest fetch of ends; there is one at a time. Guarded by this. */
@@ -91,12 +100,15 @@ final class NodeConnection {
     return NodeUrls.shown(uri);
   }
 
-  /** It failed: it may be another one when it is asked again. */
+  /**
+   * Makes the next request check the node's genesis again. After a failure, another node may answer
+   * at this URL.
+   */
   void doubt() {
     isMember = false;
   }
 
-  /** The genesis that a node gives, whichever it is. */
+  /** Fetches a node's genesis, without checking which network it belongs to. */
   static CompletableFuture<Genesis> genesis(URI uri, Connections connections, Duration timeout) {
     return connections
         .send(request(uri, "config/genesis").build(), GENESIS_BYTES, timeout)
@@ -104,8 +116,8 @@ final class NodeConnection {
   }
 
   /**
-   * Submits a transaction; a refusal is one if the transaction is at fault, as far as the node
-   * says.
+   * Submits a transaction. It fails with a {@linkplain NodeFault#refusal refusal} if the node says
+   * that the transaction itself is at fault.
    */
   CompletableFuture<Hash> submit(Transaction transaction) {
     return submissions.submit(transaction);
@@ -120,7 +132,7 @@ final class NodeConnection {
     return ask(request.build(), SMALL_BYTES, timeouts.answer());
   }
 
-  /** Height of its last block, as it says. */
+  /** Fetches the height of the node's latest block, which is an unverified claim. */
   CompletableFuture<Long> height() {
     return ask(request(uri, "status/block-height").build(), SMALL_BYTES, timeouts.answer())
         .thenApply(
@@ -145,7 +157,7 @@ final class NodeConnection {
                 });
   }
 
-  /** The proven height of a decided transaction. */
+  /** Fetches and verifies the height at which a transaction was decided. */
   private CompletableFuture<Long> place(Hash transaction) {
     return askForProof("availability/transaction/hash/" + transaction, timeouts.answer())
         .thenComposeAsync(
@@ -281,7 +293,10 @@ final class NodeConnection {
                     .path());
   }
 
-  /** The verified block at a height. Any namespace serves to prove it. */
+  /**
+   * Fetches and verifies the block at a height. It asks for namespace 0, since the proof of any
+   * namespace proves the block.
+   */
   CompletableFuture<Block> block(long height) {
     if (network.hasDaCommittee()) {
       return settled().block(height);
@@ -292,7 +307,10 @@ final class NodeConnection {
         .thenApply(batch -> batch.contents().get(0).block());
   }
 
-  /** Skips the two blocks and the commit proof, for which the client has its own. */
+  /**
+   * Decodes the audit path in a response. It skips the two blocks and the commit proof, because the
+   * client has its own.
+   */
   private static BlockProof path(Bytes answer) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(answer);
     Block.read(reader);
@@ -374,7 +392,10 @@ final class NodeConnection {
         answer.body().length);
   }
 
-  /** Copies the payload, which is a small part of a long answer. */
+  /**
+   * Converts a transaction, and copies its payload so that it does not keep the whole response in
+   * memory.
+   */
   private static OrderedTransaction ordered(Block block, int index, Transaction transaction) {
     Bytes bytes = transaction.bytes();
     int prefix = NamespacedTransaction.PREFIX_LENGTH;
@@ -391,14 +412,14 @@ final class NodeConnection {
         request(uri, path).build(), network.genesis().maxBlockBytes() + PROOF_BYTES, timeout);
   }
 
-  /** Sends a request to a node that is of the network. */
+  /** Sends a request, after checking the node's genesis if that is not confirmed yet. */
   private CompletableFuture<Answer> ask(HttpRequest request, int maxBytes, Duration timeout) {
     return isMember
         ? connections.send(request, maxBytes, timeout)
         : confirmed().thenCompose(ignored -> connections.send(request, maxBytes, timeout));
   }
 
-  /** Completes once the node has said that it is of the network. */
+  /** Completes once the node has returned this network's genesis. */
   private CompletableFuture<Void> confirmed() {
     if (isMember) {
       return CompletableFuture.completedFuture(null);

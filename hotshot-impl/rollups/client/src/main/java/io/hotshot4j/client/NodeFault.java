@@ -3,7 +3,10 @@ package io.hotshot4j.client;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Why a node did not do what it was asked, in words. Without a stack trace: nodes make many. */
+/**
+ * Signals that a request to a node has failed, and why. It has no stack trace, because nodes can
+ * cause many.
+ */
 final class NodeFault extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -25,37 +28,48 @@ final class NodeFault extends RuntimeException {
     this.kind = kind;
   }
 
-  /** The next node may do better. */
+  /** Returns a fault of this node, after which the next node may succeed. */
   static NodeFault of(String reason) {
     return new NodeFault(reason, Kind.NODE);
   }
 
-  /** The node is unreachable or does not respond, so further requests would fail too. */
+  /**
+   * Returns the fault of a node that is unreachable or silent, so that further requests would fail
+   * too.
+   */
   static NodeFault silence(String reason) {
     return new NodeFault(reason, Kind.SILENT);
   }
 
-  /** This request did not get through, but one in another form might. */
+  /**
+   * Returns the fault of a request that did not get through, although one in another form might.
+   */
   static NodeFault undelivered(String reason) {
     return new NodeFault(reason, Kind.UNDELIVERED);
   }
 
-  /** The node's pool is full for now. */
+  /** Returns the fault of a node whose pool is full for now. */
   static NodeFault full(String reason) {
     return new NodeFault(reason, Kind.FULL);
   }
 
-  /** The request is at fault, and every honest node says so. */
+  /** Returns the fault of an invalid request, which every honest node refuses. */
   static NodeFault refusal(String reason) {
     return new NodeFault(reason, Kind.REQUEST);
   }
 
-  /** It is proven that this release cannot verify the answer of any node. */
+  /**
+   * Returns the fault for a proven protocol version that this release cannot verify, whichever node
+   * answers.
+   */
   static NodeFault upgrade(String reason) {
     return new NodeFault(reason, Kind.RELEASE);
   }
 
-  /** The block predates the settlement tree. Only a proof of absence from another node can help. */
+  /**
+   * Returns the fault for a block that predates the settlement tree. Only a proof of absence from
+   * another node can help.
+   */
   static NodeFault unreadable(String reason) {
     return new NodeFault(reason, Kind.UNREADABLE);
   }

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 /** Formats the URLs of nodes for messages and logs. */
 final class NodeUrls {
   /**
-   * An @ in the rest may end a password that contains a delimiter, so such a URL does not match.
+   * Splits a URL into scheme, host and the rest. It does not match if the rest has an {@code @},
+   * which may end a password that contains a delimiter.
    */
   private static final Pattern PARTS =
       Pattern.compile("(?<scheme>[\\w+.-]+://)?(?:[^/?#]*@)?(?<host>[^/?#@]*)(?<rest>[/?#][^@]*)?");

@@ -10,14 +10,17 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /**
- * Leaves a node that accepts transactions and does not get them decided. It never submits anything,
- * so it cannot cause a duplicate. A halted network looks like such a node, so the time limit
- * doubles whenever all nodes have missed it. Thread-safe.
+ * Switches away from a node that accepts transactions and does not get them decided. It never
+ * submits anything, so it cannot cause a duplicate. A halted network looks like such a node, so the
+ * time limit doubles whenever all nodes have missed it. Thread-safe.
  */
 final class OverdueWatch {
   static final int MAX_WATCHED = 1_024;
 
-  /** A check that finds this many decided takes them as a sample, and drops the rest. */
+  /**
+   * The most transactions that one check asks about. If all are decided, it stops watching the
+   * rest.
+   */
   static final int SAMPLE = 4;
 
   private static final int MAX_DOUBLINGS = 4;
@@ -123,7 +126,8 @@ final class OverdueWatch {
       Accepted entry = oldest.get();
       long askedAt = now();
       boolean isDecided = isDecided(entry);
-      // The time between checks is not the node's, but that of a slow answer is.
+      // A decided transaction counts as late only if the node was slow to answer. The time between
+      // checks is not the node's fault.
       long limit = limitNanos(failover.size());
       long age = now() - entry.sentAt();
       boolean isLate = age >= limit && (!isDecided || now() - askedAt >= timeouts.lag().toNanos());
@@ -160,7 +164,10 @@ final class OverdueWatch {
     return timeouts.answer().toNanos() << Math.min(MAX_DOUBLINGS, leftInARow / nodes);
   }
 
-  /** Returns false if the transaction was seen decided meanwhile. */
+  /**
+   * Stops watching all transactions of an overdue entry's node. Returns false, and does nothing, if
+   * the entry was seen decided meanwhile.
+   */
   private synchronized boolean giveUp(Accepted entry) {
     if (!watched.containsKey(entry.hash())) {
       return false;

@@ -11,9 +11,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * The highest block that has been proven to a client. A node must prove a height above it, and is
- * left if it stays below it. No proof shows that a block is the latest, so other nodes are asked
- * too. Thread-safe.
+ * Tracks the highest block that has been proven to a client. A node must prove any height above it,
+ * and the client switches away from a node that stays below it. No proof shows that a block is the
+ * latest, so other nodes are asked too. Thread-safe.
  */
 final class ProvenHeight {
   private static final int OTHERS_ASKED = 3;
@@ -34,7 +34,10 @@ final class ProvenHeight {
 
   private long candidateAt;
 
-  /** Each is left once for one height, which on a halted network no node may reach. */
+  /**
+   * The nodes that the client has left for being below {@link #expected}. Each is left only once
+   * for one height, which on a halted network no node may reach.
+   */
   private final Set<NodeConnection> leftBehind = new HashSet<>();
 
   private boolean hasAskedOthers;
@@ -133,7 +136,7 @@ final class ProvenHeight {
             });
   }
 
-  /** Leaves the node if it is behind or slow, and returns the highest known height. */
+  /** Switches away from the node if it is behind or slow, and returns the highest known height. */
   long accept(Report report) {
     NodeConnection node = report.node();
     if (report.height() < report.expected() && isFirstTimeBehind(node)) {

@@ -8,13 +8,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A question to a node that is under way or answered, and how long the node has taken. */
+/** A stream's request for blocks, pending or answered, and how long the node has taken. */
 final class Request {
   private final NodeConnection node;
   private final CompletableFuture<Optional<NodeConnection.Batch>> answer;
   private final long askedAt = System.nanoTime();
 
-  /** 0 until then. */
+  /** The time of the answer in nanoseconds, or 0 until it arrives. */
   private volatile long answeredAt;
 
   Request(NodeConnection node, CompletableFuture<Optional<NodeConnection.Batch>> asked) {

@@ -3,7 +3,10 @@ package io.hotshot4j.client;
 import java.util.List;
 import java.util.Optional;
 
-/** One request's way through the nodes, each of which is tried once. One thread at a time. */
+/**
+ * Tracks one request's failover through the nodes, each of which is tried once. One thread at a
+ * time.
+ */
 final class Round {
   private final FailoverList failover;
   private final List<NodeConnection> order;

@@ -46,7 +46,10 @@ record SettledReads(
     return proof;
   }
 
-  /** Returns verified blocks, or empty if the node still waits for the first one or its verdict. */
+  /**
+   * Returns verified blocks, or empty if the node still waits for the first one, or for the verdict
+   * on whether it is void.
+   */
   CompletableFuture<Optional<NodeConnection.Batch>> blocks(
       long namespace, long from, long until, Duration wait) {
     String path = ROUTE + from + "/" + until + "/namespace/" + Long.toUnsignedString(namespace);
@@ -93,7 +96,10 @@ record SettledReads(
     }
   }
 
-  /** Returns a verified block as it was decided, which needs neither its payload nor a verdict. */
+  /**
+   * Returns a verified block as it was decided. That needs neither its payload nor the verdict on
+   * whether it is void.
+   */
   CompletableFuture<Block> block(long height) {
     return block(height, true);
   }
@@ -128,7 +134,7 @@ record SettledReads(
             connections.threads());
   }
 
-  /** Returns the tree's entry for a final block. */
+  /** Fetches and verifies the settlement tree's entry for a final block. */
   CompletableFuture<Entry> entry(Block block) {
     long height = block.height().value();
     return ask(
@@ -201,8 +207,9 @@ record SettledReads(
   }
 
   /**
-   * Names the latest known epoch in a request. If the client learns of a later one meanwhile, an
-   * honest node's certificate may no longer count, so a request that fails is then repeated.
+   * Sends a request that names the latest known epoch, and verifies the answer. If the client
+   * learns of a later epoch meanwhile, an honest node's certificate may no longer count, so a
+   * request that fails is then repeated.
    */
   private <T> CompletableFuture<T> ask(
       String path, long height, Duration wait, Function<Answer, CompletableFuture<T>> verify) {

@@ -28,11 +28,17 @@ final class SubmitQueue {
 
   static final int BATCH_TRANSACTIONS = 4_096;
 
-  /** A quarter of a node's limit, so that a batch takes no longer than the largest transaction. */
+  /**
+   * The size limit of a batch. It is a quarter of a node's limit, so that a batch takes no longer
+   * than the largest transaction.
+   */
   static final int BATCH_BYTES = PoolLimits.MAX_TRANSACTION_BYTES;
 
   private record Entry(Transaction transaction, CompletableFuture<Hash> result) {
-    /** No node accepts it, and it must not get a batch rejected. */
+    /**
+     * Returns whether the transaction is too large for any node. It is then sent alone, so that it
+     * cannot get a batch rejected.
+     */
     boolean isOversized() {
       return transaction.bytes().length() > PoolLimits.MAX_TRANSACTION_BYTES;
     }
@@ -135,7 +141,10 @@ final class SubmitQueue {
                     : CompletableFuture.failedFuture(failure));
   }
 
-  /** A node that was just upgraded accepts some bytes only in a batch. */
+  /**
+   * Resends a refused transaction as a batch of one, because a node that was just upgraded accepts
+   * some bytes only in a batch.
+   */
   private CompletableFuture<List<Optional<NodeFault>>> retryAsBatch(
       Transaction transaction, NodeFault refusal) {
     return routes
@@ -148,7 +157,10 @@ final class SubmitQueue {
     return FutureFailures.cause(failure) instanceof NodeFault fault && fault.isUndelivered();
   }
 
-  /** Sends the next request first, because completing a result runs the caller's code. */
+  /**
+   * Completes the results of an answered request. It sends the next request first, because
+   * completing a result runs the caller's code.
+   */
   private void answered(Load load, List<Optional<NodeFault>> results) {
     synchronized (this) {
       inFlight--;
@@ -176,7 +188,7 @@ final class SubmitQueue {
         }
       } else if (cause instanceof CancellationException
           || (cause instanceof NodeFault fault && fault.isSilence())) {
-        // Otherwise each further request would wait for its own timeout.
+        // Fail the waiting ones too, or each further request would wait for its own timeout.
         lost.addAll(waiting);
         waiting.clear();
       }

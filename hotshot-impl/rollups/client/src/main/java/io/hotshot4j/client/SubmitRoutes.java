@@ -77,7 +77,10 @@ record SubmitRoutes(Post post) {
     return NodeConnection.successful(answer);
   }
 
-  /** No part of a malformed response is believed. */
+  /**
+   * Decodes a batch's response into one result for each transaction. A malformed response fails as
+   * a whole.
+   */
   private static List<Optional<NodeFault>> results(List<Transaction> transactions, byte[] codes) {
     if (codes.length != transactions.size()) {
       throw NodeFault.of(
