@@ -1,14 +1,15 @@
 package io.hotshot4j.rollup;
 
 /**
- * How many nodes must report what cannot be proven.
+ * How many nodes must report the same outcome of a request, which has no proof.
  *
  * @param coversResults whether they must also report the same result and events
  */
 record Agreement(int onSuccess, int onFailure, boolean coversResults) {
   /**
-   * Fewer than a third of the nodes may lie. A false refusal makes a user pay twice, so it never
-   * takes only one of several.
+   * Returns the default for this number of nodes, of which fewer than a third may lie. A failure
+   * needs two reports unless there is only one node, because a false refusal makes a user pay
+   * twice.
    */
   static Agreement among(int nodes) {
     int oneHonest = (nodes + 2) / 3;

@@ -45,7 +45,10 @@ final class ClaimSearch {
     return unpaid;
   }
 
-  /** Each page must advance by a real withdrawal, so a node cannot keep this going. */
+  /**
+   * Collects one node's claims, page by page. Each page must advance by a withdrawal that L1
+   * confirms, so a node cannot keep this going forever.
+   */
   private void collect(URI node, long fromIndex) throws IOException {
     long next = fromIndex;
     for (List<Claim> page = page(node, next); !page.isEmpty(); page = page(node, next)) {

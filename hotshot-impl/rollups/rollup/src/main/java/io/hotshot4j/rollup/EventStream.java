@@ -18,10 +18,13 @@ import java.util.function.BiPredicate;
 
 /** Reads server-sent events, and resumes after the last complete message at any node. */
 final class EventStream {
-  /** Three heartbeats. */
+  /** How long a stream may be silent: the time of three heartbeats. */
   private static final Duration SILENCE = Duration.ofSeconds(15);
 
-  /** Four blocks of an idle network. A node that is cut off still sends heartbeats. */
+  /**
+   * How long a stream may go without a new block: the time of four blocks of an idle network.
+   * Silence is not enough, because a node that is cut off still sends heartbeats.
+   */
   private static final long STALL_NANOS = 120_000_000_000L;
 
   private final NodeRotation nodes;
@@ -41,7 +44,10 @@ final class EventStream {
     }
   }
 
-  /** A stream that has made progress counts as a success, so the time limit begins anew. */
+  /**
+   * Streams from one node, and returns the next height. A stream that fails after some progress
+   * counts as a success, so the time limit for retries begins anew.
+   */
   private long attempt(URI node) throws IOException {
     long from = next;
     URI url = Http.url(node, "/v0/events?from=" + from);

@@ -254,7 +254,7 @@ public final class L1Wallet implements AutoCloseable {
       return true;
     } catch (IOException e) {
       if (isPaid(claim)) {
-        return false; // Anyone may have been faster.
+        return false; // Someone else claimed it first.
       }
       throw e;
     }
@@ -264,7 +264,10 @@ public final class L1Wallet implements AutoCloseable {
     return bridge.address();
   }
 
-  /** Returns the rule for recipients, with the contracts that this address could be. */
+  /**
+   * Returns the check of recipients for an address. It knows the light client, and whether the
+   * address is the stake table.
+   */
   Recipients recipients(EthereumAddress to) throws IOException {
     Bytes lightClient = bridge.terms().bridge().lightClient();
     Optional<Bytes> table =
@@ -278,7 +281,10 @@ public final class L1Wallet implements AutoCloseable {
     return !code.isEmpty() && !code.toHex().startsWith("ef0100");
   }
 
-  /** No contract names the stake table, so the address itself is asked. */
+  /**
+   * Returns whether an address is the stake table of this light client. No contract names the stake
+   * table, so this asks the address itself.
+   */
   private boolean isStakeTable(EthereumAddress address, Bytes lightClient) throws IOException {
     if (!isContract(address)) {
       return false;
@@ -297,13 +303,13 @@ public final class L1Wallet implements AutoCloseable {
 
   /** Verifies the bridge with the members of whichever epoch it was deployed in. */
   void verifyWithAny(EpochHistory epochs) throws IOException {
-    bridge.terms(); // They are kept, so no provider fails below.
+    bridge.terms(); // Caches the terms, so that no provider can fail below.
     for (Epoch epoch = epochs.latest().epoch(); ; epoch = new Epoch(epoch.value() - 1)) {
       try {
         verify(epochs.membership(epoch).orElseThrow());
         return;
       } catch (IOException | IllegalArgumentException e) {
-        // The latter means that these members have no Ethereum addresses.
+        // An IllegalArgumentException means that these members have no Ethereum addresses.
         if (epoch.equals(Epoch.FIRST)) {
           throw new IOException(e.getMessage(), e);
         }
@@ -320,7 +326,7 @@ public final class L1Wallet implements AutoCloseable {
 
   private StateBridgeContract checkedBridge() throws IOException {
     bridge.terms();
-    bridge.requireCode(); // A reorganization may have removed it, and the ether would be lost.
+    bridge.requireCode(); // Ether sent to a bridge lost in a reorganization would be gone.
     return bridge;
   }
 

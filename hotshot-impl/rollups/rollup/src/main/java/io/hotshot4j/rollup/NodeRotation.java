@@ -33,7 +33,10 @@ final class NodeRotation implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RollupClient.class);
 
-  /** On a slow network all nodes are slow, so one that was left is passed over for this long. */
+  /**
+   * How long a node that was left is not chosen to replace a slow one. On a slow network all nodes
+   * are slow, and the client would keep switching.
+   */
   private static final Duration AVOIDANCE = Duration.ofMinutes(1);
 
   final List<URI> urls;
@@ -55,7 +58,7 @@ final class NodeRotation implements AutoCloseable {
     T at(URI node) throws IOException, DecodeException;
   }
 
-  /** Signals that a node's answer is in order, but that more nodes must give it. */
+  /** Signals that a node's answer is valid, but that more nodes must give it. */
   static final class Unconfirmed extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -151,7 +154,8 @@ final class NodeRotation implements AutoCloseable {
         }
       }
       requireActive();
-      // Nodes that lag may refuse what another has already applied.
+      // Give up early only if all nodes failed: one that lags may refuse what another has already
+      // applied.
       boolean isRefused = faults.size() == urls.size() && 2 * lasting.size() >= urls.size();
       if (isRefused || Duration.ofNanos(time.nanoTime() - began).compareTo(total) >= 0) {
         throw new RequestException(

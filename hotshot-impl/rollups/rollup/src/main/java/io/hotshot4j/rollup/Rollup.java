@@ -61,7 +61,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param <R> the type of the state machine's results
  */
 public final class Rollup<R> implements AutoCloseable {
-  /** Members then agree on an L1 block also if L1 finalizes one each second. */
+  /**
+   * The default step: members read up to L1 blocks whose numbers are multiples of this. They then
+   * agree on a block even if L1 finalizes one each second.
+   */
   private static final long STEP = 4;
 
   private static final int PAGE = 100;
@@ -73,7 +76,10 @@ public final class Rollup<R> implements AutoCloseable {
   private final StateKind kind;
   private final BridgeAccess account;
 
-  /** The settled height that this node has last asked the payers to replace. */
+  /**
+   * The settled height that this node could not prove, and for which it has last asked the payers
+   * for a newer state.
+   */
   private final AtomicLong unprovable = new AtomicLong();
 
   private Rollup(Builder<R> builder) {
@@ -299,7 +305,10 @@ public final class Rollup<R> implements AutoCloseable {
     return new SettledProof(accepted.state(proof.block()), accepted.slot(), encoded);
   }
 
-  /** A linearizable read puts a request into a block, which every payer counts as activity. */
+  /**
+   * Makes the payers post a newer state, once for each settled height. It does so with a
+   * linearizable read, which puts a request into a block, and every payer counts that as activity.
+   */
   private void demandStateAbove(long settled) {
     if (unprovable.getAndSet(settled) != settled) {
       var unused =
@@ -309,7 +318,10 @@ public final class Rollup<R> implements AutoCloseable {
     }
   }
 
-  /** The node's futures complete in bounded time. */
+  /**
+   * Waits for a result, and unwraps its failure. It needs no timeout, because the node's futures
+   * complete in bounded time.
+   */
   private <T> T await(CompletableFuture<T> result) {
     try {
       return ethereum.find(Scheduler.class).orElseThrow().join(result);

@@ -66,7 +66,10 @@ public final class RollupClient implements AutoCloseable {
   private final NodeRotation nodes;
   private final SecureRandom sequences = new SecureRandom();
 
-  /** Only proofs raise it. A height that a node merely reports could block all later reads. */
+  /**
+   * The highest height that a proof has shown, below which reads are refused. A height that a node
+   * merely reports does not raise it, since a false one could block all later reads.
+   */
   private final AtomicLong provenHeight = new AtomicLong();
 
   /**
@@ -228,9 +231,9 @@ public final class RollupClient implements AutoCloseable {
   }
 
   /**
-   * Checks that {@linkplain Builder#agreeingNodes enough nodes}, and more than deny it, follow the
-   * bridge and accept this client's kind of key, and {@linkplain L1Wallet#verify(Membership)
-   * verifies the bridge} with the members of a proven epoch.
+   * Checks that {@linkplain Builder#agreeingNodes enough nodes} follow the bridge and accept this
+   * client's kind of key, and that fewer nodes deny following it. Then {@linkplain
+   * L1Wallet#verify(Membership) verifies the bridge} with the members of a proven epoch.
    *
    * @throws IOException if the bridge is not this network's, or the providers fail
    */
@@ -259,7 +262,7 @@ public final class RollupClient implements AutoCloseable {
           }
           return info;
         });
-    prove(Bytes.ofLong(0)); // Any key shows the epochs, and that the chain is alive.
+    prove(Bytes.ofLong(0)); // Proving any key fetches the epochs, and shows the chain is alive.
     l1.verifyWithAny(verifier.epochs());
   }
 
@@ -319,7 +322,8 @@ public final class RollupClient implements AutoCloseable {
   }
 
   /**
-   * Signs a request that has expired, and so can never run. Its encoding ends with the signature.
+   * Throws unless the signer's signatures verify under its public key. The test request has
+   * expired, and so can never run. Its encoding ends with the signature.
    */
   private void requireSigns(Signer key) {
     Request test = Request.sign(genesis, key, 0, Instant.EPOCH, Transaction.ofUtf8("test"));
@@ -362,7 +366,10 @@ public final class RollupClient implements AutoCloseable {
     return checkedWallet(gwei, data, Payment.requireId(id)).deposit(gwei, data, id);
   }
 
-  /** Checks only a new deposit, because a retry must not fail as if nothing had been sent. */
+  /**
+   * Returns the wallet, after verifying the bridge and the beneficiary. A resumed deposit skips
+   * both checks, because a retry must not fail as if nothing had been sent.
+   */
   private L1Wallet checkedWallet(long gwei, Bytes data, String id)
       throws IOException, InterruptedException {
     L1Wallet l1 = required(wallet, "bridge");

@@ -28,7 +28,10 @@ import java.util.TreeMap;
  * RequestException} if no node answers. Thread-safe.
  */
 public final class RollupReader {
-  /** A search of a node's receipts takes about 32 pages for each 256 MiB. */
+  /**
+   * The most pages that one search reads. A search of a node's receipts takes about 32 pages for
+   * each 256 MiB.
+   */
   private static final int MAX_PAGES = 1_024;
 
   /** What has become of a deposit. */

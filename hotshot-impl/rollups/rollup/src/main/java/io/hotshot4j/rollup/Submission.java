@@ -36,7 +36,11 @@ final class Submission {
       return height.equals(other.height) && hasExpired().equals(other.hasExpired());
     }
 
-    /** A node that has only the request table cannot tell a refusal from an exception. */
+    /**
+     * Returns whether the failure is an expiry, or empty after a success. Other failures count as
+     * equal, because a node that has only the request table cannot tell a refusal from an
+     * exception.
+     */
     private Optional<Boolean> hasExpired() {
       return failure.map(it -> it.reason == Reason.EXPIRED);
     }
