@@ -1,5 +1,5 @@
 /** Ethereum's encodings, and the HTTP and L1 clients. */
-@SuppressWarnings("module") // Its users are compiled later.
+@SuppressWarnings("module") // The modules named in the qualified exports are compiled later.
 module io.hotshot4j.ethereum {
   requires static transitive org.jspecify;
   requires transitive io.hotshot4j.support;

@@ -3,7 +3,7 @@ package io.hotshot4j.ethereum;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The options that a caller of the library has chosen. */
+/** The implementation behind {@link PaymentOptions#defaults} and the {@code with} methods. */
 record ChosenOptions(Optional<Path> journal, long maxGasPrice) implements PaymentOptions {
   static final ChosenOptions DEFAULTS = new ChosenOptions(Optional.empty(), 500_000_000_000L);
 

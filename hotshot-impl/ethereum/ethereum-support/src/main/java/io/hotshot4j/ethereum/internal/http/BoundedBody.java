@@ -9,7 +9,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.Function;
 
-/** The body of an answer, up to a length. Memory grows with what has come, not with a claim. */
+/**
+ * Collects an HTTP response body up to a size limit. Memory grows with the bytes received, not with
+ * the declared Content-Length.
+ */
 public final class BoundedBody implements HttpResponse.BodySubscriber<byte[]> {
   private static final int CHUNK = 16 * 1024;
 
@@ -26,7 +29,10 @@ public final class BoundedBody implements HttpResponse.BodySubscriber<byte[]> {
     this.most = most;
   }
 
-  /** Bodies of at most so many bytes; longer ones fail with the exception for a message. */
+  /**
+   * Returns a handler for bodies of at most {@code most} bytes. A longer body fails with the
+   * exception that {@code fault} creates from an error message.
+   */
   public static HttpResponse.BodyHandler<byte[]> atMost(
       int most, Function<String, Exception> fault) {
     return response ->

@@ -8,9 +8,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
-/** The threads of one client, so that closing it can wait until they are gone. Any thread. */
+/**
+ * Creates and tracks the threads of one HTTP client, so that closing the client can wait for them
+ * to end. Thread-safe.
+ */
 public final class ClientThreads implements ThreadFactory {
-  /** A thread may run a host's callback, which may wait for who closes. */
+  /**
+   * Limits the wait for a thread to end. The thread may be running a callback of the host program
+   * that in turn waits for the closing thread.
+   */
   private static final long JOIN_TIMEOUT_MILLIS = 1_000;
 
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
@@ -32,9 +38,9 @@ public final class ClientThreads implements ThreadFactory {
   }
 
   /**
-   * Takes over the thread of an HTTP client that the caller has just made. JDK 17 has no method to
-   * end it, and only its name tells whose it is. If none has that name, it ends once the client is
-   * garbage.
+   * Finds the selector thread of a newly created HTTP client, so that {@link #end} can stop it, and
+   * returns the client. JDK 17 has no method to stop that thread, and only its name identifies it.
+   * If no thread has that name, the selector ends when the client is garbage-collected.
    */
   public HttpClient adopt(HttpClient http) {
     String name = http.toString().replaceFirst(".*[(]([0-9]+)[)]", "HttpClient-$1-SelectorManager");
@@ -58,7 +64,7 @@ public final class ClientThreads implements ThreadFactory {
     if (adopted != null) {
       threads.add(adopted);
       adopted.interrupt();
-      join(adopted); // First: it may hand its last tasks to the pool.
+      join(adopted); // Before the shutdown, because it may hand its last tasks to the pool.
     }
     pool.shutdown();
     threads.forEach(this::join);

@@ -8,8 +8,9 @@ import java.net.http.HttpRequest;
 import java.util.regex.Pattern;
 
 /**
- * The JDK's client refuses a host name with an underscore, as containers have them. A request
- * therefore carries such a name in its user part, until the sending thread looks the address up.
+ * Supports host names with an underscore, which containers often have and the JDK's HTTP client
+ * refuses. A request carries such a name in the user-info part of its URL, until the sending thread
+ * resolves it to an address.
  */
 public final class ContainerHosts {
   private static final String PLACEHOLDER = "container.invalid";
@@ -21,14 +22,20 @@ public final class ContainerHosts {
     return url.getHost() == null && URL.matcher(url.toString()).matches();
   }
 
-  /** Returns a URL that a request accepts. */
+  /**
+   * Returns a URL that {@link HttpRequest} accepts: a host name with an underscore moves to the
+   * user-info part, and a placeholder replaces it.
+   */
   static URI defer(URI url) {
     return isNamedBy(url)
         ? URI.create(URL.matcher(url.toString()).replaceFirst("http://$1@" + PLACEHOLDER + "$2"))
         : url;
   }
 
-  /** Returns the request as it can be sent. May block to look up the host. */
+  /**
+   * Returns the request with the placeholder of {@code defer}, if any, replaced by the host's IP
+   * address. May block for the lookup.
+   */
   public static HttpRequest resolve(HttpRequest request) throws UnknownHostException {
     if (!PLACEHOLDER.equals(request.uri().getHost()) || request.uri().getUserInfo() == null) {
       return request;

@@ -31,7 +31,7 @@ public final class JsonRpc implements Rpc {
   private final Access access;
   private final AtomicLong ids = new AtomicLong();
 
-  /** Carries requests to a server, which a test can do without a socket. */
+  /** The transport that carries requests to a server. Tests implement it without a socket. */
   @FunctionalInterface
   public interface Exchange {
     /** Sends an encoded request, and waits for the response. */
@@ -73,7 +73,7 @@ public final class JsonRpc implements Rpc {
         access);
   }
 
-  /** Creates an endpoint that only takes its name from the URL. */
+  /** Creates an endpoint that sends through {@code server}. The URL only names it in messages. */
   public JsonRpc(URI url, Exchange server) {
     this(url, server, new Access(Optional.empty(), "", ""));
   }
@@ -133,7 +133,10 @@ public final class JsonRpc implements Rpc {
     }
   }
 
-  /** A server may answer in another order, or refuse the whole batch with one error. */
+  /**
+   * Indexes the responses to a batch by request id. A server may answer in another order, or refuse
+   * the whole batch with one error.
+   */
   private Map<Long, Json> byId(List<Call> calls, Json batch) throws JsonException {
     if (batch.has("error")) {
       throw error(calls.get(0).method(), batch.field("error"));

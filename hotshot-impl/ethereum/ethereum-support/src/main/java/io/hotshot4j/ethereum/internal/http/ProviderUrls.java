@@ -16,12 +16,18 @@ import java.util.stream.Collectors;
 
 /** Parses the URLs of providers. Messages quote no part of them, because they hold API keys. */
 public final class ProviderUrls {
-  /** A comma before a plain word belongs to a URL, as in {@code ?hints=hash,logs}. */
+  /**
+   * Matches a comma between two URLs. A comma before a plain word is part of a URL, as in {@code
+   * ?hints=hash,logs}.
+   */
   private static final Pattern SEPARATOR = Pattern.compile(",(?![\\w=&-]+\\s*(,|$))");
 
   private static final Pattern SECOND_URL = Pattern.compile("(?i)[^=/](https?|wss?)://");
 
-  /** {@link URI} does not split an authority whose host has an underscore, as containers' do. */
+  /**
+   * Splits a URL's authority into user, host and port. {@link URI} does not do so if the host has
+   * an underscore, as those of containers often do.
+   */
   private static final Pattern AUTHORITY =
       Pattern.compile(
           "(?:(?<user>.*)@)?(?<server>(?:\\w[\\w.-]*|\\[[^]]+])(?::(?<port>\\d{1,5}))?):?");
@@ -42,7 +48,7 @@ public final class ProviderUrls {
         .toList();
   }
 
-  /** Returns one value for a parameter that takes a single URI. Only this class can read it. */
+  /** Packs several URLs into one, for a single URI parameter. Only this class can unpack it. */
   public static URI join(List<URI> urls) {
     // URLs with commas between them are not always a URI, for example with IPv6 addresses.
     String list = urls.stream().map(URI::toString).collect(Collectors.joining(","));

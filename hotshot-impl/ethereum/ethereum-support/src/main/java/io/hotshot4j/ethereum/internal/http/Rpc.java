@@ -6,9 +6,9 @@ import java.math.BigInteger;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/** One JSON-RPC server, or several that stand in for each other. */
+/** One JSON-RPC server, or several with failover between them. */
 public interface Rpc {
-  /** Calls that belong together, and may be repeated. */
+  /** A group of calls that must all go to the same server, and that is safe to repeat. */
   @FunctionalInterface
   interface Read<T> {
     /** Makes the calls. */

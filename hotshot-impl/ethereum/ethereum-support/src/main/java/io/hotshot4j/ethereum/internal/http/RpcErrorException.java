@@ -4,7 +4,10 @@ import io.hotshot4j.support.internal.json.Json;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** A JSON-RPC server has answered with an error. Its texts hold no secret of the URL. */
+/**
+ * An error response from a JSON-RPC server. Secret parts of the URL, such as an API key, have been
+ * removed from its texts.
+ */
 public final class RpcErrorException extends RpcException {
   private static final long serialVersionUID = 1L;
 

@@ -62,7 +62,8 @@ public class RpcException extends JsonException {
   }
 
   /**
-   * Returns whether any attempt of an {@code L1Client} may have been executed without an answer.
+   * Returns whether the server may have executed the request although no answer came, in any of the
+   * attempts that an {@code L1Client} made.
    */
   public boolean mayHaveArrived() {
     return mayHaveArrived;

@@ -13,7 +13,7 @@ import java.time.Duration;
 public final class StreamedGet implements AutoCloseable {
   private final HttpURLConnection connection;
 
-  /** Prepares a request that fails if the server is silent for so long. */
+  /** Prepares a request that fails if the server sends nothing for the duration {@code silence}. */
   public StreamedGet(URI url, Duration silence) throws IOException {
     connection = UrlConnectionPost.open(url, true, silence);
     connection.setRequestProperty("Accept", "text/event-stream");

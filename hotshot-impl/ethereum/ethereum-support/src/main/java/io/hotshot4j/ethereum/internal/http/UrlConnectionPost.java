@@ -20,7 +20,7 @@ final class UrlConnectionPost {
   private final HttpURLConnection connection;
 
   UrlConnectionPost(URI url, boolean usesProxy, Duration timeout) throws IOException {
-    // The caller's time limit comes first. This only ends a thread that it has left behind.
+    // The caller's own timeout expires first. This one only ends the thread that it abandons.
     connection = open(url, usesProxy, timeout.plusSeconds(1));
     connection.setDoOutput(true);
     connection.setRequestProperty("Accept", "application/json");
@@ -37,7 +37,7 @@ final class UrlConnectionPost {
     connection.setInstanceFollowRedirects(false);
     connection.setUseCaches(false);
 
-    // The JVM's default authenticator and its cache of connections belong to the host program.
+    // Use neither the JVM's default authenticator nor its connection cache: they are the host's.
     connection.setAuthenticator(new Authenticator() {});
     connection.setRequestProperty("Connection", "close");
     return connection;

@@ -7,9 +7,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Removes the parts of one URL, other than scheme, host and port, from what a server returns. */
+/**
+ * Redacts the secret parts of a URL, which are all but its scheme, host and port, from text that a
+ * server returns.
+ */
 final class UrlSecrets {
-  /** Shorter parts, such as "v2", also occur inside ordinary words. */
+  /**
+   * The length from which a part of the URL is redacted wherever it occurs. A shorter part, such as
+   * "v2", is redacted only as a whole word, because it also occurs inside ordinary words.
+   */
   private static final int DISTINCTIVE = 8;
 
   private final URI origin;

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 final class Attempt {
   private static final String SEND = "eth_sendRawTransaction";
 
-  /** Is told of each new transaction, which is not sent if this throws. */
+  /** Records each new transaction before it is sent. If this throws, it is not sent. */
   @FunctionalInterface
   interface Recorder {
     void beforeSending(Hash hash) throws IOException;
@@ -51,7 +51,7 @@ final class Attempt {
   final long gas;
   final Origin origin;
 
-  /** The transactions that were offered, newest first. */
+  /** The transactions that were sent to a provider, accepted or not, newest first. */
   private final Deque<Offer> sent = new ArrayDeque<>();
 
   /** Transactions with this nonce that belong to other payments. */
@@ -64,7 +64,10 @@ final class Attempt {
   private String refusal = "";
   private boolean isOutbid;
 
-  /** Creates an attempt, given the fees of an earlier transaction with the nonce. */
+  /**
+   * Creates an attempt. {@code pooled} holds the fees of an earlier pending transaction with the
+   * same nonce, which this one must outbid.
+   */
   Attempt(Call call, long nonce, long gas, Origin origin, Optional<Fees> pooled) {
     this.call = call;
     this.nonce = nonce;
@@ -82,7 +85,10 @@ final class Attempt {
     return wasAccepted;
   }
 
-  /** Returns false if every offer was refused. That limits waiting, and proves nothing. */
+  /**
+   * Returns whether a transaction may be in a provider's pool; false if every one was refused.
+   * False only shortens the wait, and does not prove that none will be mined.
+   */
   boolean mayBePooled() {
     return mayBePooled;
   }
@@ -91,7 +97,7 @@ final class Attempt {
     return !sent.isEmpty();
   }
 
-  /** Returns the hash that identifies an attempt that was offered. */
+  /** Returns the hash of the first transaction sent, which identifies a sent attempt. */
   Hash firstHash() {
     return sent.getLast().hash();
   }
@@ -108,12 +114,12 @@ final class Attempt {
     return sent.stream().anyMatch(it -> it.hash().equals(hash));
   }
 
-  /** Counts a transaction with which the account's owner has made the same call. */
+  /** Adds a transaction that the account's owner sent for the same call, such as a speed-up. */
   void adopt(Hash hash) {
     sent.addFirst(new Offer(hash, lastFees()));
   }
 
-  /** Notes the transactions of another payment with the same nonce. */
+  /** Marks the transactions of another attempt with the same nonce as a different payment's. */
   void exclude(Attempt other) {
     other.sent.forEach(it -> others.add(it.hash()));
   }
@@ -126,7 +132,7 @@ final class Attempt {
     return others.contains(hash);
   }
 
-  /** Returns whether the caller has been told that it has reverted or was replaced. */
+  /** Returns whether the caller has been told that this attempt reverted or was replaced. */
   boolean hasFailed() {
     return hasFailed;
   }
@@ -216,7 +222,10 @@ final class Attempt {
     return Optional.empty();
   }
 
-  /** While Geth builds its index, it returns an error for a hash that it does not know. */
+  /**
+   * Looks up a transaction or receipt by hash. An error counts as not found, because Geth returns
+   * one for an unknown hash while it builds its index.
+   */
   private static Optional<Json> lookUp(Rpc l1, String method, Hash hash) throws IOException {
     try {
       return Optional.of(l1.call(method, hash.toString())).filter(Json::isObject);
@@ -225,7 +234,7 @@ final class Attempt {
     }
   }
 
-  /** Returns its entry in a journal. */
+  /** Returns this attempt as an entry of the payment journal. */
   Map<String, Object> toJson() {
     return Map.of(
         "id", origin.id(),

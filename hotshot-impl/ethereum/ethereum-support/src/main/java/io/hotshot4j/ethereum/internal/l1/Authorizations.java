@@ -16,13 +16,13 @@ import java.util.Set;
 
 /** Collects the valid EIP-7702 authorizations in the blocks that a search has read. */
 final class Authorizations {
-  /** The transactions that have an authorization by the account, with the nonce. */
+  /** The transactions with an authorization for the searched account and nonce. */
   final List<Json> sponsors = new ArrayList<>();
 
-  /** The addresses whose code the account has authorized, with any nonce. */
+  /** The addresses to whose code the searched account has delegated, with any nonce. */
   final Set<EthereumAddress> delegates = new HashSet<>();
 
-  /** All accounts that have signed one, and whose code may thus have changed. */
+  /** All accounts that have signed an authorization, and whose code may thus have changed. */
   final Set<EthereumAddress> signers = new HashSet<>();
 
   /** Whether a block was missing, or an authorization was unreadable. */
@@ -49,7 +49,8 @@ final class Authorizations {
   }
 
   /**
-   * Returns the signer, if it is valid on this chain. L1 mines invalid ones too, and skips them.
+   * Returns the signer of an authorization, or empty if it is invalid on this chain. Blocks can
+   * contain invalid authorizations, which L1 skips.
    */
   private Optional<EthereumAddress> signer(Json authorization) throws JsonException {
     BigInteger chain = authorization.field("chainId").quantity();

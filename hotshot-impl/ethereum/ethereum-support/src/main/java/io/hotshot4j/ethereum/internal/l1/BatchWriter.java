@@ -33,15 +33,18 @@ public final class BatchWriter implements AutoCloseable {
   private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
   private static final Duration URGENCY_POLL = Duration.ofSeconds(1);
 
-  /** After a transaction, so many more rounds read L1, which may yet reorganize it away. */
+  /** How many more rounds read L1 after a transaction, which a reorganization may undo. */
   private static final int WATCHED_ROUNDS = 2;
 
   private static final int INTERVALS_PER_BALANCE = 5;
 
-  /** Enough for a writer that stands by to notice a missed state, wait, and post in time. */
+  /**
+   * The minimum number of intervals in a bridge's window. It lets a standby writer notice a missed
+   * state, wait, and post before the window ends.
+   */
   private static final int INTERVALS_PER_WINDOW = 4;
 
-  /** About a day of heartbeats. */
+  /** The least daily gas that {@link #isLow} assumes: about a day of an idle chain's states. */
   private static final long MIN_DAILY_GAS = 2_500_000;
 
   private final L1Client l1;
@@ -66,7 +69,7 @@ public final class BatchWriter implements AutoCloseable {
   /** How many rounds in a row have found nothing to do. */
   private long quietRounds;
 
-  /** The account's nonce, which is read only until this writer has a receipt. */
+  /** The account's nonce as last read. It is read only until this writer has its first receipt. */
   private long lastNonce = -1;
 
   private boolean hasReceipt;
@@ -95,7 +98,10 @@ public final class BatchWriter implements AutoCloseable {
             l1.scheduler(), "hotshot-l1-writer", this::roundAndWatch, this::failed);
   }
 
-  /** Makes this writer confirm an inbox after each round in which L1 answers, and returns it. */
+  /**
+   * Makes this writer also confirm an inbox's delivered messages, after each round in which L1
+   * answers. Returns this writer.
+   */
   public BatchWriter confirming(ConfirmCalls confirmations) {
     confirms = Optional.of(confirmations);
     return this;
@@ -167,7 +173,9 @@ public final class BatchWriter implements AutoCloseable {
   }
 
   /**
-   * While an urgent call is expected, this spends the delay itself, so that it can cut it short.
+   * Runs one round and returns the remaining delay. While an urgent call is expected, it sleeps
+   * through the delay here in short steps, so that the next round starts as soon as the call is
+   * ready.
    */
   private Duration roundAndWatch() throws InterruptedException {
     boolean wasUrgent = isUrgent();
@@ -217,7 +225,8 @@ public final class BatchWriter implements AutoCloseable {
       posting.raise(
           kind, (isPaused ? "batches paused: " : "no batch was written: ") + FailureText.text(e));
       if (!(e instanceof RpcException)) {
-        confirm(); // An earlier state may be enough, if members have stopped signing.
+        // Confirm anyway: if members have stopped signing, an earlier state may be enough.
+        confirm();
       }
       return isPaused ? interval : nextRetry();
     }
@@ -272,13 +281,17 @@ public final class BatchWriter implements AutoCloseable {
     return destination.writtenUntil(new Contract(new AtBlock(provider, block), contract.address()));
   }
 
-  /** Unlike the latest block, the client's head is never behind what it has read before. */
+  /**
+   * Reads the contract's height and passes it to the standby logic. It reads at the client's head,
+   * which, unlike the tag {@code latest}, is never behind an earlier read.
+   */
   private void readHeight() throws IOException {
     String head = Json.quantity(l1.head());
     writtenUntil = heightAt(l1, head);
     if (!hasReceipt) {
       long nonce = nonceAt(l1, head);
-      if (nonce > lastNonce) { // The first read, or a transaction from before the start.
+      // True at the first read, or if a transaction from before the start was mined.
+      if (nonce > lastNonce) {
         standby.claim(Math.max(writtenUntil, standby.own()));
         lastNonce = nonce;
       }
@@ -290,11 +303,15 @@ public final class BatchWriter implements AutoCloseable {
     return provider.call("eth_getTransactionCount", sender.address().toString(), block).counter();
   }
 
-  /** Returns a delay if the next round should come early. */
+  /**
+   * Sends the next batch or state, if one is due and not left to another writer. Returns a delay if
+   * the next round should come early.
+   */
   private Optional<Duration> post() throws IOException, InterruptedException {
     readHeight();
     Optional<Batches.Batch> next = destination.next(contract);
-    // Mere progress is not enough: anyone could hold this writer back with old states.
+    // Stop waiting only once the awaited height is written or nothing is due. If any progress ended
+    // the wait, anyone could hold this writer back by posting old states.
     standby
         .awaited()
         .filter(it -> (next.isEmpty() || it <= writtenUntil) && !destination.isUnconfirmed(it))
@@ -323,7 +340,8 @@ public final class BatchWriter implements AutoCloseable {
 
   private boolean isAnotherPending() {
     try {
-      // A refusal must not cause a failover, and a provider that is down must not be waited for.
+      // Ask the provider in use directly: a refusal must not cause a failover, and a provider that
+      // is down must not be waited for.
       URI inUse = l1.server();
       Rpc provider =
           l1.providers().stream().filter(it -> it.server().equals(inUse)).findFirst().orElse(l1);
@@ -337,15 +355,17 @@ public final class BatchWriter implements AutoCloseable {
 
   private Optional<Duration> send(Batches.Batch batch) throws IOException, InterruptedException {
     long height = destination.heightOf(batch);
-    // An earlier call of this writer may still be mined, and make this one revert.
-    // A call that the contract has passed comes from a lagging read, and changes nobody's role.
+    // The height to claim as this writer's own if the call reverts, which an earlier call of this
+    // writer can cause by being mined late. A call at or below the contract's height comes from a
+    // lagging read, and does not change which writer is active.
     long ownIfReverted =
         height > 0 && height <= writtenUntil
             ? standby.own()
             : Math.max(writtenUntil, Math.min(standby.own(), height - 1));
     standby.claim(height > 0 ? Math.max(height, writtenUntil) : Long.MAX_VALUE);
     boolean isState = batch.lightClient().isPresent();
-    // Routine calls leave gas for confirms and the ends of epochs, which count as full.
+    // Routine calls must leave part of the daily gas for confirmations and for the ends of epochs,
+    // whose batches count as full.
     boolean canWait = confirms.isPresent() && !batch.isFull();
     Optional<Json> receipt;
     try {
@@ -381,7 +401,10 @@ public final class BatchWriter implements AutoCloseable {
     return Optional.of(Duration.ZERO).filter(any -> succeeded && batch.isFull());
   }
 
-  /** Its failures delay no batch or state. */
+  /**
+   * Sends the inbox's {@code confirm} call, if one is due. A failure only raises an alarm, and
+   * delays no batch or state.
+   */
   private void confirm() throws InterruptedException {
     if (confirms.isEmpty()) {
       return;
@@ -411,14 +434,17 @@ public final class BatchWriter implements AutoCloseable {
     }
   }
 
-  /** Wallets take a bridge for closed once its newest state is older than its window. */
+  /**
+   * Returns the interval between rounds: the configured one, but for a bridge at most a quarter of
+   * its window. Wallets treat a bridge as closed once its newest state is older than the window.
+   */
   private Duration intervalFor(MessageQueue inbox) throws IOException {
     try {
       Duration limit =
           Duration.ofSeconds(Math.max(1, inbox.window().toSeconds() / INTERVALS_PER_WINDOW));
       return limit.compareTo(configured) < 0 && inbox.exit().isPresent() ? limit : configured;
     } catch (Contract.Refused e) {
-      return interval; // The confirms report a wrong address.
+      return interval; // If the address is wrong, building the confirm call reports it.
     }
   }
 
@@ -457,7 +483,7 @@ public final class BatchWriter implements AutoCloseable {
     };
   }
 
-  /** Logs each new problem once, and its end. */
+  /** The current problem of one of the writer's tasks. Logs each new problem once, and its end. */
   private final class Alarm {
     private volatile Optional<L1Fault> failure = Optional.empty();
 
@@ -478,7 +504,7 @@ public final class BatchWriter implements AutoCloseable {
     }
   }
 
-  /** Reads one block in place of the latest one. */
+  /** A view of a provider that replaces the tag {@code latest} in each call with a given block. */
   private record AtBlock(Rpc provider, String block) implements Rpc {
     @Override
     public Json call(String method, @Nullable Object... parameters) throws RpcException {

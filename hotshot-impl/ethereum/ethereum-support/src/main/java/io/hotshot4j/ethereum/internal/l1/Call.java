@@ -15,7 +15,10 @@ import java.util.Optional;
 
 /** The recipient, data and value of a transaction. Without a recipient, it creates a contract. */
 record Call(Optional<EthereumAddress> to, Bytes data, BigInteger wei) {
-  /** More gas than the estimate, for what changes until the transaction is mined. */
+  /**
+   * The factor by which the gas limit exceeds the estimate, because the state may change before the
+   * transaction is mined.
+   */
   private static final double MARGIN = 1.2;
 
   /** Reads the call of a transaction in JSON-RPC's form. */
@@ -37,7 +40,10 @@ record Call(Optional<EthereumAddress> to, Bytes data, BigInteger wei) {
     return fields;
   }
 
-  /** Needs a mined block: in the pending one, a stuck transaction makes its replacement revert. */
+  /**
+   * Returns a gas limit for this call: the provider's estimate plus a margin. The block must be a
+   * mined one, because in the pending block a stuck transaction makes its own replacement revert.
+   */
   long estimate(Rpc l1, EthereumAddress from, String block) throws IOException {
     Map<String, String> request = new HashMap<>();
     request.put("from", from.toString());

@@ -24,7 +24,7 @@ import java.util.Optional;
 public record Contract(Rpc provider, EthereumAddress address) {
   private static final int WORD = 32;
 
-  /** The address has no code, or its contract has reverted or returned another type. */
+  /** Thrown if the address has no code, or its contract reverts or returns the wrong length. */
   public static final class Refused extends L1Fault {
     private static final long serialVersionUID = 1L;
 
@@ -41,17 +41,17 @@ public record Contract(Rpc provider, EthereumAddress address) {
     }
   }
 
-  /** Calls a function without arguments in the latest block; it must return so many words. */
+  /** Calls a function without arguments in the latest block, expecting this many 32-byte words. */
   public Bytes read(String function, int words) throws IOException {
     return read(function, new AbiWriter(), words);
   }
 
-  /** Calls a function in the latest block; it must return so many words. */
+  /** Calls a function in the latest block. The result must be {@code words} 32-byte words long. */
   public Bytes read(String function, AbiWriter arguments, int words) throws IOException {
     return read("latest", function, arguments, words);
   }
 
-  /** Calls a function in the block with this tag; it must return so many words. */
+  /** Calls a function in the block with this tag, expecting this many 32-byte words. */
   public Bytes read(String block, String function, AbiWriter arguments, int words)
       throws IOException {
     return provider.fromOne(
@@ -81,7 +81,10 @@ public record Contract(Rpc provider, EthereumAddress address) {
     return Optional.of(result).filter(found -> !found.isEmpty());
   }
 
-  /** Returns any number of words. A revert is thrown as the provider's error. */
+  /**
+   * Calls a function whose result may have any number of words. A revert is thrown as the
+   * provider's {@link RpcErrorException}.
+   */
   public Bytes call(String block, String function, AbiWriter arguments) throws RpcException {
     Map<String, String> call =
         Map.of("to", address.toString(), "data", "0x" + arguments.call(function).toHex());
@@ -103,8 +106,9 @@ public record Contract(Rpc provider, EthereumAddress address) {
   }
 
   /**
-   * Returns the advice for an address without code. Only the user can tell a wrong address from a
-   * provider that lacks the deployment, by the age of its latest block.
+   * Returns the advice for an address without code, with the age of the provider's latest block.
+   * From that age, only the user can tell whether the address is wrong or the provider has not yet
+   * seen the deployment.
    */
   public static String lagAdvice(Rpc provider) {
     try {

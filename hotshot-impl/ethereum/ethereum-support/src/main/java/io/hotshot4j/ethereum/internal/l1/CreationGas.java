@@ -36,7 +36,11 @@ public final class CreationGas {
     }
   }
 
-  /** Adds the contract and the likely cause to a refusal. Out of gas, a creation just reverts. */
+  /**
+   * Returns a failure that may be due to a gas cap with the contract's name and that hint added,
+   * and any other failure unchanged. A revert without a reason counts, because that is how a
+   * creation runs out of gas.
+   */
   public static IOException explain(String contract, IOException failure) {
     String text = String.valueOf(failure.getMessage());
     return (failure instanceof L1Fault || failure instanceof RpcErrorException)

@@ -4,10 +4,10 @@ import java.io.IOException;
 
 /** What a {@link BatchWriter} needs to know about the kind of contract that it writes to. */
 public interface Destination extends Batches {
-  /** Whether a call must wait for neither the interval nor another writer. */
+  /** Whether the next call must go out without waiting for the interval or another writer. */
   enum Urgency {
     NONE,
-    /** Such a call may become possible at any moment. */
+    /** An urgent call may become ready at any moment. */
     EXPECTED,
     NOW
   }
@@ -28,12 +28,15 @@ public interface Destination extends Batches {
     return false;
   }
 
-  /** Returns the height of the state in a call, or 0 if no other writer could send the call. */
+  /** Returns the height of the state that a call posts; 0 if no other writer could send it. */
   default long heightOf(Batch batch) throws IOException {
     return 0;
   }
 
-  /** Returns whether this writer needs a state of its own to confirm what was due at a height. */
+  /**
+   * Returns whether inbox messages that were due at a height are still unconfirmed, so that this
+   * writer must post a state of its own to confirm them.
+   */
   default boolean isUnconfirmed(long height) {
     return false;
   }

@@ -22,7 +22,7 @@ final class Endpoint {
   private static final long LONGEST_PAUSE_MILLIS = 1000;
   private static final Duration LONGEST_RETRY_AFTER = Duration.ofMinutes(2);
 
-  /** A caller with no other provider waits out a pause this long, as for a limit per minute. */
+  /** The longest pause that a caller with no other provider waits out, as for per-minute limits. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(90);
 
   private record Pause(long untilNanos, RpcException cause) {}
@@ -60,7 +60,7 @@ final class Endpoint {
         } catch (RpcException e) {
           Failure failure = Failure.of(method, e);
           int count = failures.merge(failure, 1, Integer::sum);
-          // A back end that is one block late lacks that block for a whole slot.
+          // A provider's server that is one block behind lacks that block for a whole slot.
           boolean repeats =
               count < failure.attempts
                   || (failure == Failure.LAGGING
@@ -100,7 +100,7 @@ final class Endpoint {
     }
   }
 
-  /** Reads seconds or a date. Anything else asks for no pause. */
+  /** Parses a Retry-After header (seconds or a date) into a capped pause; zero if it is invalid. */
   private Duration retryAfter(String header) {
     try {
       double millis =

@@ -7,11 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The meaning of a failed request. Clients and hosted providers share no error codes, so this also
- * goes by their words. An unknown error is not repeated, but a read then goes to the next provider.
+ * Classifies a failed request, which determines how often it is retried. Ethereum clients and
+ * hosted providers share no error codes, so the error's text is matched too. An unknown error is
+ * not retried, but a read then goes to the next provider.
  */
 enum Failure {
-  /** The verdict of a contract or of the transaction pool. */
+  /** A contract or the transaction pool has rejected the request; the provider itself works. */
   ANSWER(1),
   /** The provider will not serve this request: quota, access, pruned state or any other error. */
   DECLINED(1),
@@ -21,9 +22,9 @@ enum Failure {
   TIMEOUT(2),
   /** The answer was lost, or the server failed. */
   BROKEN(6),
-  /** The back end does not have the block yet. */
+  /** The provider's server does not have the block yet. */
   LAGGING(10),
-  /** Only time limits the attempts. */
+  /** The provider's rate limit is reached. Retries are limited by time, not by number. */
   RATE_LIMITED(Integer.MAX_VALUE);
 
   private static final int REQUEST_TIMEOUT = 408;
@@ -48,7 +49,7 @@ enum Failure {
       "internal|time.?out|timed out|try again|temporar|service unavailable|upstream|busy"
           + "|indexing is in progress";
 
-  /** How often one provider gets a request that fails in this way. */
+  /** The maximum number of attempts at one provider for a request that fails in this way. */
   final int attempts;
 
   Failure(int attempts) {

@@ -32,8 +32,9 @@ record FeePolicy(
   }
 
   /**
-   * Returns the fees that replace a pending transaction, or its own if the limits allow none. The
-   * tip passes its bound only if the fees must follow the market, and then by a tenth.
+   * Returns the fees for replacing a pending transaction, or its current fees if the limits allow
+   * no replacement. The tip exceeds {@link #maxTip} only if the pending transaction pays less than
+   * the market demands, and then rises by the tenth that a replacement needs.
    */
   Fees after(Fees pending) {
     Fees next = atLeast(Fees.raised(pending.tip()), Fees.raised(pending.cap()));
@@ -43,9 +44,10 @@ record FeePolicy(
   }
 
   /**
-   * Returns the next bid against a transaction with unknown fees, or the same at the limits. If
-   * that one is stuck, its tip is below the market's, or its cap and so its tip is below the
-   * market's price. A tenth above that price therefore suffices.
+   * Returns higher fees after a refusal, to outbid a pending transaction whose fees are unknown. At
+   * the limits, it returns the same fees. A stuck transaction has a tip below the market's tip, or
+   * a cap, and thus a tip, below the market's price, so the tip need not rise beyond a tenth above
+   * that price.
    */
   Fees afterRefusal(Fees refused) {
     BigInteger tip = refused.tip().shiftLeft(1).max(maxTip().shiftRight(10));
@@ -53,24 +55,38 @@ record FeePolicy(
     return atLeast(tip.min(Fees.raised(bound)), refused.cap().shiftLeft(1));
   }
 
-  /** Returns the market's fees after an offer has failed, or these if they are higher. */
+  /**
+   * Returns the fees to offer after a failed offer: what the market demands, but at least the given
+   * tip and cap, as far as the price limit and the balance allow.
+   */
   Fees atLeast(BigInteger minTip, BigInteger minCap) {
     BigInteger tip = minTip.max(demandedTip());
     BigInteger cap = cap(minCap.max(baseFee.shiftLeft(1).add(tip))).min(affordable);
     return new Fees(tip.min(cap), cap);
   }
 
-  /** A tip is paid in full, so neither a provider nor a long wait may raise it to the limit. */
+  /**
+   * Returns the usual upper bound for the tip: the base fee, or a fiftieth of the price limit if
+   * that is more. A tip is paid in full, so neither a provider nor a long wait may raise it to the
+   * limit.
+   */
   private BigInteger maxTip() {
     return baseFee.max(limit.divide(LIMIT_PER_TIP));
   }
 
-  /** Some chains demand a tip far above their base fee, which shows when the first offer fails. */
+  /**
+   * Returns the tip to offer once the first offer has failed: the provider's suggestion, up to a
+   * tenth of the price limit, and no less than the first tip. Some chains demand a tip far above
+   * their base fee.
+   */
   private BigInteger demandedTip() {
     return suggested.min(limit.divide(LIMIT_PER_DEMANDED_TIP)).max(first().tip());
   }
 
-  /** A cap just below the limit could never be replaced, so it becomes the limit. */
+  /**
+   * Returns the wanted fee cap, or the price limit if the cap is above it or within a tenth of it.
+   * A transaction with a cap just below the limit could never be replaced.
+   */
   private BigInteger cap(BigInteger wanted) {
     return Fees.raised(wanted).compareTo(limit) > 0 ? limit : wanted;
   }

@@ -14,7 +14,10 @@ record Fees(BigInteger tip, BigInteger cap) {
         transaction.field(hasCap ? "maxFeePerGas" : "gasPrice").quantity());
   }
 
-  /** Geth's pool replaces a transaction only for a tenth more of both tip and cap. */
+  /**
+   * Returns whether these fees are high enough to replace a pending transaction. Geth's pool
+   * requires a tenth more of both tip and cap.
+   */
   boolean replaces(Fees old) {
     return tip.compareTo(raised(old.tip)) >= 0 && cap.compareTo(raised(old.cap)) >= 0;
   }
@@ -23,7 +26,7 @@ record Fees(BigInteger tip, BigInteger cap) {
     return new Fees(tip.max(other.tip), cap.max(other.cap));
   }
 
-  /** Returns the least that replaces a fee. */
+  /** Returns the lowest tip or cap that a replacement must offer: just over a tenth more. */
   static BigInteger raised(BigInteger fee) {
     return fee.add(fee.divide(BigInteger.TEN)).add(BigInteger.ONE);
   }

@@ -14,14 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows what a contract holds in finalized L1 blocks, at an interval or whenever finality moves.
- * The height never decreases, so a provider that fails or lags does no harm. Providers are trusted
- * not to report too much. Thread-safe.
+ * Polls the height that a contract has reached in L1's finalized block, at an interval or whenever
+ * finality moves. The height never decreases, so a provider that fails or lags does no harm.
+ * Providers are trusted not to report too much. Thread-safe.
  */
 public final class FinalityPoller implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FinalityPoller.class);
 
-  /** After finality has moved, a second read makes up for a back end that lagged. */
+  /** The delay before reading again after finality has moved, in case a server was lagging. */
   private static final Duration SECOND_READ = Duration.ofSeconds(15);
 
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
@@ -46,7 +46,10 @@ public final class FinalityPoller implements AutoCloseable {
   private long dueNanos;
   private int turn;
 
-  /** Creates a poller, which does not close the client. Without an interval, L1 sets the pace. */
+  /**
+   * Creates a poller, which does not close the client. Without an interval, it polls when L1's
+   * finalized block changes.
+   */
   public FinalityPoller(L1Client l1, Optional<Duration> interval, Reader reader) {
     this.l1 = l1;
     this.reader = reader;
@@ -132,7 +135,7 @@ public final class FinalityPoller implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();
     } catch (RpcException | Contract.Refused e) {
-      throw e; // These name the provider.
+      throw e; // Their messages already name the provider.
     } catch (IOException e) {
       throw new L1Fault(L1Fault.of(e).kind(), provider + ": " + FailureText.text(e));
     }

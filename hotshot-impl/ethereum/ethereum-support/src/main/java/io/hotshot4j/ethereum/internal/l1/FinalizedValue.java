@@ -11,8 +11,8 @@ import java.util.TreeMap;
 
 /**
  * Reads a value in L1's finalized block. When finality is late, providers no longer have that
- * block's state. This then reads the latest block, and returns the value once that block is final.
- * Not thread-safe.
+ * block's state. This class then reads the value in the latest block, remembers it, and returns it
+ * once that block is final. Not thread-safe.
  */
 public final class FinalizedValue<T> {
   private static final int MAX_READINGS = 64;
@@ -50,7 +50,7 @@ public final class FinalizedValue<T> {
     Optional<T> found = value.read(Json.quantity(number));
     if (found.isPresent() && L1Header.read(provider, number).equals(head)) {
       if (waiting.size() == MAX_READINGS) {
-        waiting.pollLastEntry(); // The oldest become final first.
+        waiting.pollLastEntry(); // Drop the newest reading, because the oldest become final first.
       }
       waiting.put(number, new Reading<>(head, found.get()));
     }

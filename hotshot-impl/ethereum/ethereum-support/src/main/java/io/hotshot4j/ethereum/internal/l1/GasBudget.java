@@ -114,7 +114,7 @@ final class GasBudget {
                 .putLong(nonce)
                 .putLong(millis - (nanos - spent.atNanos()) / NANOS_PER_MILLI)
                 .putLong(spent.gas()));
-    // A writer that is being closed must still record its last transaction.
+    // Clear the interrupt for the write: a closing writer must still record its last transaction.
     boolean isInterrupted = Thread.interrupted();
     try {
       DurableFiles.write(to.file(), entries.array());

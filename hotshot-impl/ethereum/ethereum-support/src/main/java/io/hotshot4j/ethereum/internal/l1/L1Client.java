@@ -49,7 +49,10 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
   private static final int REREADS = 4;
   private static final Duration SLOWEST_PACE = Duration.ofSeconds(24);
 
-  /** Polling adds about 2 % to the time that L1 takes to finalize a block. */
+  /**
+   * Divides the age of the finalized block to give the time between polls, so that polling adds
+   * about 2 % to the time that L1 takes to finalize a block.
+   */
   private static final int POLLS_UNTIL_FINAL = 48;
 
   /** The advice for a provider that denies access. */
@@ -68,7 +71,7 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
   private final Runnable closer;
   private final AtomicReference<@Nullable Finality> finality;
 
-  /** Set only during a read. */
+  /** The provider that gets the calling thread's requests during {@link #fromOne}, or null. */
   private final ThreadLocal<@Nullable Pinned> pinned;
 
   /** Creates a client of these providers, which it does not close. */
@@ -136,28 +139,29 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
   }
 
   /**
-   * Returns whether a call failed by the verdict of a contract or the pool, not by its provider.
+   * Returns whether a call failed because a contract or the transaction pool rejected it, not
+   * because of its provider.
    */
   public static boolean isAnswer(String method, RpcException failure) {
     return Failure.of(method, failure) == Failure.ANSWER;
   }
 
-  /** Returns the time in which this client runs. */
+  /** Returns the scheduler that provides this client's clock and threads. */
   public Scheduler scheduler() {
     return scheduler;
   }
 
-  /** Returns the time of a client, and the system's for any other provider. */
+  /** Returns the scheduler of an {@code L1Client}, or the system's for any other provider. */
   static Scheduler timeOf(Rpc provider) {
     return provider instanceof L1Client client ? client.scheduler : Scheduler.SYSTEM;
   }
 
-  /** Returns each provider by itself, with brief retries. */
+  /** Returns a separate client for each provider, with brief retries and no failover. */
   public List<Rpc> providers() {
     return each(BRIEF_RETRIES);
   }
 
-  /** Returns each provider by itself, for a caller that cannot try again later. */
+  /** Like {@link #providers}, with long retries, for a caller that cannot try again later. */
   public List<Rpc> patientProviders() {
     return each(RETRIES);
   }
@@ -173,7 +177,10 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
     providers.prefer(index);
   }
 
-  /** Makes reads of contracts at {@code latest} monotonic, at a second request for each. */
+  /**
+   * Ensures that a contract call at {@code latest} never sees an older block than an earlier one.
+   * This costs a second request for each call.
+   */
   void readMonotonically() {
     lagGuard.makeMonotonic();
   }
@@ -182,7 +189,10 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
     providers.endPreference();
   }
 
-  /** Returns the number of the finalized block. All callers share one request in each pace. */
+  /**
+   * Returns the number of the finalized block. The answer is cached for one {@link #pace}, and
+   * shared by all callers.
+   */
   public long finalized() throws IOException {
     Finality known = finality.get();
     return known != null
@@ -199,7 +209,7 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
           Finality old = finality.get();
           long began = scheduler.nanoTime();
           L1Header block = L1Header.read(provider, L1Header.FINALIZED);
-          // A back end that lags reports an earlier block.
+          // Read again if the number went down: a lagging server reports an earlier block.
           for (int i = 0; i < REREADS && old != null && block.number() < old.number(); i++) {
             block = L1Header.read(provider, L1Header.FINALIZED);
           }
@@ -252,13 +262,14 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
   }
 
   /**
-   * Meanwhile, the calling thread's other calls of this client go to the same provider, so that the
-   * checks of a read cover the provider that it came from.
+   * Runs a read against one provider, with failover. During the read, the calling thread's other
+   * calls of this client go to the same provider, so that the read's checks cover the provider that
+   * its data came from.
    */
   @Override
   public <T> T fromOne(Read<T> read) throws IOException {
     Pinned provider = pinned.get();
-    // Evidence that L1 is ahead of this node stands, or a stale provider could hide it.
+    // Do not fail over on evidence that L1 is ahead of this node: a stale provider could hide it.
     return provider != null
         ? read.from(provider)
         : failOver(read, failure -> L1Fault.of(failure).kind() == L1Fault.Kind.NODE_BEHIND);
@@ -289,7 +300,10 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
     }
   }
 
-  /** Tries each provider briefly, and then waits longer for those that may only need time. */
+  /**
+   * Runs a read on each provider with brief retries, until one succeeds. Then tries those again,
+   * with long retries, that were rate-limited, lagging or temporarily broken.
+   */
   private <T> T failOver(Read<T> read, Predicate<IOException> isAnswer) throws IOException {
     List<Endpoint> order = providers.inOrder();
     Map<Endpoint, IOException> failures = new LinkedHashMap<>();
@@ -327,7 +341,11 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
             .contains(Failure.of("", call));
   }
 
-  /** A conclusion from one provider's answers says more than another's outage. */
+  /**
+   * Returns the failure to report when all providers have failed. One that follows from a
+   * provider's answers, such as a revert, is preferred, because it says more than an outage.
+   * Otherwise all messages are joined.
+   */
   private static IOException summary(List<IOException> failures) {
     for (IOException failure : failures) {
       if (!(failure instanceof RpcException)
@@ -376,7 +394,10 @@ public final class L1Client implements Rpc, L1Connection, AutoCloseable {
     }
   }
 
-  /** Equal instances stand for the same provider, so a reader can tell when it has changed. */
+  /**
+   * A client for one provider, without failover. Instances for the same provider are equal, so a
+   * reader can detect a change of provider.
+   */
   private record Pinned(
       ProviderChoice providers, ProviderLagGuard lagGuard, Endpoint provider, Duration retryTime)
       implements Rpc {

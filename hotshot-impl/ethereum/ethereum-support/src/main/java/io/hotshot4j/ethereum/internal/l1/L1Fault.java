@@ -4,8 +4,8 @@ import io.hotshot4j.support.internal.text.FailureText;
 import java.io.IOException;
 
 /**
- * Why something cannot be read from L1 or sent to it, or must not be used. The message is safe to
- * log.
+ * A failure to read from L1 or to send to it, or a finding that a contract must not be used. The
+ * message is safe to log.
  */
 public class L1Fault extends IOException {
   private static final long serialVersionUID = 1L;
@@ -52,7 +52,10 @@ public class L1Fault extends IOException {
     this.kind = kind;
   }
 
-  /** Returns a failure as a fault. An I/O error of no other kind is the provider's. */
+  /**
+   * Converts an exception to a fault. A fault is returned as it is, any other I/O error gets the
+   * kind {@code PROVIDER}, and the rest {@code DEFECT}.
+   */
   public static L1Fault of(Exception failure) {
     return failure instanceof L1Fault typed
         ? typed

@@ -13,15 +13,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a contract's events in ranges of blocks that the provider accepts. No error code or text
- * tells a limit on the range from an outage, so a request for a single block does: if that fails
- * too, the range was not the cause. Otherwise the range grows again until a request fails, and the
- * next larger one is then tried at doubling intervals. Not thread-safe.
+ * Reads a contract's events in ranges of blocks that the provider accepts. Not thread-safe.
+ *
+ * <p>No error code or text distinguishes a range limit from an outage, so after a failure it
+ * requests a single block. If that fails too, the range was not the cause. Otherwise the range
+ * grows again until a request fails, and that size is then tried again at doubling intervals.
  */
 public final class LogSearch {
   private static final Logger LOG = LoggerFactory.getLogger(LogSearch.class);
 
-  /** Providers choose round numbers as their limits. */
+  /** The range sizes to try, in blocks. They are round numbers, as providers' limits are. */
   private static final List<Integer> RANGES =
       List.of(1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000);
 
@@ -130,7 +131,8 @@ public final class LogSearch {
         shrink();
         continue;
       }
-      if (isNewestFirst || from + span == high) { // The last block may be Long.MAX_VALUE.
+      // Lower high instead of raising low, which would overflow at block Long.MAX_VALUE.
+      if (isNewestFirst || from + span == high) {
         high = from - 1;
       } else {
         low = from + span + 1;

@@ -125,7 +125,10 @@ public class MessageQueue {
         .filter(found -> !found.equals(EthereumAddress.ZERO));
   }
 
-  /** Returns the time between a member's polls, if it is 100 ms to a minute. */
+  /**
+   * Returns a member's poll interval if it is 100 ms to a minute, or throws {@link
+   * IllegalArgumentException}.
+   */
   public static Duration requirePollInterval(Duration period) {
     if (period.compareTo(Duration.ofMillis(100)) < 0
         || period.compareTo(Duration.ofMinutes(1)) > 0) {

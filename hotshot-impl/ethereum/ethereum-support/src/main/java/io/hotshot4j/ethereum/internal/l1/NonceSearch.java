@@ -18,26 +18,38 @@ import java.util.Set;
 record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonce) {
   private static final int RECENT_BLOCKS = 16;
 
-  /** A reorganization can put the transaction below the block in which the nonce was unused. */
+  /**
+   * How many blocks to search below the one in which the nonce was unused. A reorganization can
+   * move the transaction there.
+   */
   private static final int MAX_REORGANIZED = 128;
 
-  /** Logs are tried before reading more blocks than this. An empty answer proves nothing. */
+  /**
+   * If more blocks than this would have to be read, the contract's logs are searched first. Finding
+   * nothing there proves nothing.
+   */
   private static final int MAX_READ_BLOCKS = 256;
 
-  /** Anybody can copy an authorization, so its real sponsor may follow some blocks later. */
+  /**
+   * How many blocks after the nonce's use to search for further sponsors. Anybody can copy an
+   * authorization, so its real sponsor may follow some blocks later.
+   */
   private static final int SPONSOR_BLOCKS = 64;
 
   /** How a transaction has used the nonce. */
   enum Way {
-    /** It has that nonce. */
+    /** The account sent the transaction itself, with that nonce. */
     OWN,
-    /** It has an authorization with that nonce, and has not made the call. */
+    /** The transaction has an authorization with that nonce, and has not made the payment. */
     AUTHORIZATION,
-    /** In either way, and the account's code may have made the call. */
+    /**
+     * The transaction used the nonce in either way, and the account's delegated code may have made
+     * the payment's call.
+     */
     MAY_HAVE_CALLED
   }
 
-  /** The transaction that has used the nonce, and a block by which it has. */
+  /** The transaction that has used the nonce, and a block by which the nonce was used. */
   record Use(long block, Json transaction, Way way) {}
 
   /** Looks for the account's own transaction in the latest blocks. */
@@ -47,7 +59,8 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
   }
 
   /**
-   * Looks in all blocks that can have it. Empty if the provider does not show it.
+   * Searches all blocks that can contain the transaction that used the nonce. Empty if the provider
+   * does not show it.
    *
    * @param unused a block in which the nonce was unused
    * @param event one that the call emits, with the account as its second indexed argument
@@ -59,7 +72,8 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
     if (count(last).orElse(0L) <= nonce) {
       return Optional.empty();
     }
-    // A provider without old states leads this to its oldest one.
+    // Binary search for the block that used the nonce. If the provider lacks old states, it ends at
+    // the oldest one that the provider has.
     for (long low = first; low < last; ) {
       long middle = (low + last) >>> 1;
       Optional<Long> count = count(middle);
@@ -103,7 +117,7 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
     if ((end > last && read(last + 1, end, seen).isPresent()) || seen.hasGap) {
       return Optional.empty();
     }
-    // Only the first has used the nonce, but L1 runs the calls of all.
+    // Only the first sponsor has used the nonce, but L1 runs the calls of all of them.
     for (Json sponsor : seen.sponsors) {
       if (mayHaveCalled(sponsor, call, event, seen, end)) {
         return Optional.of(new Use(last, sponsor, Way.MAY_HAVE_CALLED));
@@ -133,7 +147,8 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
       }
       return false;
     }
-    // Other calls leave no trace in a receipt, so it must have run no code at all.
+    // A call without an event leaves no trace in a receipt, so the only proof is that the
+    // transaction ran no code at all.
     EthereumAddress to = Call.of(mined).to().orElse(account);
     boolean runsDelegate = to.equals(account) && seen.sponsors.contains(mined);
     for (EthereumAddress each : runsDelegate ? seen.delegates : Set.of(to)) {
@@ -157,7 +172,7 @@ record NonceSearch(L1Client l1, long chainId, EthereumAddress account, long nonc
     return count.isEmpty() ? Optional.empty() : Optional.of(count.get().counter());
   }
 
-  /** Reads a part of an account. Empty if the provider lacks the block's state. */
+  /** Reads an account's nonce or code in a block. Empty if the provider lacks the block's state. */
   private Optional<Json> state(String method, EthereumAddress of, long block) throws IOException {
     try {
       return Optional.of(l1.call(method, of.toString(), Json.quantity(block)));

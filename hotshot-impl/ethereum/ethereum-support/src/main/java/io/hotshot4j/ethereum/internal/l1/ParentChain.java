@@ -11,7 +11,10 @@ import java.util.Map;
 
 /** Checks, before anything is paid, that the contracts can work on the chain that serves as L1. */
 public final class ParentChain {
-  /** Creation code that returns three words. It is only called, and never deployed. */
+  /**
+   * EVM code that tests the chain: it returns the chain id, the block number and the SHA-256 of no
+   * bytes. It runs as creation code in {@code eth_call}, and is never deployed.
+   */
   private static final String PROBE =
       "0x435f52" // mstore(0, number())
           + "60205f60205e" // mcopy(32, 0, 32)
@@ -22,7 +25,10 @@ public final class ParentChain {
   private static final Bytes EMPTY_SHA_256 =
       Bytes.ofHex("e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
 
-  /** Anvil finalizes each block by itself, so members would seldom read up to the same one. */
+  /**
+   * The default step on Anvil, in blocks. Anvil finalizes blocks one at a time, so with a step of
+   * 1, members would seldom read up to the same block.
+   */
   private static final int ANVIL_STEP = 4;
 
   private ParentChain() {}

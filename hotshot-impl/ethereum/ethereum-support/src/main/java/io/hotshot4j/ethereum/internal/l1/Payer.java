@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The account that a user's secret stands for.
+ * The paying account, derived from a user's private key or mnemonic.
  *
  * <p>Earlier releases derived a key from the words as they were written, with any typo, capital or
  * quote, and from only the first line of a file. Such an account may own a stake or a role, so it
@@ -30,7 +30,10 @@ public final class Payer {
   private static final String IF_FUNDED =
       ". If an earlier release gave its account a role, it is accepted once that has ether";
 
-  /** Comments, and a label such as {@code Seed phrase:} or {@code export PAYER=}. */
+  /**
+   * Matches the text to ignore around a secret: comments, and a label such as {@code Seed phrase:}
+   * or {@code export PAYER=}.
+   */
   private static final Pattern NOTES =
       Pattern.compile("(?m)#(?!\\d).*$|^[^\\w\\n]*\\p{Alpha}[\\w \"-]*(?<![\\d ]) *[:=]");
 
@@ -81,7 +84,8 @@ public final class Payer {
             "the payer must be a private key of 64 hex digits, or a mnemonic of 12 to 24 words");
       }
       String words = MnemonicWords.parse(secret);
-      boolean isSame = words.equals(readEarlier.strip()); // Deriving a key is slow.
+      // Reuse the key if the words are the same, because deriving one is slow.
+      boolean isSame = words.equals(readEarlier.strip());
       return new Payer(unchecked, isSame ? unchecked : Optional.of(Mnemonic.secret(words, 0)), "");
     } catch (IllegalArgumentException e) {
       if (unchecked.isEmpty()) {
@@ -100,7 +104,8 @@ public final class Payer {
   }
 
   /**
-   * Returns the key for a caller that has no provider: that of wallets, unless L1 has been asked.
+   * Returns the key without asking L1: the one already chosen, or else the one that standard
+   * wallets derive.
    *
    * @throws IllegalArgumentException if the mnemonic is invalid
    */
@@ -116,9 +121,7 @@ public final class Payer {
     return EthereumKey.of(secret);
   }
 
-  /**
-   * Returns the 32 bytes of the key that wallets derive from the text, or throws why there is none.
-   */
+  /** Returns the 32-byte key that standard wallets derive, or throws if the mnemonic is invalid. */
   public Bytes requireSecret() {
     return checked.orElseThrow(() -> new IllegalArgumentException(problem));
   }

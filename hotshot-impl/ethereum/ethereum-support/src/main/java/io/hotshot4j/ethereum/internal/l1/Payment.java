@@ -33,14 +33,15 @@ public final class Payment {
   private final WalletSettings settings;
 
   /**
-   * The attempts that have succeeded, and are not completed in the journal yet. None is resumed.
+   * The first hashes of the attempts that have succeeded but are not yet marked complete in the
+   * journal. An equal call does not resume them.
    */
   private final List<Hash> returned = new ArrayList<>();
 
   private PaymentJournal journal = PaymentJournal.inMemory();
   private boolean hasChosenJournal;
 
-  // These belong to the running job.
+  // These fields describe the job that is running.
   private final List<String> mined = new ArrayList<>();
   private Optional<Transfer> current = Optional.empty();
   private String id = "";
@@ -156,8 +157,9 @@ public final class Payment {
   }
 
   /**
-   * Like {@code send}, for a call that sets a contract's state and does no harm twice. The state
-   * may have changed since, so an earlier one is resumed only while its nonce is unused.
+   * Like {@code send}, for an idempotent call that sets a contract's state. An equal earlier call
+   * is resumed only while its nonce is unused, because the state may have changed since it was
+   * mined.
    */
   public Json update(EthereumAddress to, Bytes data) throws IOException, InterruptedException {
     Optional<Attempt> earlier = earlier(new Call(Optional.of(to), data, BigInteger.ZERO));
@@ -214,7 +216,10 @@ public final class Payment {
     return receipt;
   }
 
-  /** Returns the sentences to append to a failure; empty if nothing has been sent. */
+  /**
+   * Returns the sentences to append to a failure's message, with the hashes of the job's
+   * transactions; empty if nothing has been sent.
+   */
   private String hashes() {
     String doubt =
         ". The %s may be mined nevertheless, until a finalized block has used that nonce. To resume it, repeat the payment %s";

@@ -36,7 +36,7 @@ public final class PaymentJournal {
   private static final Duration POLL = Duration.ofMillis(200);
   private static final Duration WAIT_FOR_LOCK = Duration.ofMinutes(2);
 
-  /** A payment with an id gets its own file after so many later nonces, to keep the main small. */
+  /** A payment with an id gets its own file after this many nonces, to keep the main file small. */
   private static final int RECENT_NONCES = 64;
 
   private final Optional<Path> directory;
@@ -52,8 +52,9 @@ public final class PaymentJournal {
   }
 
   /**
-   * Returns an account's journal. Development chains share their ids, so the name includes the hash
-   * of block 0. A provider need not have that block, and any journal with the id then counts.
+   * Returns an account's journal under a root directory. Development chains share chain ids, so the
+   * directory's name also includes the hash of block 0. If the provider lacks that block, the
+   * account's journal with the same chain id is used.
    */
   static PaymentJournal in(Path root, L1Client l1, long chainId, EthereumAddress account)
       throws IOException {
@@ -93,7 +94,7 @@ public final class PaymentJournal {
     return found;
   }
 
-  /** Completes the payment with a transaction, in whichever account's journal has it. */
+  /** Marks the payment that sent a transaction as complete, in whichever journal has it. */
   public static void complete(Path root, Hash transaction, Scheduler time)
       throws IOException, InterruptedException {
     for (Path each : list(root, "*-0x*")) {
@@ -212,12 +213,15 @@ public final class PaymentJournal {
     }
   }
 
-  /** Notes that a provider has shown a transaction. The next change makes that durable. */
+  /**
+   * Records that a provider has shown a transaction with this nonce as pooled or mined. It is saved
+   * with the journal's next change.
+   */
   void seen(long nonce) {
     next = Math.max(next, nonce + 1);
   }
 
-  /** Gives up the transactions from a nonce on, which no provider shows any more. */
+  /** Resets the next nonce, because no provider shows the transactions from it on any more. */
   void restartAt(long nonce) {
     next = nonce;
   }
@@ -229,7 +233,10 @@ public final class PaymentJournal {
     }
   }
 
-  /** Forgets payments whose caller knows the result, except those with an id. */
+  /**
+   * Removes the matching payments, whose caller knows the result. Payments with an id are kept, and
+   * old ones move to files of their own.
+   */
   void complete(Predicate<Attempt> which) throws IOException {
     attempts.removeIf(which.and(it -> it.origin.id().isEmpty()));
     for (Attempt it : attempts()) {

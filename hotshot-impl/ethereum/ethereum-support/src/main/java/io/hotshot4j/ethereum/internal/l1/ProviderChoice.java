@@ -25,10 +25,13 @@ final class ProviderChoice {
   private static final Logger LOG = LoggerFactory.getLogger(ProviderChoice.class);
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
 
-  /** A provider is left if another is more than so many blocks ahead. */
+  /** The client switches to another provider if that is more than this many blocks ahead. */
   private static final int MAX_LAG = 4;
 
-  /** Longer than an epoch of Ethereum, in which its finalized block does not change. */
+  /**
+   * How long the finalized block may stay the same before other providers are asked. It exceeds an
+   * Ethereum epoch, during which that block does not change.
+   */
   private static final Duration FINALITY_STALL = Duration.ofMinutes(8);
 
   /** A provider's finalized block, and when it was first seen. */
@@ -104,17 +107,20 @@ final class ProviderChoice {
         (old, next) -> number > old.number() ? next : new Finalized(number, old.sinceNanos()));
   }
 
-  /** Records that a provider has a contract that was asked for, which fixes the chain. */
+  /**
+   * Records that a provider has answered a contract call. The first such provider's chain ID
+   * becomes the one that all must have.
+   */
   void foundContract(Endpoint provider) {
     provenChain.compareAndSet(0, chains.getOrDefault(provider, 0L));
   }
 
   /**
-   * Throws if a provider serves another chain than the proven one, or else than the current
-   * provider.
+   * Throws if a provider's chain ID differs from that of the chain on which a contract first
+   * answered, or, until one has, from the current provider's.
    *
-   * @param seeksContract whether any chain will do while none is proven, because the provider that
-   *     answered first may be the wrong one
+   * @param seeksContract whether to accept any chain until a contract has answered, because the
+   *     current provider may be the one on the wrong chain
    */
   void requireChain(Endpoint provider, Duration retryTime, boolean seeksContract)
       throws RpcException {
@@ -124,7 +130,7 @@ final class ProviderChoice {
     Long own = chains.get(provider);
     if (own == null) {
       Json answer = provider.call(retryTime, "eth_chainId");
-      // It is kept for good, so one answer is not enough.
+      // Ask twice: the ID is cached permanently, so one false answer must not set it.
       Json again = provider.call(retryTime, "eth_chainId");
       try {
         own = answer.counter();
@@ -146,7 +152,10 @@ final class ProviderChoice {
     }
   }
 
-  /** The others are asked only if the current provider's finalized block stands still. */
+  /**
+   * Switches to a provider with a later finalized block. It sends requests only if the current
+   * provider's finalized block has stalled.
+   */
   private void leaveIfFinalityStalls() {
     Endpoint stalled = current;
     Finalized last = finalized.get(stalled);
@@ -171,13 +180,20 @@ final class ProviderChoice {
     }
   }
 
-  /** A provider may be frozen just past the stall, or give its latest block as finalized. */
+  /**
+   * Returns whether a provider's head is above its finalized block and not behind the known head.
+   * This excludes a provider that froze just after the stalled block, or that reports its latest
+   * block as finalized.
+   */
   private boolean isLive(Endpoint provider, long finalizedNumber) throws JsonException {
     long head = provider.call(L1Client.BRIEF_RETRIES, "eth_blockNumber").counter();
     return head > finalizedNumber && head + MAX_LAG >= checkedHead;
   }
 
-  /** The others are asked only if the current provider's head is old or stands still. */
+  /**
+   * Switches to a provider whose head is well ahead of the current provider's. The others are asked
+   * only if the current head is old or has not moved.
+   */
   private void leaveIfBehind() {
     long highest = Long.MIN_VALUE;
     String reason = "it is ahead of " + current.server();

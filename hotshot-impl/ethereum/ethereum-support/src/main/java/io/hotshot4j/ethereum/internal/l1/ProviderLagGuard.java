@@ -19,26 +19,33 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hides the lag of back ends, by the blocks that a client has seen. An answer that lacks such a
- * block is requested again. If that does not help, the request fails, unless the provider shows
- * that L1 has been reorganized or that the earlier answer was false. Thread-safe.
+ * Hides the lag between a provider's servers, by tracking the highest block that the client has
+ * seen. An answer that lacks a block already seen is requested again. If that does not help, the
+ * request fails, unless the provider shows that L1 has been reorganized or that the earlier answer
+ * was false. Thread-safe.
  */
 final class ProviderLagGuard {
   private static final String BLOCK = "eth_getBlockByNumber";
   private static final String HEAD = "eth_blockNumber";
 
-  /** So long after a receipt, or so many blocks, every back end is taken to have its block. */
+  /** After this time or {@code LAG_BLOCKS}, all servers are assumed to have a receipt's block. */
   private static final Duration LAG = Duration.ofMinutes(1);
 
   private static final int LAG_BLOCKS = 4;
 
-  /** Two weeks of Ethereum. Without a block's time, only a larger gap shows a false head. */
+  /**
+   * The largest gap that counts as lag if the provider gives no block timestamp: two weeks of
+   * Ethereum. A larger gap means that the head seen earlier was false.
+   */
   private static final int PLAUSIBLE_LAG_BLOCKS = 100_000;
 
-  /** How long a back end that is one block late may lack a new block. */
+  /** How long a server that is one block behind may lack a new block. */
   static final Duration SLOT = Duration.ofSeconds(15);
 
-  /** An address without code is more often wrong than new, so this wait is under a second. */
+  /**
+   * How often to ask for a contract that appears to have no code. Such an address is more often
+   * wrong than new, so the attempts take under a second.
+   */
   private static final int ATTEMPTS_FOR_CODE = 5;
 
   private record Receipt(long block, long nanos) {}
@@ -144,8 +151,10 @@ final class ProviderLagGuard {
   }
 
   /**
-   * Only a reorganization puts a newer block below the one that was seen. A block that L1 cannot
-   * have reached, even at one a second, was a false answer.
+   * Returns the provider's head, or throws if it is merely lagging. A head below the one seen
+   * earlier is accepted in two cases: it was mined later, which means a reorganization; or L1
+   * cannot have reached the earlier one even at a block per second, which means that answer was
+   * false.
    */
   private long headUnlessBehind(Endpoint provider, Duration retryTime, long before, Head seen)
       throws JsonException {
@@ -187,7 +196,8 @@ final class ProviderLagGuard {
   private Optional<Json> block(Endpoint provider, Duration retryTime, String tag)
       throws RpcException {
     try {
-      // This guard repeats a request for a number, but would replace "latest" by the missing head.
+      // Request a number through this guard, which retries it. "latest" bypasses the guard, which
+      // would replace it with the head that the provider lacks.
       Json block =
           tag.equals("latest")
               ? provider.call(retryTime, BLOCK, tag, false)

@@ -44,7 +44,10 @@ public final class Reverts {
     return find(error).map(it -> it.signature().replaceAll("\\(.*", "")).orElse("");
   }
 
-  /** Clients put the output into the data as it is, after a text, or into a nested object. */
+  /**
+   * Returns the text in which to search for the revert data. Ethereum clients put it into the
+   * error's data directly, after a text, or in a nested object.
+   */
   private static String output(RpcErrorException error) {
     return (error.data().plain() + " " + error.reason()).toLowerCase(Locale.ROOT);
   }

@@ -20,18 +20,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends an account's transactions to L1, one at a time. It names each hash before sending, outlasts
- * failed requests, and raises the fees of a transaction that waits too long.
+ * Sends an account's transactions to L1, one at a time. It reports each hash before sending,
+ * continues after failed requests, and raises the fees of a transaction that waits too long.
  *
- * <p>A {@linkplain #wallet wallet} shares its account, so it replaces no transaction but the one
- * that it waits for and its own that no pool shows. {@link Transfer} keeps it from paying twice. A
- * {@linkplain #writer writer} owns its account, and replaces whatever is stuck there. Not
- * thread-safe.
+ * <p>A {@linkplain #wallet wallet} shares its account with other programs, so it replaces only the
+ * transaction that it is waiting for, and earlier ones of its own that no pool shows. {@link
+ * Transfer} keeps it from paying twice. A {@linkplain #writer writer} owns its account, and
+ * replaces whatever is stuck there. Not thread-safe.
  */
 public final class Sender {
   private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
 
-  /** A wallet adds less than this to each gas limit, at random. */
+  /**
+   * The exclusive upper bound of the random amount that a wallet adds to each gas limit, so that
+   * equal payments have different hashes.
+   */
   static final int GAS_JITTER = 1024;
 
   private static final int MAX_RAISES = 8;
@@ -42,14 +45,17 @@ public final class Sender {
   private static final Duration POLL = Duration.ofSeconds(3);
   private static final Duration WAIT_FOR_OTHERS = Duration.ofMinutes(2);
 
-  /** Transactions, and the reads and waits that depend on them. */
+  /** The work of one payment: its transactions, and the reads and waits that depend on them. */
   @FunctionalInterface
   public interface Job<T> {
     /** Does the job. */
     T run(Payment payment) throws IOException, InterruptedException;
   }
 
-  /** How a nonce was used: by a transaction with this receipt, or else by another. */
+  /**
+   * How a nonce was used: by one of the attempt's transactions, which has this receipt, or else by
+   * a rival transaction.
+   */
   record Outcome(Optional<Json> receipt, Optional<Use> rival) {}
 
   /** Chooses where to look for the transaction that has used a nonce. */
@@ -68,7 +74,7 @@ public final class Sender {
   private final GasBudget budget;
   private final Payment payment;
 
-  /** A writer's last attempt, unless it is mined. */
+  /** A writer's last attempt, until it is mined. A later call with its nonce must outbid it. */
   private Optional<Attempt> posted = Optional.empty();
 
   private volatile Optional<BigInteger> balance = Optional.empty();
@@ -113,7 +119,8 @@ public final class Sender {
   /** Like {@link #wallet(L1Client, Payer, Consumer)}, with options. */
   public static Sender wallet(
       L1Client l1, Payer payer, Consumer<String> notices, PaymentOptions options) {
-    // A wallet acts once on what it has read, whereas a writer has a next round.
+    // Make reads monotonic: a wallet acts once on what it has read, whereas a writer can correct a
+    // stale read in its next round.
     l1.readMonotonically();
     return new Sender(
         l1,
@@ -164,8 +171,9 @@ public final class Sender {
   }
 
   /**
-   * Runs a job that pays. Once it has sent a transaction, any failure or interrupt names the hash.
-   * The same calls in a later job then resume those of the failed job.
+   * Runs a job that pays. Once it has sent a transaction, the message of any failure or interrupt
+   * includes the hash. Equal calls in a later job then resume those of the failed job instead of
+   * paying again.
    */
   public <T> T pay(Job<T> job) throws IOException, InterruptedException {
     return pay("", job);
@@ -224,7 +232,10 @@ public final class Sender {
     return count(head()) > nonce;
   }
 
-  /** A receipt has no reason, so this simulates the call again. Empty if that shows none. */
+  /**
+   * Returns the reason why a call reverted, as a suffix for a message; empty if none is found. A
+   * receipt has no reason, so this simulates the call again.
+   */
   String whyReverted(Call call) {
     try {
       estimate(call, "latest");
@@ -237,8 +248,9 @@ public final class Sender {
   }
 
   /**
-   * Waits for the account's pending transactions, on which the call's result may depend. One that a
-   * provider has shown before gets time to appear again, and is then taken to be dropped.
+   * Returns a new attempt with the account's next nonce. It first waits for the account's pending
+   * transactions, on which the call's result may depend. A transaction that a provider showed
+   * earlier gets some time to reappear, and is then considered dropped.
    */
   Attempt begin(Call call, String id) throws IOException, InterruptedException {
     for (long polls = 0; ; polls++) {
@@ -248,7 +260,8 @@ public final class Sender {
       boolean mayAppear = nonce < payment.journal().next() && polls < feeRaiseDelay.dividedBy(POLL);
       if (!mayAppear && !isPendingAnywhere(nonce)) {
         payment.journal().restartAt(nonce);
-        // With a stale nonce, an equal payment would otherwise have the last one's hash.
+        // Randomize the gas limit. With a stale nonce, an equal payment would otherwise have the
+        // same hash as the previous one.
         long gas = estimate(call, block) + time.random().nextInt(GAS_JITTER);
         return new Attempt(call, nonce, gas, origin(id, head), Optional.empty());
       }
@@ -263,7 +276,10 @@ public final class Sender {
     }
   }
 
-  /** Providers have different pools. Only the one in use must answer. */
+  /**
+   * Returns whether any provider has a pending transaction of the account with this nonce.
+   * Providers have different pools, so all are asked, but only the one in use must answer.
+   */
   private boolean isPendingAnywhere(long nonce) throws IOException {
     if (count("pending") > nonce) {
       return true;
@@ -289,7 +305,8 @@ public final class Sender {
   }
 
   /**
-   * A nonce that a reorganization has freed, and that nothing in the pool has, blocks later ones.
+   * Sends an empty transaction to the account itself for each unused nonce below this one that has
+   * no pending transaction. A reorganization can leave such a gap, which blocks all later nonces.
    */
   void closeGap(long nonce) throws IOException, InterruptedException {
     Call filler = new Call(Optional.of(address()), Bytes.EMPTY, BigInteger.ZERO);
@@ -301,7 +318,7 @@ public final class Sender {
     }
   }
 
-  /** Offers the transaction once in each round, until its nonce is used. */
+  /** Sends the attempt in each round, with higher fees if needed, until its nonce is used. */
   Outcome send(Attempt attempt, Search search) throws IOException, InterruptedException {
     int turn = 0;
     long lastRound = time.nanoTime() + MAX_RAISES * feeRaiseDelay.toNanos();
@@ -319,7 +336,8 @@ public final class Sender {
           throw e;
         }
         problem = e;
-        // A writer reports the cause at once, and goes on in its next call.
+        // A writer throws at once, and continues in its next call. A wallet throws at once only if
+        // no pool can have the transaction.
         isLast |= e instanceof L1Fault && (ownsAccount || !attempt.mayBePooled());
         boolean isBlocked = e instanceof L1Fault known && known.kind() == Kind.PENDING;
         wait = isBlocked || (attempt.wasAccepted() && !isLast) ? feeRaiseDelay : POLL;
@@ -341,7 +359,7 @@ public final class Sender {
         throw problem;
       }
       if (time.nanoTime() - began >= feeRaiseDelay.toNanos()) {
-        // A provider may accept a transaction and not pass it on.
+        // Switch providers: one may accept a transaction and not pass it on.
         l1.prefer(++turn % l1.providers().size());
       }
     }
@@ -395,7 +413,11 @@ public final class Sender {
     return isAccepted;
   }
 
-  /** A wallet outbids only its other payments, and otherwise what the chain may demand. */
+  /**
+   * Returns a wallet's next fees after a refusal. If another transaction holds the nonce, they
+   * outbid only this wallet's own payments, never someone else's transaction. After any other
+   * refusal, they rise to what the chain may demand.
+   */
   private Fees nextBid(Attempt attempt, FeePolicy feePolicy, Fees refused) {
     if (!attempt.isOutbid()) {
       return feePolicy.atLeast(refused.tip(), refused.cap());
@@ -411,7 +433,10 @@ public final class Sender {
     return chainId;
   }
 
-  /** Polls the nonce. Returns empty if it stays unused, and throws if the last poll fails. */
+  /**
+   * Polls until the attempt's nonce is used, and returns the outcome. Returns empty if the time
+   * runs out or the base fee exceeds the fee cap, and throws if the last poll fails.
+   */
   private Optional<Outcome> await(Attempt attempt, Search search, Duration limit)
       throws IOException, InterruptedException {
     long end = time.nanoTime() + limit.toNanos();
@@ -455,7 +480,7 @@ public final class Sender {
     if (receipt.isPresent() || !attempt.wasOffered()) {
       return Optional.of(new Outcome(receipt, Optional.empty()));
     }
-    // A missing receipt proves nothing, because it may come from a back end that lags.
+    // Search the blocks: a missing receipt proves nothing, as it may come from a lagging server.
     Optional<Use> use = search.with(new NonceSearch(l1, chainId(), address(), attempt.nonce));
     if (use.isPresent() && !attempt.has(use.get().transaction().field("hash").hash())) {
       return Optional.of(new Outcome(Optional.empty(), use));
@@ -468,7 +493,10 @@ public final class Sender {
     return Optional.empty();
   }
 
-  /** No fee gets a transaction past a gap. Earlier ones that are back in the pool may close it. */
+  /**
+   * Throws if an earlier nonce of the account is unused, because no fee gets a transaction past
+   * that gap. Until the wait is over, it tolerates a gap that pending transactions may still fill.
+   */
   private void requireNoGap(long nonce, boolean isOver) throws IOException {
     if (count(head()) < nonce && (isOver || count("pending") < nonce)) {
       throw new L1Fault(
@@ -481,7 +509,8 @@ public final class Sender {
 
   private long estimate(Call call, String block) throws IOException {
     if (call.wei().signum() > 0) {
-      requireFunds(readBalance(), call.wei()); // Clients report this in different words.
+      // Check the balance here, because Ethereum clients word this error differently.
+      requireFunds(readBalance(), call.wei());
     }
     return call.estimate(l1, address(), block);
   }
@@ -519,7 +548,7 @@ public final class Sender {
     return feePolicy;
   }
 
-  /** Some pools accept a transaction that its sender cannot pay for, and never mine it. */
+  /** Throws if the funds are too low. Some pools accept such a transaction, and never mine it. */
   private void requireFunds(BigInteger funds, BigInteger cost) throws IOException {
     if (funds.compareTo(cost) < 0) {
       throw new L1Fault(

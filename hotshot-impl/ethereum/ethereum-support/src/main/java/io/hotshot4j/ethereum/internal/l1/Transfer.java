@@ -11,19 +11,19 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Makes one call of a wallet at most once. The rule is that a call which has been offered keeps its
- * nonce, whatever a provider has answered, until a finalized block has used that nonce without
- * making the call. All else here only decides between waiting and failing.
+ * Executes one call of a wallet at most once. Once the call has been sent to a provider, it keeps
+ * its nonce, whatever the provider answered, until a finalized block has used that nonce without
+ * making the call. The rest of this class only decides whether to wait or to fail.
  */
 final class Transfer {
   private static final int MAX_STALE_NONCES = 3;
 
-  /** Ethereum finalizes a block within 19 minutes, unless it has trouble. */
+  /** How long to wait for finality. Ethereum normally finalizes a block within 19 minutes. */
   private static final Duration WAIT_FOR_FINALITY = Duration.ofMinutes(25);
 
   private static final Duration POLL = Duration.ofSeconds(6);
 
-  /** The meaning of a transaction that has the nonce and was not sent for this call. */
+  /** Classifies a transaction that has used this call's nonce but was not sent by this attempt. */
   private enum Rival {
     /** The account's owner has made the same call, usually with higher fees. */
     SPEED_UP,
@@ -65,7 +65,7 @@ final class Transfer {
     this.guard = guard;
   }
 
-  /** Returns the attempt that is not finally settled, if it was offered. */
+  /** Returns the current attempt, if it was sent and has not been given up. */
   Optional<Attempt> inDoubt() {
     return inDoubt.filter(Attempt::wasOffered);
   }
@@ -101,7 +101,7 @@ final class Transfer {
             .formatted(sender.address()));
   }
 
-  /** Returns a receipt, or empty once the attempt can never make the call. */
+  /** Sends an attempt and returns its receipt, or empty once it can never make the call. */
   private Optional<Json> settle(Attempt attempt, boolean isResumed)
       throws IOException, InterruptedException {
     long end = time.nanoTime() + WAIT_FOR_FINALITY.toNanos();
@@ -167,7 +167,8 @@ final class Transfer {
       return use.way() == Way.AUTHORIZATION ? Rival.CANCELLATION : Rival.DELEGATED;
     }
     boolean isSame = Call.of(mined).equals(call);
-    // Wallets usually keep the gas limit, which differs between equal payments.
+    // An equal gas limit marks a speed-up: wallet apps usually keep the limit, whereas it differs
+    // between equal payments.
     if (isSame && mined.field("gas").counter() == attempt.gas) {
       return Rival.SPEED_UP;
     }
@@ -176,14 +177,18 @@ final class Transfer {
     if (age <= 0 && outbids && isSame) {
       return Rival.SPEED_UP;
     }
-    // Between two calls, the owner may have paid by hand, and only the clock would deny it.
+    // An older transaction that did not outbid ours is another payment, except for an equal call on
+    // a resumed attempt: the owner may have paid by hand in between, and only the clock denies it.
     if (age >= 0 && !outbids && !attempt.wasAccepted() && !(isSame && isResumed)) {
       return Rival.OTHER_PAYMENT;
     }
     return isSame ? Rival.UNCLEAR : Rival.CANCELLATION;
   }
 
-  /** The caller is told once, and a repeated payment is then wanted despite the failure. */
+  /**
+   * Records that the caller has been told of the attempt's failure. It is told only once: if it
+   * repeats the payment, it wants to pay despite the failure.
+   */
   private void fail(Attempt attempt) throws IOException {
     attempt.markFailed();
     journal.put(attempt);
@@ -198,7 +203,11 @@ final class Transfer {
             .formatted(attempt, other));
   }
 
-  /** A payment without an id must be able to end, or it would block every equal one. */
+  /**
+   * Returns the exception for a replacement that may or may not be this payment. A payment without
+   * an id adopts that transaction, so that a repeat ends it; otherwise it would block every equal
+   * payment.
+   */
   private IOException unclear(Attempt attempt, Hash other) throws IOException {
     String problem =
         ("the %s was replaced by %s, which makes an equal payment, but may be another; check"
@@ -216,7 +225,10 @@ final class Transfer {
                 : "If not, pay with a new id once it is final"));
   }
 
-  /** Every repeat fails too: sending could pay twice, and a success could be false. */
+  /**
+   * Returns the exception for a replacement in which the account's delegated code may have paid.
+   * Every repeat fails too, because sending could pay twice and reporting success could be false.
+   */
   private IOException delegated(Attempt attempt, Hash other) {
     inDoubt = Optional.empty();
     return new IOException(

@@ -10,13 +10,16 @@ import java.util.function.Consumer;
  * The settings of a {@linkplain Sender#wallet wallet}.
  *
  * @param maxGasPrice in wei
- * @param deferred if present, a payment that has succeeded can be resumed until the step that this
- *     receives is run. A command does that when it has printed its result
+ * @param deferred if present, receives the step that marks a successful payment as complete; until
+ *     that runs, the payment can be resumed. A command runs it after printing its result
  */
 public record WalletSettings(
     Optional<Path> journal, long maxGasPrice, Optional<Consumer<Completion>> deferred)
     implements PaymentOptions {
-  /** Records that the user knows of a wallet's payments, so that equal calls pay again. */
+  /**
+   * Records in the journal that the user has seen the result of a wallet's payments, so that an
+   * equal call pays again instead of resuming one.
+   */
   @FunctionalInterface
   public interface Completion {
     /** Writes the record. */

@@ -14,25 +14,39 @@ import java.util.function.Supplier;
  * wrote last is active, and so is one that has seen nobody write. The others stand by, and send a
  * call only after it has been due for longer than an active writer needs.
  *
- * <p>Anyone can post a state, so an <em>established</em> writer ignores some states of others, and
- * twice as many after each takeover. The limit lets one of two established writers yield.
+ * <p>A writer is <em>established</em> once it has written alone for 2 minutes or has taken over
+ * twice. Because anyone can post a state, such a writer stays active despite a limited number of
+ * states from others, which doubles with each takeover. The limit makes one of two established
+ * writers yield.
  */
 final class WriterStandby {
   private static final long MAX_BLOCK_SECONDS = 12;
 
-  /** An active writer may have to finish two transactions, and then send two more. */
+  /**
+   * The shortest wait of a standby writer, in L1 blocks. The active writer may have to finish two
+   * transactions, and then send two more.
+   */
   private static final int MIN_BLOCKS = 6;
 
-  /** Each wait has a random length, so that one of several writers takes over first. */
+  /**
+   * The longest wait of a standby writer, in L1 blocks. Each wait has a random length, so that one
+   * of several writers takes over first.
+   */
   private static final int MAX_BLOCKS = 12;
 
-  /** For signatures, and polls for receipts. */
+  /** Extra waiting time for the active writer to collect signatures and poll for receipts. */
   private static final Duration MARGIN = Duration.ofSeconds(5);
 
-  /** A call in the pending block is mined by then, unless it was sent only to be seen there. */
+  /**
+   * Extra waiting time while another writer's call is in the pending block. Such a call is mined by
+   * then, unless it was sent only to hold other writers back.
+   */
   private static final Duration PENDING = Duration.ofSeconds(2 * MAX_BLOCK_SECONDS);
 
-  /** Writers that start or take over together have seen each other by then. */
+  /**
+   * How long a writer must write alone to become established. Writers that start or take over
+   * together have seen each other by then.
+   */
   private static final Duration ALONE = Duration.ofMinutes(2);
 
   private static final int FIRST_TOLERANCE = 8;
@@ -44,7 +58,7 @@ final class WriterStandby {
     CONFIRM
   }
 
-  /** Each provider has its own waits, so that a dishonest one cannot end those of the others. */
+  /** Identifies a wait. Waits are per provider, so that a dishonest one cannot end the others. */
   private record Key(Duty duty, int provider) {}
 
   private record Wait(long height, long sinceNanos, long nanos) {}
@@ -53,16 +67,16 @@ final class WriterStandby {
   private final Supplier<Duration> interval;
   private final Map<Key, Wait> waits = new HashMap<>();
 
-  /** If the contract is above this height, another writer has written last. */
+  /** The height that this writer claims. If the contract is above it, another has written last. */
   private long own;
 
   private boolean isStandby;
   private int provider;
 
-  /** Whether the last wait has run out, until no confirm is due. */
+  /** Whether this writer's last wait has expired. Reset once no confirmation is due. */
   private boolean hasTakenOver;
 
-  /** When this writer's first call since it stood by was mined. */
+  /** When this writer's first call was mined since it was last on standby. */
   private OptionalLong aloneSinceNanos = OptionalLong.empty();
 
   private boolean isEstablished;
@@ -115,7 +129,10 @@ final class WriterStandby {
     waits.clear();
   }
 
-  /** Returns the height that this writer would have posted when it began to wait, if it waits. */
+  /**
+   * Returns the height that this writer would have posted when it began to wait for another writer;
+   * empty if it is not waiting.
+   */
   Optional<Long> awaited() {
     return Optional.ofNullable(waits.get(new Key(Duty.POST, provider))).map(Wait::height);
   }
@@ -132,7 +149,8 @@ final class WriterStandby {
    */
   boolean leaves(Duty duty, long height, boolean isPending) throws IOException {
     isStandby |= isPending && !isTolerant();
-    // After a second wait, a busy node could no longer prove the state.
+    // After a takeover, confirm without waiting again: by the end of a second wait, a busy node
+    // could no longer prove the state.
     if (!isStandby || (duty == Duty.CONFIRM && hasTakenOver)) {
       return false;
     }
@@ -144,7 +162,8 @@ final class WriterStandby {
     }
     hasTakenOver = left(wait) + (isPending ? PENDING.toNanos() : 0) <= 0;
     if (hasTakenOver) {
-      isEstablished |= takeovers > 0; // A third party may never leave it alone.
+      // A second takeover establishes it too: a third party may never let it write alone.
+      isEstablished |= takeovers > 0;
       takeovers = Math.min(takeovers + 1, MAX_DOUBLINGS);
       ignored = 0;
     }

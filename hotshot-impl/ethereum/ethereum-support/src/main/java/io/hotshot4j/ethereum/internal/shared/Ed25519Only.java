@@ -14,7 +14,7 @@ public final class Ed25519Only {
 
   private Ed25519Only() {}
 
-  /** Returns why a feature does not work in a network, if its keys are of another scheme. */
+  /** Returns an error message if a member's key is not an Ed25519 key, and otherwise empty. */
   public static Optional<String> objection(String feature, Genesis genesis) {
     return genesis.committee().members().stream()
         .map(Member::key)

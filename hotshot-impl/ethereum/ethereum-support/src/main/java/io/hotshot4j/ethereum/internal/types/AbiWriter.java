@@ -7,39 +7,39 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes the arguments of a contract's function. Those of a fixed length stand in their place, of
- * the others there is the offset of what follows behind.
+ * Encodes the arguments of a contract call in the Solidity ABI. Static values are written in place.
+ * A dynamic value is written after them, with its offset in its place.
  */
 public final class AbiWriter {
   private static final int WORD = Hash.LENGTH;
 
-  /** A word in its place, or what stands behind. */
+  /** One encoded argument: a static word, or the content of a dynamic value. */
   private record Part(boolean isFixed, Bytes content) {}
 
   private final List<Part> parts = new ArrayList<>();
 
-  /** The first four bytes of a call: whom it is for, {@code name(type,type)}. */
+  /** Returns the 4-byte selector of a function with the signature {@code name(type,type)}. */
   public static Bytes selector(String function) {
     return Bytes.wrap(Keccak.hash(Bytes.ofUtf8(function)).toByteArray(), 0, 4);
   }
 
-  /** A word. */
+  /** Appends a 32-byte word. */
   public AbiWriter word(Hash value) {
     parts.add(new Part(true, Bytes.wrap(value.toByteArray())));
     return this;
   }
 
-  /** An unsigned number. */
+  /** Appends an unsigned number. */
   public AbiWriter number(long value) {
     return word(Words.word(value));
   }
 
-  /** An address. */
+  /** Appends an address. */
   public AbiWriter address(EthereumAddress value) {
     return word(Words.word(Words.number(value.bytes())));
   }
 
-  /** Bytes of any length. */
+  /** Appends a dynamic {@code bytes} value. */
   public AbiWriter bytes(Bytes value) {
     int padding = (WORD - value.length() % WORD) % WORD;
     CanonicalWriter content =
@@ -51,13 +51,13 @@ public final class AbiWriter {
     return this;
   }
 
-  /** A structure that has a field of any length. */
+  /** Appends a struct that has at least one dynamic field. */
   public AbiWriter structure(AbiWriter fields) {
     parts.add(new Part(false, fields.toBytes()));
     return this;
   }
 
-  /** A list of structures that have a field of any length. */
+  /** Appends an array of structs that have at least one dynamic field. */
   public AbiWriter list(List<AbiWriter> structures) {
     AbiWriter items = new AbiWriter();
     structures.forEach(items::structure);
@@ -72,7 +72,7 @@ public final class AbiWriter {
     return this;
   }
 
-  /** The arguments. */
+  /** Returns the encoded arguments, without a selector. */
   public Bytes toBytes() {
     CanonicalWriter heads = new CanonicalWriter(1024);
     CanonicalWriter tails = new CanonicalWriter(1024);
@@ -89,7 +89,7 @@ public final class AbiWriter {
     return heads.raw(tails.toBytes()).toBytes();
   }
 
-  /** The data of a call with these arguments. */
+  /** Returns the calldata for a function: its selector, then these arguments. */
   public Bytes call(String function) {
     return new CanonicalWriter(1024).raw(selector(function)).raw(toBytes()).toBytes();
   }

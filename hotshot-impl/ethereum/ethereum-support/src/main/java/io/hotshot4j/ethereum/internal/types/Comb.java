@@ -27,7 +27,7 @@ final class Comb {
       int top = Integer.highestOneBit(i);
       sums[i] = i == top ? sums[top / 2].timesPow2(columns) : sums[top].add(sums[i - top]);
     }
-    // None is infinity: the order is prime, and above each of their factors.
+    // No entry is the point at infinity: each multiplier is below the curve's prime order.
     point.getCurve().normalizeAll(sums, 1, sums.length - 1, null);
     table = point.getCurve().createCacheSafeLookupTable(sums, 1, sums.length - 1);
   }

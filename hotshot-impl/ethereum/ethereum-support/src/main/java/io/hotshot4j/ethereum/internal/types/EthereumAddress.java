@@ -36,7 +36,8 @@ public record EthereumAddress(Bytes bytes) implements Comparable<EthereumAddress
           what + " is null; give its address as 0x and 40 hex digits");
     }
     if (!text.matches("0[xX][0-9a-fA-F]{40}")) {
-      // Anything but a word or a near-address may be a key, a mnemonic or a URL in the wrong place.
+      // Quote only a short word or something like an address. Any other text may be a misplaced
+      // key, mnemonic or URL.
       boolean isHarmless = text.strip().matches("\\S{0,16}|0[xX]\\S{0,44}|\\p{XDigit}{38,42}");
       String shown = isHarmless ? "'" + text + "'" : "a text of " + text.length() + " characters";
       throw new IllegalArgumentException(
@@ -60,7 +61,7 @@ public record EthereumAddress(Bytes bytes) implements Comparable<EthereumAddress
     return new EthereumAddress(Bytes.wrap(Keccak.hash(encoded).toByteArray()).slice(12, LENGTH));
   }
 
-  /** The address that belongs to the uncompressed coordinates of a public key. */
+  /** Returns the address of a public key, given its uncompressed coordinates. */
   static EthereumAddress ofPublicKey(Bytes coordinates) {
     byte[] hash = Keccak.hash(coordinates).toByteArray();
     return new EthereumAddress(Bytes.wrap(hash, Hash.LENGTH - LENGTH, LENGTH));

@@ -20,10 +20,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A committee as contracts know it: addresses, ascending, with their stakes. Members without an
- * address share the first seat, that of the address zero, for which nobody can sign.
+ * A committee in the form that contracts use: Ethereum addresses in ascending order, with their
+ * stakes. Members without an address share the first entry, the zero address, for which nobody can
+ * sign.
  *
- * @param stakes by address
+ * @param stakes the stake of each address
  */
 public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
   private static final String TAG = "hotshot4j/member-addresses";
@@ -36,10 +37,10 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
   }
 
   /**
-   * The first committee of a network, whose addresses stand in the application's part of the
-   * genesis; empty if it was founded without.
+   * Returns a network's first committee, from the addresses in the genesis's application data;
+   * empty if the genesis has none.
    *
-   * @throws DecodeException if that part begins like addresses and is something else
+   * @throws DecodeException if that data has the tag of an address list but is not a valid one
    */
   public static Optional<EthereumCommittee> of(Genesis genesis) throws DecodeException {
     Optional<List<Optional<MemberAddress>>> addresses = read(genesis);
@@ -50,7 +51,7 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
 
   /**
    * Returns the verified addresses of a network's first members in their order, or an empty list if
-   * it was founded without.
+   * the genesis has none.
    *
    * @throws DecodeException as {@link #of(Genesis)} does
    */
@@ -86,11 +87,11 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
   }
 
   /**
-   * The application's part of a genesis that names the addresses of a committee; nothing if no
-   * member has one.
+   * Returns the genesis application data that lists a committee's addresses; no bytes if no member
+   * has one.
    *
-   * @param addresses in the order of the members, absent for those without
-   * @throws DecodeException naming the member whose address is not proven to be its own
+   * @param addresses in the order of the members, empty for a member without an address
+   * @throws DecodeException if the proof of an address is invalid; the message names the member
    */
   public static Bytes genesisOf(Committee committee, List<Optional<MemberAddress>> addresses)
       throws DecodeException {
@@ -132,8 +133,8 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
   }
 
   /**
-   * Returns the {@link #hash} of the next committee, which the application's part of a sequencer's
-   * ending header has behind its first byte. Empty for any other header.
+   * Returns the {@link #hash} of the next committee from a sequencer's header that ends an epoch,
+   * where it follows the first byte of the application data. Empty for any other header.
    */
   public static Optional<Hash> nextHash(BlockHeader header) {
     Bytes part = header.application();
@@ -174,7 +175,7 @@ public record EthereumCommittee(SortedMap<EthereumAddress, Long> stakes) {
     return Keccak.hash(encoded());
   }
 
-  /** The stake of an address; 0 for a stranger. */
+  /** Returns the stake of an address, or 0 if it is not a member's. */
   public long stakeOf(EthereumAddress address) {
     return stakes.getOrDefault(address, 0L);
   }

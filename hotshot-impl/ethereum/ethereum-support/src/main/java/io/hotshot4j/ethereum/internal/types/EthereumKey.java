@@ -43,7 +43,7 @@ public final class EthereumKey {
 
   /** Derives a member's Ethereum key from its consensus key, so that it needs only one key file. */
   public static EthereumKey ofMember(Function<String, byte[]> deriveSecret) {
-    // A number beyond the order comes up once in 2^128 keys.
+    // The secret is out of the curve's range for only one in 2^128 keys.
     return of(Bytes.wrap(deriveSecret.apply("ethereum")));
   }
 
@@ -63,7 +63,10 @@ public final class EthereumKey {
     return new EthereumSignature(r, s, signer.isOdd == isNegated ? 0 : 1);
   }
 
-  /** Notes the parity of the nonce's point. Finding it by recovery costs more than signing. */
+  /**
+   * An ECDSA signer that records the y parity of the nonce's point, because finding the parity by
+   * recovery costs more than signing.
+   */
   private static final class PointKeepingSigner extends ECDSASigner {
     boolean isOdd;
 
@@ -81,7 +84,7 @@ public final class EthereumKey {
     }
   }
 
-  /** The point that a number leads to. */
+  /** Returns the curve's generator multiplied by a scalar. */
   static ECPoint multiply(BigInteger number) {
     return new FixedPointCombMultiplier().multiply(Secp256k1.CURVE.getG(), number).normalize();
   }

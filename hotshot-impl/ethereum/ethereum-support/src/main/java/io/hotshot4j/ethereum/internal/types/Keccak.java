@@ -8,7 +8,7 @@ import org.bouncycastle.crypto.digests.KeccakDigest;
 public final class Keccak {
   private Keccak() {}
 
-  /** Of some bytes. */
+  /** Returns the Keccak-256 hash of the bytes. */
   public static Hash hash(Bytes bytes) {
     KeccakDigest digest = new KeccakDigest(256);
     byte[] input = bytes.toByteArray();

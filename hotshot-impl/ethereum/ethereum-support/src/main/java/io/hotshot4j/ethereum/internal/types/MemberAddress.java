@@ -8,14 +8,14 @@ import io.hotshot4j.api.types.PublicKey;
 import java.util.function.Function;
 
 /**
- * The Ethereum address with which a member signs for contracts, and its signature over the member's
- * key: nobody can claim another one's address.
+ * The Ethereum address with which a member signs for contracts, and a proof that keeps members from
+ * claiming an address that is not theirs.
  *
- * @param address of the member
- * @param proof signature by that address
+ * @param address the member's address
+ * @param proof that address's signature over the member's consensus key
  */
 public record MemberAddress(EthereumAddress address, EthereumSignature proof) {
-  /** Bytes of the encoding. */
+  /** The length of the encoding, in bytes. */
   public static final int LENGTH = EthereumAddress.LENGTH + EthereumSignature.LENGTH;
 
   private static final String TAG = "hotshot4j/member-address";
@@ -26,12 +26,12 @@ public record MemberAddress(EthereumAddress address, EthereumSignature proof) {
     return new MemberAddress(key.address(), key.sign(claim(member)));
   }
 
-  /** Whether the holder of the address says that it belongs to a member. */
+  /** Returns whether the proof is this address's signature over the member's key. */
   public boolean belongsTo(PublicKey member) {
     return proof.signer(claim(member)).filter(address::equals).isPresent();
   }
 
-  /** Address, then proof. */
+  /** Returns the encoding: the address, then the proof. */
   public Bytes encoded() {
     return new CanonicalWriter(LENGTH).raw(address.bytes()).raw(proof.encoded()).toBytes();
   }

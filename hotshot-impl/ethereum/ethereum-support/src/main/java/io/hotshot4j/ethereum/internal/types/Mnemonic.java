@@ -10,8 +10,8 @@ import org.bouncycastle.crypto.macs.HMac;
 import org.bouncycastle.crypto.params.KeyParameter;
 
 /**
- * The words from which wallets compute their keys (BIP-39), and the accounts as they number them:
- * {@code m/44'/60'/0'/0/0} and following (BIP-32, BIP-44).
+ * Derives Ethereum keys from a mnemonic as wallets do (BIP-39), for the accounts {@code
+ * m/44'/60'/0'/0/0} and following (BIP-32, BIP-44).
  */
 public final class Mnemonic {
   private static final int HARDENED = 1 << 31;
@@ -58,7 +58,7 @@ public final class Mnemonic {
     return ((KeyParameter) generator.generateDerivedParameters(512)).getKey();
   }
 
-  /** Key and chain code, 32 bytes each, below others. */
+  /** Derives a BIP-32 child node. A node is a 32-byte key followed by a 32-byte chain code. */
   private static byte[] child(byte[] node, int index) {
     BigInteger key = Words.number(Bytes.wrap(node, 0, 32));
     byte[] data = new byte[37];

@@ -65,7 +65,7 @@ public final class MnemonicWords {
     return String.join(" ", words);
   }
 
-  /** The build takes the list from web3j. */
+  /** Loads the English word list of BIP-39, which the build takes from web3j. */
   private static List<String> english() {
     try (InputStream in = MnemonicWords.class.getResourceAsStream("en-mnemonic-word-list.txt")) {
       return TextFileDecoder.decode(in.readAllBytes()).lines().toList();

@@ -4,10 +4,7 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.DecodeException;
 import java.math.BigInteger;
 
-/**
- * Reads Ethereum's encoding of nested lists (RLP), item by item, and takes the one encoding of a
- * value only.
- */
+/** Reads Ethereum's encoding of nested lists (RLP) item by item, in its canonical form only. */
 public final class RlpReader {
   private static final int SHORT = 55;
 
@@ -20,7 +17,7 @@ public final class RlpReader {
   private final Bytes source;
   private int position;
 
-  /** Of some bytes. */
+  /** Creates a reader of these bytes. */
   public RlpReader(Bytes source) {
     this.source = source;
   }
@@ -31,9 +28,9 @@ public final class RlpReader {
   }
 
   /**
-   * The next item, which is no list.
+   * Reads the next item, which must be a byte string.
    *
-   * @param what it is, for messages
+   * @param what the item's name in error messages
    */
   public Bytes bytes(String what) throws DecodeException {
     int first = first(what);
@@ -50,7 +47,7 @@ public final class RlpReader {
     return content;
   }
 
-  /** The next item, a number of at most so many bits. */
+  /** Reads the next item as an unsigned number of at most {@code bits} bits. */
   public BigInteger number(int bits, String what) throws DecodeException {
     Bytes content = bytes(what);
     if (!content.isEmpty() && content.get(0) == 0) {
@@ -63,7 +60,7 @@ public final class RlpReader {
     return value;
   }
 
-  /** The next item, a list. */
+  /** Reads the next item, which must be a list, and returns a reader of its items. */
   public RlpReader list(String what) throws DecodeException {
     int first = first(what);
     if (first < LIST) {
@@ -96,7 +93,10 @@ public final class RlpReader {
     return source.get(position) & 0xff;
   }
 
-  /** Skips the head, whose first byte says how long the content is, and the content. */
+  /**
+   * Consumes the next item and returns its content. {@code said} is the length code from its first
+   * byte: the length itself up to 55, and otherwise 55 plus the size of the length field.
+   */
   private Bytes content(int said, String what) throws DecodeException {
     int head = 1 + Math.max(0, said - SHORT);
     long length = said <= SHORT ? said : length(said - SHORT, what);

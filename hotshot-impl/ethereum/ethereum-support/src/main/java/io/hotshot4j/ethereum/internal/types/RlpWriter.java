@@ -34,7 +34,7 @@ public final class RlpWriter {
     return bytes(Bytes.wrap(bytes, from, bytes.length - from));
   }
 
-  /** The same. */
+  /** Appends a number that is not negative. */
   public RlpWriter number(long value) {
     return number(BigInteger.valueOf(value));
   }

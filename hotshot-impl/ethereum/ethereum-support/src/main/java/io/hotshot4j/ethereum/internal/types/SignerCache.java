@@ -11,18 +11,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks signatures with the same results as {@link EthereumSignature#signer}, and faster for
- * accounts that sign often. Only successful recoveries fill it. Thread-safe.
+ * accounts that sign often. Only successful recoveries add an account to the cache. Thread-safe.
  */
 public final class SignerCache {
   /** The memory that an account takes at most. */
   public static final int BYTES_PER_ACCOUNT = 4_400;
 
-  /** A table costs about as much as a recovery, so an account gets it only after so many. */
+  /**
+   * The number of recoveries after which an account gets a precomputed table. Building one costs
+   * about as much as a recovery.
+   */
   static final int RECOVERIES = 4;
 
   private static final int KEY_ROWS = 6;
 
-  /** Built at its first use, which many nodes never have. */
+  /** Holds the generator's precomputed table. Built lazily, because many nodes never use it. */
   private static final class Generator {
     static final Comb TABLE = new Comb(Secp256k1.CURVE.getG(), 12);
   }
@@ -34,7 +37,7 @@ public final class SignerCache {
 
   private final int capacity;
 
-  /** The least recently used comes first. Guarded by this. */
+  /** The cached accounts, least recently used first. Guarded by this. */
   private final Map<BigInteger, Entry> accounts = new LinkedHashMap<>(16, 0.75f, true);
 
   /** Creates a cache for so many accounts. */
@@ -48,7 +51,7 @@ public final class SignerCache {
     if (table != null && recovers(table, hash, signature)) {
       return true;
     }
-    // A table never refuses: another key could have the same address.
+    // A mismatch with the table is not final, because another key could have the same address.
     Optional<ECPoint> key = signature.key(hash).filter(it -> Secp256k1.address(it).equals(account));
     if (key.isPresent()) {
       Entry entry = add(account);
@@ -60,8 +63,9 @@ public final class SignerCache {
   }
 
   /**
-   * Recovery gives Q = (sR - eG) / r, so it gives this key exactly if (eG + rQ) / s is the point R
-   * that the signature names. Ordinary verification would also accept -R, and x = r + n.
+   * Returns whether recovery from the signature would give this key. Recovery gives Q = (sR - eG) /
+   * r, so it gives this key exactly if (eG + rQ) / s is the point R that the signature names.
+   * Ordinary verification would also accept -R, and x = r + n.
    */
   static boolean recovers(Comb key, Hash hash, EthereumSignature signature) {
     BigInteger inverse = Secp256k1.inverse(signature.s());
@@ -86,7 +90,10 @@ public final class SignerCache {
     return entry;
   }
 
-  /** A comparable key keeps the map fast if hash codes collide, and holds no slice of a block. */
+  /**
+   * Returns the map key for an account. It is comparable, which keeps the map fast if hash codes
+   * collide, and retains no slice of a block's bytes.
+   */
   private static BigInteger keyOf(EthereumAddress account) {
     return Words.number(account.bytes());
   }

@@ -104,7 +104,10 @@ final class TransactionDecoder {
     return new SignedTransaction(transaction, signature, encoded, sender);
   }
 
-  /** Behind 35 stands twice the chain id; 27 and 28 are from before there was one. */
+  /**
+   * Returns the chain id in a legacy signature's v, which is 35 + 2 * chain id + parity (EIP-155).
+   * The values 27 and 28 have no chain id, and are refused.
+   */
   private static long protectedChain(BigInteger last) throws DecodeException {
     if (last.equals(BigInteger.valueOf(27)) || last.equals(BigInteger.valueOf(28))) {
       throw new DecodeException(

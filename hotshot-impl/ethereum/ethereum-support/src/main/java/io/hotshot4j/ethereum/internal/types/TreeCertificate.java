@@ -57,12 +57,15 @@ public record TreeCertificate(
     return ByteBuffer.wrap(state.get(word).toByteArray()).getLong(Hash.LENGTH - Long.BYTES);
   }
 
-  /** Returns an objection unless more than a third of this epoch's stake has signed. */
+  /**
+   * Returns why a client must reject this certificate, or empty if more than a third of this
+   * epoch's stake has signed it.
+   */
   public Optional<String> objectionOfClient(Membership epoch) {
     return objection(epoch, committee::hasHonest, "more than a third");
   }
 
-  /** Returns an objection unless a quorum of this epoch has signed. */
+  /** Returns why a member must reject this certificate; empty if the epoch's quorum signed it. */
   public Optional<String> objectionOfMember(Membership epoch) {
     return objection(epoch, committee::isQuorum, "more than two thirds");
   }

@@ -4,11 +4,11 @@ import io.hotshot4j.api.types.Bytes;
 import io.hotshot4j.api.types.Hash;
 import java.math.BigInteger;
 
-/** Numbers as words of 32 bytes, big-endian. */
+/** Converts between unsigned numbers and 32-byte big-endian words. */
 final class Words {
   private Words() {}
 
-  /** The word of a number from 0 to 2^256, exclusive. */
+  /** Returns the word for a number from 0 to 2^256, exclusive. */
   static Hash word(BigInteger number) {
     if (number.signum() < 0 || number.bitLength() > 256) {
       throw new IllegalArgumentException(number + " does not fit in 256 bits");
