@@ -32,13 +32,13 @@ final class BatchReader {
   private final boolean needsBridge;
   private final Optional<Function<L1Bridge, Optional<String>>> bridge;
 
-  /** Empty until it is read, and again after a doubt. */
+  /** The inbox's constants as last read. Empty before the first read, and after {@link #doubt}. */
   private volatile Optional<Provider.Terms> known = Optional.empty();
 
-  /** The terms that two answers in a row have given, so that one false answer is not kept. */
+  /** The inbox's constants once two answers in a row agree, so that one false one is not kept. */
   private volatile Optional<Provider.Terms> repeated = Optional.empty();
 
-  /** The batches of the blocks that other members name, by number. */
+  /** The batches for the lower L1 blocks that other members have signed, by block number. */
   private final NavigableMap<Long, L1Batch> lower = new TreeMap<>();
 
   private int turn;
@@ -57,8 +57,8 @@ final class BatchReader {
   }
 
   /**
-   * Checks the configuration. Once the chain has this inbox, a provider that contradicts it is
-   * wrong, and must not keep the node from starting.
+   * Checks the configured inbox at a start, unless the chain already follows it. In that case a
+   * provider that contradicts it is wrong, and must not keep the node from starting.
    */
   void checkAtStart(Optional<L1Position> position) throws IOException {
     if (!position.map(L1Position::inbox).equals(Optional.of(inbox))) {
@@ -136,7 +136,7 @@ final class BatchReader {
         });
   }
 
-  /** Reads everything again next time, in case an answer was false. */
+  /** Discards the cached constants and batches, in case an answer was false. */
   void doubt() {
     lower.clear();
     known = Optional.empty();
@@ -184,7 +184,8 @@ final class BatchReader {
                     + " or the contract is not a genuine inbox")
                 .formatted(Fields.shown(inbox)));
       }
-      // Another contract may have passed for a plain inbox until the chain followed it.
+      // Check the bridge again for each deposit: the contract may have posed as a plain inbox until
+      // the chain followed it.
       if (position.isPresent()) {
         requireAllowed(terms.bridge().get().activated());
       }
@@ -200,8 +201,9 @@ final class BatchReader {
   }
 
   /**
-   * Reads each block once. Faulty members may name more blocks than the provider serves in one
-   * poll, or one from before the inbox existed, so each poll starts with another.
+   * Reads and caches the batches for the lower L1 blocks that other members have signed. Each poll
+   * starts with a different block, because faulty members may name more blocks than the provider
+   * serves in one poll, or one from before the inbox existed.
    */
   private void readLower(long first, List<Long> named) {
     lower.values().removeIf(old -> old.first() != first || !named.contains(old.block().number()));

@@ -25,7 +25,7 @@ record BatchSignature(PublicKey signer, long number, Hash batch, Signature signa
     return writer.i64(number).hash(batch).raw(signature.encoded()).toBytes().toFrame();
   }
 
-  /** Copies the frame, whose buffer may be much larger. */
+  /** Decodes a frame. It copies the bytes, so as not to retain a buffer that may be much larger. */
   static BatchSignature of(ByteBuffer frame) throws DecodeException {
     if (frame.remaining() != BYTES) {
       throw new DecodeException("the frame of a signature has " + BYTES + " bytes");

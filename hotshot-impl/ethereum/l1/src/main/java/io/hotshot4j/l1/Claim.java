@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a state machine's bridge needs to pay a withdrawal. Anyone may send it. It never expires
- * once L1 has finalized the confirmation of its root.
+ * The proof with which a state machine's bridge pays out a withdrawal. Anyone may send it. It never
+ * expires once L1 has finalized the confirmation of its root.
  *
  * @param count a number of withdrawals whose root the bridge has stored
  * @param path the withdrawal's audit path to that root

@@ -19,7 +19,10 @@ final class Fields {
     return value;
   }
 
-  /** Returns a copy, because an address outlives the payload or response that it came from. */
+  /**
+   * Checks an address's length and returns a copy, because the address outlives the payload or
+   * response that it came from.
+   */
   static Bytes address(Bytes address) {
     if (address.length() != ADDRESS_BYTES) {
       throw new IllegalArgumentException("an address has 20 bytes, not " + address.length());

@@ -44,7 +44,10 @@ import org.slf4j.LoggerFactory;
 public final class L1Follower implements L1Source {
   private static final Logger LOG = LoggerFactory.getLogger(L1Follower.class);
 
-  /** Nodes that do not follow L1 do not subscribe to it. A lost frame is sent in the next poll. */
+  /**
+   * The topic for batch signatures. Nodes that do not follow L1 do not subscribe to it. A lost
+   * frame is sent again in the next poll.
+   */
   private static final Topic TOPIC = new Topic("l1-signatures");
 
   private record Channel(Transport router, Mailbox mailbox) {}
@@ -169,7 +172,7 @@ public final class L1Follower implements L1Source {
   private void checkAtStart(L1Client l1, BatchReader reader, Duration limit) throws IOException {
     Optional<L1Position> position = decided;
     if (position.isPresent()) {
-      reader.checkAtStart(position); // This needs no provider.
+      reader.checkAtStart(position); // With a position, the check sends no request.
     } else {
       l1.within(limit, provider -> reader.poll(position, List.of(), false, false));
     }
@@ -211,8 +214,8 @@ public final class L1Follower implements L1Source {
   }
 
   /**
-   * Adds an objection to that of {@link Builder#allowBridge}. While it is present, this member
-   * signs neither a bridge's first batch nor a deposit. It replaces the one that was added before.
+   * Sets a second check beside that of {@link Builder#allowBridge}, replacing any set before. While
+   * it returns a reason, this member signs neither a bridge's first batch nor a deposit.
    */
   public void restrictBridge(Function<L1Bridge, Optional<String>> objection) {
     restriction = objection;
@@ -226,7 +229,10 @@ public final class L1Follower implements L1Source {
         : run.status(decided);
   }
 
-  /** Polls when the interval has passed or the position has moved, and asks for blocks. */
+  /**
+   * The follower's periodic task. It polls L1 when the interval has passed or the position has
+   * moved, and requests a block when a signed batch is ready.
+   */
   private final class Rounds implements Scheduler.Round {
     private final HotShotNode engine;
     private final Signing run;
@@ -269,7 +275,8 @@ public final class L1Follower implements L1Source {
       }
       Committee committee = epoch.committee();
       Optional<L1Position> position = decided;
-      // A node that catches up sees the position move all the time.
+      // Poll sooner after the position has moved, but not at once: on a node that is catching up,
+      // it moves all the time.
       boolean hurries = !position.equals(polled) && run.status(position).problem().isEmpty();
       if (time.nanoTime() - polledNanos >= pollInterval.toNanos() / (hurries ? 8 : 1)) {
         if (engine.readiness().reason() == NodeReadiness.Reason.HELD) {
@@ -296,7 +303,10 @@ public final class L1Follower implements L1Source {
       return TICK;
     }
 
-    /** Backs off, or a batch that leaders cannot execute would cause empty blocks at full speed. */
+    /**
+     * Asks the engine for a block, less often the longer the batch has waited. Otherwise a batch
+     * that leaders cannot execute would cause empty blocks at full speed.
+     */
     private void requestBlock() {
       long now = time.nanoTime();
       if (now - requestedNanos
@@ -327,9 +337,9 @@ public final class L1Follower implements L1Source {
     }
 
     /**
-     * Sets the time between polls, from 100 ms to a minute. Each of them then asks the provider. By
-     * default a member polls every 4 seconds, but asks only as often as L1's finality requires.
-     * Members should use the same.
+     * Sets the time between polls, from 100 ms to a minute. Every poll then asks the provider. By
+     * default a member polls every 4 seconds, but asks only as often as L1's finality requires. All
+     * members should use the same interval.
      */
     public Builder pollInterval(Duration interval) {
       pollInterval = Optional.of(MessageQueue.requirePollInterval(interval));

@@ -44,7 +44,7 @@ public record L1Position(Bytes inbox, L1Block block, long next) {
         Fields.number(reader, "the index of the next message"));
   }
 
-  /** Returns the bytes with which the application's part of a header starts to name this. */
+  /** Returns the prefix that records this position at the start of a header's application data. */
   public Bytes headerPrefix() {
     return new CanonicalWriter(PREFIX_BYTES).u8(PREFIX_KIND).raw(encoded()).toBytes();
   }
@@ -61,7 +61,10 @@ public record L1Position(Bytes inbox, L1Block block, long next) {
     return Optional.of(read(new CanonicalReader(application.slice(1, application.length() - 1))));
   }
 
-  /** Returns the {@link #headerPrefix}, followed by the byte that {@link #announcesEntry}. */
+  /**
+   * Returns the {@link #headerPrefix}, followed by the byte that marks a block as having an entry;
+   * see {@link #announcesEntry}.
+   */
   public Bytes announcingPrefix() {
     return new CanonicalWriter(PREFIX_BYTES + 1).raw(headerPrefix()).u8(ENTRY_MARK).toBytes();
   }

@@ -14,8 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Rules I1 to I3 for an entry. They depend only on the chain, and never call L1. The application
- * checks the rest of I4: a block has at most one entry, and none if it ends its epoch. Thread-safe.
+ * Validates an L1 entry: a quorum has signed it (I1), it starts at the next message of the chain's
+ * inbox (I2), and it makes progress (I3). These rules depend only on the chain, and never call L1.
+ * The application checks the rest, rule I4: a block has at most one entry, and none if it ends its
+ * epoch. Thread-safe.
  */
 public final class L1Rules {
   private final SigningDomain domain;

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The signatures that current members have sent during the last polls, unverified. They are kept
- * because another member may sign a batch before this one does. Thread-safe.
+ * The batch signatures that current members have sent during the last polls, unverified. They are
+ * kept because another member may sign a batch before this one does. Thread-safe.
  */
 final class Mailbox {
   /** For how many polls a signature or a batch is kept unless it is repeated. */
@@ -40,7 +40,10 @@ final class Mailbox {
     }
   }
 
-  /** Keeps a member's frame. If it has sent more than an honest member can, its oldest goes. */
+  /**
+   * Stores a member's signature, and ignores frames from non-members. If the member has sent more
+   * than an honest one can, its oldest signature is dropped.
+   */
   synchronized void offer(PeerId from, ByteBuffer frame) {
     Map<BatchSignature, Long> own = received.get(from);
     if (own == null) {
@@ -79,7 +82,7 @@ final class Mailbox {
     received.computeIfPresent(member.toPeerId(), (peer, own) -> new LinkedHashMap<>());
   }
 
-  /** Returns the highest L1 number that each member has signed. */
+  /** Returns the highest L1 block number that each member has signed. */
   synchronized List<Long> numbers() {
     return received.values().stream()
         .flatMap(

@@ -13,14 +13,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A follower's providers. While nothing goes wrong, it reuses their answers until L1 finalizes
- * another block, so most polls check and sign without a request. Not thread-safe.
+ * A {@link Provider} that caches L1's answers. While nothing goes wrong, it reuses them until L1
+ * finalizes another block, so most polls check and sign without a request. Not thread-safe.
  */
 final class PacedProvider implements Provider {
   private static final Duration COUNT_AGE = Duration.ofMinutes(1);
   private static final Duration MAX_AGE = Duration.ofMinutes(30);
 
-  /** Faulty members can name ever new blocks. */
+  /** The limit on cached blocks. Faulty members can name any number of new blocks. */
   private static final int MAX_BLOCKS = 64;
 
   private record Range(long first, long until) {}
@@ -40,7 +40,7 @@ final class PacedProvider implements Provider {
   private long finalized;
   private boolean asksForFinality;
 
-  /** Unless it is paced, every poll asks the provider. */
+  /** Creates a provider. If {@code isPaced} is false, every poll sends its requests again. */
   PacedProvider(L1Client l1, EthereumAddress inbox, boolean isPaced) {
     this.l1 = l1;
     this.rpc = new RpcProvider(l1, inbox);
@@ -75,7 +75,10 @@ final class PacedProvider implements Provider {
     return l1.scheduler().nanoTime() - sinceNanos >= time.toNanos();
   }
 
-  /** They are reused only after two equal answers, so that one false answer is not kept. */
+  /**
+   * Returns the inbox's constants. They are cached only after two equal answers, so that one false
+   * answer is not kept.
+   */
   @Override
   public Terms terms() throws IOException {
     if (terms == null || !areTermsRepeated) {
@@ -120,7 +123,7 @@ final class PacedProvider implements Provider {
   public long count() throws IOException {
     if (count == null || hasPassed(COUNT_AGE, countedNanos)) {
       long sent = rpc.queue().count();
-      // While a message waits, an answer that left it out may have been false.
+      // Drop cached empty answers that the count contradicts: they may have been false.
       withoutMessages.removeIf(range -> range.first() < sent);
       countedNanos = l1.scheduler().nanoTime();
       count = sent;

@@ -22,17 +22,20 @@ interface Provider {
             || call.kind() == RpcException.Kind.TOO_LARGE);
   }
 
-  /** The reads of one poll. */
+  /** A callback that makes all requests of one poll of L1, and returns their result. */
   interface Poll<T> {
-    /** Reads; {@code isNew} means that earlier answers came from another provider. */
+    /**
+     * Makes the requests. {@code isNew} is true if the provider has changed since the last poll, so
+     * that cached answers came from another one.
+     */
     T read(boolean isNew) throws IOException;
   }
 
   /**
-   * Makes the reads of one poll from one provider.
+   * Runs a poll, with all its requests going to one provider.
    *
-   * @param isQuiet whether earlier answers may be reused
-   * @param named the highest block that the chain or a member calls final
+   * @param isQuiet whether cached answers may be reused
+   * @param named the highest L1 block that the chain or a member claims to be finalized
    */
   default <T> T poll(boolean isQuiet, long named, Poll<T> poll) throws IOException {
     return poll.read(false);

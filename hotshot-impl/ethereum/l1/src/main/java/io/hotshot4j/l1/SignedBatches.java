@@ -51,7 +51,7 @@ final class SignedBatches {
 
   private final Map<Hash, Signed> signed = new HashMap<>();
 
-  /** The last poll with a valid signature of each member, or the one in which it joined. */
+  /** For each member, the last poll with a valid signature from it, or the one when it joined. */
   private final Map<PublicKey, Long> heard = new LinkedHashMap<>();
 
   private long poll;
@@ -68,7 +68,10 @@ final class SignedBatches {
     signed.computeIfAbsent(hash, ignored -> new Signed(batch)).poll = poll;
   }
 
-  /** Returns whether a signature is on a kept batch that lacks one of its signer. */
+  /**
+   * Returns whether a signature should be verified: its batch is known here and has none from that
+   * signer yet. A repeat of a stored signature marks the signer as recently heard.
+   */
   synchronized boolean wants(BatchSignature signature) {
     Signed known = signed.get(signature.batch());
     if (known != null && signature.signature().equals(known.signatures.get(signature.signer()))) {

@@ -21,16 +21,20 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * One member's part in agreeing on batches. It has no thread and no clock. One thread polls and
- * collects, and any thread may ask for an entry or the status.
+ * Signs the L1 batches that this member reads, and collects the other members' signatures on them.
+ * It has no thread and no clock. One thread polls and collects, and any thread may ask for an entry
+ * or the status.
  */
 final class Signing {
   private static final Duration SIGNER_TIMEOUT = Duration.ofSeconds(10);
 
-  /** After so many polls without a quorum, every poll asks the provider. */
+  /** The number of polls without a quorum after which cached answers are no longer used. */
   private static final int USUAL_POLLS = 4;
 
-  /** After how many polls old answers are read again, and a batch with a quorum is overdue. */
+  /**
+   * The number of polls after which cached answers are discarded, and after which a batch that has
+   * a quorum but is in no block is reported.
+   */
   private static final int POLLS_UNTIL_OVERDUE = 15;
 
   private static final String NOT_INCLUDED =
@@ -47,10 +51,10 @@ final class Signing {
 
   private Optional<L1Position> polled = Optional.empty();
 
-  /** The polls at that position which read a batch that was due, and found no quorum. */
+  /** How many polls at the current position read a new batch, but had no quorum for it. */
   private int waited;
 
-  /** The polls at that position which found a quorum. */
+  /** How many polls at the current position had a quorum for a batch that no block included. */
   private int ignored;
 
   private int polls;
@@ -95,7 +99,8 @@ final class Signing {
       if (isMember) {
         List<L1Batch> batches = reading.batches();
         sign(batches, committee);
-        // The batch of the position itself is signed too, to show that this member is reading.
+        // Count only a batch that advances the position. One that does not is signed too, but only
+        // to show that this member is reading L1.
         waited += L1Rules.objectionTo(batches.get(0), position).isEmpty() ? 1 : 0;
       }
       signs = isMember;
@@ -118,9 +123,9 @@ final class Signing {
   }
 
   /**
-   * Returns the numbers of messages of the batches to sign: that of this member's own batch, and
-   * one more for each poll without a quorum after the second. Otherwise a faulty member could name
-   * low blocks, for a faulty leader to deliver short batches.
+   * Returns the batch lengths, in messages, that this member may sign: that of its own batch, and
+   * one more length for each poll without a quorum after the second. Without this limit, a faulty
+   * member could name low blocks, so that a faulty leader could deliver short batches.
    */
   private List<Integer> allowedLengths(List<L1Batch> batches) {
     int own = batches.get(0).messages().size();

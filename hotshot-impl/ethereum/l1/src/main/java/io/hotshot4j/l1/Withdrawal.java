@@ -13,7 +13,8 @@ import java.util.OptionalLong;
  * @param index its position among the chain's withdrawals, from 0
  * @param to the 20 bytes of the recipient's address
  * @param gwei the amount, at least 1
- * @param refundOf the index of the failed deposit that it returns, unless the machine has sent it
+ * @param refundOf the index of the failed deposit that it refunds; empty if the state machine made
+ *     the withdrawal
  */
 public record Withdrawal(long index, Bytes to, long gwei, OptionalLong refundOf) {
   private static final int BYTES = Fields.ADDRESS_BYTES + 3 * Long.BYTES;

@@ -13,16 +13,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Proves a state machine's account to the bridge. The futures fail like those of {@code
- * ReplicatedState.read}, with a {@code RequestException}. Thread-safe.
+ * Supplies the proofs that the bridge needs from a state machine: its L1 position and its account
+ * of withdrawals. The futures fail like those of {@code ReplicatedState.read}, with a {@code
+ * RequestException}. Thread-safe.
  */
 public interface BridgeAccess {
   /**
-   * The state after a decided block.
+   * The L1 position and the bridge's account after a decided block, with their proofs.
    *
-   * @param withdrawals the account's count, or 0 if it is absent
-   * @param positionProof the encoded {@code StateProof} of key 5
-   * @param accountProof that of key 7
+   * @param withdrawals the number of withdrawals in the account, or 0 if there is no account
+   * @param positionProof the encoded {@code StateProof} of the position (key 5)
+   * @param accountProof the encoded {@code StateProof} of the account (key 7)
    */
   record Account(
       Block block,
@@ -42,7 +43,7 @@ public interface BridgeAccess {
 
   /**
    * Proves the latest applied state, which needs no history. If the node lacks that block, or has
-   * none yet, it has another one decided. During a migration, it waits for the end.
+   * none yet, it requests a new block. During a migration, it waits until that has ended.
    */
   CompletableFuture<Account> proveLatest();
 
@@ -50,8 +51,9 @@ public interface BridgeAccess {
   CompletableFuture<Account> proveAt(BlockHeight height);
 
   /**
-   * Returns the first claims of a recipient from an index on, for the root at a count. Also works
-   * during a migration. Fails with {@code UNAVAILABLE} if this node has not reached that count.
+   * Returns up to {@code limit} claims of a recipient, starting at {@code fromIndex}, with paths to
+   * the root over {@code count} withdrawals. Also works during a migration. Fails with {@code
+   * UNAVAILABLE} if this node has not reached that count.
    */
   CompletableFuture<List<Claim>> claims(Bytes to, long fromIndex, long count, int limit);
 }

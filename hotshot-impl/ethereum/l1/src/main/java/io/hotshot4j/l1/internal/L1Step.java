@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The step that one block takes along L1, for every kind of chain: the space that an entry needs,
- * the entry that a leader proposes, and rules I1 to I4. Each kind encodes entries and positions.
+ * The L1 logic for one block that all kinds of chain share: the space that an entry needs, the
+ * entry that a leader proposes, and its validation (rules I1 to I4). Each kind of chain encodes
+ * entries and positions itself.
  *
  * @param parent the position after the block's parent; empty before the first batch
  * @param committee the members of the block's epoch
@@ -62,7 +63,10 @@ public record L1Step(Optional<L1Position> parent, Committee committee, boolean e
     return entry.map(it -> it.batch().position()).or(() -> parent);
   }
 
-  /** Returns why a block must not have so many entries. It needs neither them nor any state. */
+  /**
+   * Returns why a block must not have this number of entries, or empty if it may. The check needs
+   * neither the entries nor any state.
+   */
   public static Optional<String> objectionToCount(int entries, boolean endsEpoch) {
     return entries > 1 || entries == 1 && endsEpoch
         ? Optional.of("a block has at most one L1 entry, and none if it ends its epoch (I4)")

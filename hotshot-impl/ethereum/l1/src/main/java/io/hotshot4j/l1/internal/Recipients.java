@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The rule for addresses on L1 at which ether would be lost. Nodes and releases may differ in it,
- * so execution must never depend on it. Thread-safe.
+ * Detects recipient addresses at which ether would be lost. The result may differ between nodes and
+ * releases, so execution must never depend on it. Thread-safe.
  *
  * @param lightClient the bridge's light client, once this node has read that from L1
  * @param stakeTable the stake table that this node follows
@@ -18,7 +18,7 @@ public record Recipients(Supplier<Optional<Bytes>> lightClient, Optional<Bytes> 
   /** The rule of a node that does not read L1. */
   public static final Recipients WITHOUT_L1 = new Recipients(Optional::empty, Optional.empty());
 
-  /** Ethereum adds its precompiled contracts among the first 65,536 addresses. */
+  /** The prefix of the first 65,536 addresses, where Ethereum puts its precompiled contracts. */
   private static final Bytes RESERVED = Bytes.wrap(new byte[EthereumAddress.LENGTH - 2]);
 
   /** The zeros with which the ABI pads an address to 32 bytes. */
@@ -30,7 +30,7 @@ public record Recipients(Supplier<Optional<Bytes>> lightClient, Optional<Bytes> 
         .map(what -> "a withdrawal to 0x%s would be lost: it is %s".formatted(to.toHex(), what));
   }
 
-  /** Returns why nobody could spend what is credited to an address or a key, if that is plain. */
+  /** Returns why nobody could spend funds credited to an address or a key, if that is evident. */
   public Optional<String> objectionToAccount(Bytes account, Optional<Bytes> bridge, Verifier keys) {
     Optional<String> what;
     if (account.length() == EthereumAddress.LENGTH) {
