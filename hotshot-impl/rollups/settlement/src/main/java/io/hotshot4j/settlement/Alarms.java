@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Raises a problem once it has lasted, and ends it at once. Thread-safe. */
+/**
+ * Debounces problems: reports one only after it has lasted for a delay, and clears it as soon as it
+ * is gone. Thread-safe.
+ */
 final class Alarms {
   private final LongSupplier nanos;
   private final Map<Cause, Long> since = new EnumMap<>(Cause.class);
@@ -17,7 +20,10 @@ final class Alarms {
     this.nanos = nanos;
   }
 
-  /** Records an observation. A problem needs an unbroken series of them that spans the delay. */
+  /**
+   * Records whether a problem is present now. It is raised once it has been present in every
+   * observation for the whole delay.
+   */
   synchronized void observe(Cause cause, Optional<String> problem, Duration delay) {
     long now = nanos.getAsLong();
     if (problem.isEmpty()) {

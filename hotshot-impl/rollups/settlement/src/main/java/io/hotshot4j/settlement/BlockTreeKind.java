@@ -49,14 +49,18 @@ final class BlockTreeKind implements ChainKind {
     return new MessageQueue(l1, inbox).next() > 0;
   }
 
-  /** Any transaction may be a withdrawal, which a state of its height makes claimable. */
+  /**
+   * Measures withdrawals by block height. Any transaction may be a withdrawal, which becomes
+   * claimable once a state at or above its height is posted.
+   */
   @Override
   public Withdrawals withdrawals(long posted) throws IOException {
     OwnChain chain = settlement.exchange().requireRunning().chain();
     long last = demand.lastActivity(chain);
     // The first answer is only the height at which this node began to look.
     first = Math.min(first, last);
-    // A block that this node has skipped or pruned may be idle, so that no payer posts it.
+    // Count the block only if this node has its payload. A skipped or pruned block may be idle, and
+    // then no payer would post it.
     boolean isKnown = last > first && chain.payloads().apply(last).isPresent();
     return new Withdrawals(isKnown ? last : 0, posted);
   }

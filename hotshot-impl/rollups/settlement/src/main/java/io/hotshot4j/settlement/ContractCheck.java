@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds out from the contracts whether any payer does its work. One thread checks, and any may read
- * the age.
+ * Reads the contracts on L1, and raises alarms if no payer is posting states or confirming messages
+ * and withdrawals. One thread checks, and any may call {@link #stateAge}.
  */
 final class ContractCheck {
   private static final Duration WITHDRAWAL_TIME = Duration.ofMinutes(10);
@@ -25,13 +25,13 @@ final class ContractCheck {
   private final Scheduler time;
   private final Alarms alarms;
 
-  /** Three rounds of a writer. */
+  /** The time that payers get before an alarm is raised: three rounds of a writer. */
   private final Duration gracePeriod;
 
   private volatile long stateMillis;
   private boolean hasFinding;
 
-  // The withdrawals whose wait is being timed.
+  // The withdrawals whose confirmation is being timed, and when the timing began.
   private long awaited;
   private long awaitedNanos;
 
@@ -76,13 +76,17 @@ final class ContractCheck {
     return hasFinding;
   }
 
-  /** Returns its height. Only with a bridge does a chain without new blocks need new states. */
+  /**
+   * Raises an alarm if the light client's newest state is too old, and returns that state's height.
+   * A chain without new blocks needs new states only if it has a bridge.
+   */
   private long checkLightClient(EthereumAddress address, Optional<Duration> window, long decided)
       throws IOException {
     LightClientContract.Newest newest =
         new LightClientContract(settings.l1(), address).requireNewest("latest");
     stateMillis = newest.timestampMillis();
-    // A short window's heartbeat may be faster than the blocks of an idle chain.
+    // Apply the heartbeat's limit only if the chain has grown: with a short window, the heartbeat
+    // may be faster than an idle chain's blocks.
     boolean hasGrown = decided > newest.height();
     Optional<Duration> heartbeat = window.filter(any -> hasGrown).map(StateDemand::heartbeat);
     Duration limit =
@@ -98,7 +102,10 @@ final class ContractCheck {
     return newest.height();
   }
 
-  /** A busy chain always has unconfirmed withdrawals, so this times one at a time. */
+  /**
+   * Raises an alarm if withdrawals stay unconfirmed too long. A busy chain always has unconfirmed
+   * ones, so this times one until it is confirmed, and then the newest.
+   */
   private void checkWithdrawals(ChainKind.Withdrawals now, Duration window) {
     if (now.confirmed() >= awaited) {
       awaited = now.made();

@@ -69,7 +69,10 @@ final class EthereumMetrics {
     values.put("hotshot." + name, part.map(value::applyAsDouble).orElse(0.0));
   }
 
-  /** For values at which 0 would mislead, such as the balance of a node that has no payer. */
+  /**
+   * Adds a metric that is NaN if its value is absent. This is for values where 0 would mislead,
+   * such as the balance of a node without a payer.
+   */
   private <T> void orNaN(String name, Optional<T> part, ToDoubleFunction<T> value) {
     values.put("hotshot." + name, part.map(value::applyAsDouble).orElse(Double.NaN));
   }

@@ -44,9 +44,9 @@ record GuardedChain(Settlement node, LightClient.Settings settings, boolean isFo
   }
 
   /**
-   * Returns a worker, not yet started, that reads L1 for the node's guard.
+   * Returns a thread, not yet started, that reads L1 for the node's {@code ChainGuard}.
    *
-   * @param idle the pause while it has nothing to read
+   * @param idle the pause between rounds while there is nothing to check
    */
   RepeatingTaskThread guard(
       Optional<ChainKind> kind, Optional<L1Follower> follower, Duration poll, Duration idle) {

@@ -272,7 +272,7 @@ public final class L1Contracts implements AutoCloseable {
    * @throws IOException also if this L1 lacks the position's block
    */
   public boolean isOpen(L1Position position, boolean finalized) throws IOException {
-    // A contract can have the same address on every L1.
+    // Check that this is the chain's L1: a contract can have the same address on every L1.
     L1Block reached = position.block();
     l1.fromOne(
         provider -> {
@@ -350,7 +350,7 @@ public final class L1Contracts implements AutoCloseable {
    */
   public L1Position positionAfter(String inbox, Hash transaction, boolean finalized)
       throws IOException {
-    // Read first, so that a receipt at or below it is final.
+    // Read finality before the receipt, so that a receipt at or below that block is final.
     long reached = finalized ? l1.finalized() : Long.MAX_VALUE;
     Json receipt = l1.call("eth_getTransactionReceipt", transaction.toString());
     if (receipt.isNull() || receipt.field("blockNumber").isNull()) {
@@ -501,7 +501,7 @@ public final class L1Contracts implements AutoCloseable {
   private Hash transact(String inbox, Bytes call) throws IOException, InterruptedException {
     Sender paying = sender();
     InboxContract queue = queue(inbox);
-    queue.exit(); // An address without this contract would accept the call.
+    queue.exit(); // Check the contract first: an address without it would accept the call.
     return paying.pay(
         payment -> payment.send(queue.address(), call).field("transactionHash").hash());
   }

@@ -61,7 +61,7 @@ public final class LightClient implements AutoCloseable {
    */
   public record WriterStatus(long height, long states, long gasLastDay, Optional<String> problem) {}
 
-  /** A builder's values. The payer, with its budget, outlasts the runs of a node. */
+  /** The values set on a builder. The payer and its gas budget outlast the engine's restarts. */
   record Settings(
       L1Client l1,
       Optional<EthereumAddress> address,
@@ -298,7 +298,7 @@ public final class LightClient implements AutoCloseable {
      * @throws IllegalStateException if the node has not started
      */
     public LightClient start(Settlement node) {
-      node.exchange(); // It throws before anything is open.
+      node.exchange(); // Throws if the node has not started, before anything is opened.
       node.guard.connect();
       Settings settings = connect();
       L1Client l1 = settings.l1();

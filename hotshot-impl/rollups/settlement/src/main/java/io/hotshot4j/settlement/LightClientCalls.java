@@ -41,7 +41,7 @@ public final class LightClientCalls implements AutoCloseable {
   private final Supplier<EpochHistory> epochs;
   private final KnownLightClients known = new KnownLightClients();
 
-  /** Each may have an unfinished search. */
+  /** The builder of {@code confirm} calls for each inbox, kept to resume unfinished searches. */
   private final Map<EthereumAddress, Confirmations> inboxes = new HashMap<>();
 
   /**
@@ -105,9 +105,9 @@ public final class LightClientCalls implements AutoCloseable {
 
   /**
    * Returns the data of the next call of {@code update} that takes a light client towards a height,
-   * or empty if it is there. If the light client's epoch has ended, the call brings that end,
-   * whatever the height. With a DA committee, it may bring a height that was asked for before,
-   * because members sign later there.
+   * or empty if it is there. If the light client's epoch has ended, the call posts that end,
+   * whatever the height. With a DA committee, it may post a height that was requested earlier,
+   * because members sign with a delay there.
    *
    * @param height a decided height, or 0 for the ends of epochs alone
    * @throws IOException if L1 cannot be read, too few members sign, or the light client's state is

@@ -30,7 +30,7 @@ final class Monitor {
   private static final int QUIET_POLLS = 10;
   private static final int ALERT_POLLS = 2;
 
-  /** Longer than a writer's first retries. */
+  /** The least delay before a writer's failure is reported. It outlasts the first retries. */
   private static final Duration WRITER_RETRY = Duration.ofSeconds(5);
 
   private final LightClient.Settings settings;
@@ -65,7 +65,7 @@ final class Monitor {
     client = Optional.of(started);
   }
 
-  /** Samples the parts, and reads the contracts if that is due. */
+  /** Updates the alarms from the node's components, and reads the contracts if that is due. */
   void check(Optional<Settling.Terms> terms, Optional<ChainKind> kind, long decided)
       throws IOException, InterruptedException {
     status();
@@ -100,7 +100,7 @@ final class Monitor {
 
   EthereumStatus status() {
     Duration retry = pace.get().multipliedBy(3);
-    // An application that cannot use the batches adds that to the follower's status.
+    // Prefer the application's copy of the status, which also says if it cannot use the batches.
     Optional<L1Status> following = follower.map(it -> part(L1Status.class).orElseGet(it::status));
     Optional<StakeStatus> stakes = part(StakedMembers.class).map(StakedMembers::status);
     alarms.observe(Cause.FOLLOWER_FAILING, following.flatMap(L1Status::problem), retry);
@@ -174,7 +174,7 @@ final class Monitor {
           Optional.of(
               "the payer cannot post states, because the inbox has no light client; name one");
     }
-    // These are tried again only in the next round.
+    // The writer retries these failures only in its next round, so the alarm waits a round longer.
     boolean waits =
         failure
             .map(L1Fault::kind)

@@ -82,13 +82,16 @@ public final class Settlement implements NodeExtension {
   private volatile @Nullable Function<OwnChain, SignatureExchange> prepared;
   private volatile @Nullable RootCheck rootCheck;
 
-  /** That of the latest run, which may have ended. */
+  /** The signature exchange of the node's latest run, which may have ended. */
   private volatile Optional<SignatureExchange> exchange = Optional.empty();
 
   private volatile Optional<HotShotNode> latestEngine = Optional.empty();
   private volatile Optional<KeyCheck> keys = Optional.empty();
 
-  /** False if no later committee's addresses can be known. */
+  /**
+   * Whether this node signs the ends of epochs. Without {@link Members} it does not, because it
+   * cannot know the addresses of later committees.
+   */
   private volatile boolean signsEnds;
 
   private volatile Optional<Epoch> uncertified = Optional.empty();
@@ -359,9 +362,9 @@ public final class Settlement implements NodeExtension {
     return keys.flatMap(it -> it.problemOf(seat));
   }
 
-  /** Returns why this node holds back the change that is due, if it does. */
+  /** Returns why this node delays the change of members that is due, if it does. */
   Optional<String> heldBack() {
-    // Only with a due change or a wrong key, because an observer's status sends requests.
+    // Ask the engine only with a due change or a wrong key: on an observer, that sends requests.
     boolean isPossible =
         keyProblem().isPresent() || members.filter(it -> it.currentAndDue().size() > 1).isPresent();
     return latestEngine
@@ -408,8 +411,9 @@ public final class Settlement implements NodeExtension {
   }
 
   /**
-   * Returns the roots that L1 showed when this process ended the hold after a forced rejoin, or
-   * none. They can confirm a restored root if no member is left to {@link #confirm} it.
+   * Returns the roots, by height, that L1's light clients had when this process let the node sign
+   * again after a forced rejoin; otherwise an empty map. They can confirm a restored root if no
+   * member is left to {@link #confirm} it.
    */
   public Map<BlockHeight, Hash> rootsAfterHold() {
     return guard.rootsAfterHold();
@@ -450,7 +454,7 @@ public final class Settlement implements NodeExtension {
     };
   }
 
-  /** Returns the latest run, which may have ended. */
+  /** Returns the signature exchange of the node's latest run, which may have ended. */
   SignatureExchange exchange() {
     return exchange.orElseThrow(
         () -> new IllegalStateException("Start the node with this Settlement first"));

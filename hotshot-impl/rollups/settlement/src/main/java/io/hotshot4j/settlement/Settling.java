@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a {@link LightClient} in each run of a node. Unless the operator has named the contract,
- * that begins once the chain follows the inbox: a quorum has then checked a bridge and its light
- * client, so the payer never pays for calls of a forged one. Thread-safe.
+ * Runs a {@link LightClient} in each run of a node. Unless the operator has named the light
+ * client's contract, it starts only once the chain follows the inbox: a quorum has then checked a
+ * bridge and its light client, so the payer never pays for calls of a forged one. Thread-safe.
  */
 final class Settling implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(Settling.class);
@@ -132,7 +132,7 @@ final class Settling implements NodeExtension {
             new Terms(
                 queue, lightClient, lightClient.isEmpty() ? Duration.ZERO : queue.window(), false));
       }
-      // The bridge's address proves these constants, whatever this node's provider says.
+      // Check the bridge again: its address proves these constants, whatever the provider says.
       L1Bridge active =
           new L1Bridge(it.address(), it.exit(), it.lightClient(), it.step(), it.window(), true);
       Optional<String> objection = kind.orElseThrow().objectionTo(active, Optional.empty());

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * How far the members are from the stake table, as one node sees it.
+ * One node's view of how far the network's members match the stake table.
  *
- * @param seal the number of the latest seal that this node has read
+ * @param seal the number of the latest seal (snapshot of the table) that this node has read
  * @param seats the number of valid seats in that seal
  * @param notReady the sealed keys that this node has not recently heard to be ready
  * @param isCurrent whether the members and their stakes are exactly those of the seal

@@ -80,7 +80,7 @@ public final class StakeTable implements AutoCloseable {
   public record Stake(String owner, long gwei, boolean isSeated, Optional<Instant> claimableAt) {}
 
   /**
-   * A seal.
+   * A seal: a stored snapshot of the table's seats, from which the members choose their successors.
    *
    * @param number counts from 1
    * @param members the seats that count, with their stakes in gwei
@@ -115,7 +115,7 @@ public final class StakeTable implements AutoCloseable {
     return deploy(Collections.singletonList(provider), payer, lightClient, terms);
   }
 
-  /** Like the other {@code deploy}, with providers that stand in for each other. */
+  /** Like the other {@code deploy}, with failover among several providers. */
   public static String deploy(
       List<URI> providers, String payer, String lightClient, StakeTerms terms)
       throws IOException, InterruptedException {
@@ -159,7 +159,7 @@ public final class StakeTable implements AutoCloseable {
     return builder(address, Collections.singletonList(provider));
   }
 
-  /** Returns a builder with providers that stand in for each other. */
+  /** Returns a builder for a client that fails over among several providers. */
   public static Builder builder(String address, List<URI> providers) {
     return new Builder(
         EthereumAddress.parse("the stake table", address), () -> L1Client.open(providers));
@@ -214,7 +214,7 @@ public final class StakeTable implements AutoCloseable {
     return new LightClientCheck(provider, terms.lightClient(), terms.genesis(), known).doubt();
   }
 
-  /** Returns the seats that a seal would store now. */
+  /** Returns the table's current seats, which the next seal would store. */
   public List<Entry> list() throws IOException {
     List<Registration> all = contract.registrations("latest");
     List<Registration> counted = Registration.counted(terms.genesis(), all);
@@ -371,7 +371,10 @@ public final class StakeTable implements AutoCloseable {
     }
   }
 
-  /** Stores the list of seats for the members. Anyone may do this, once per period. */
+  /**
+   * Stores a snapshot of the current seats, from which the members choose their successors. Anyone
+   * may do this, once per period.
+   */
   public Sealed seal() throws IOException, InterruptedException {
     checks().requireReached(contract.nextSeal(), "the table can be sealed again");
     return sender()

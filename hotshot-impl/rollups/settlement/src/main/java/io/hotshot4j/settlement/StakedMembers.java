@@ -168,7 +168,8 @@ public final class StakedMembers implements NodeExtension {
         throw new NodeException(objection.get());
       }
     } catch (TableReader.WrongTable e) {
-      // One false answer gives this, and must not keep a node out of a chain that it follows.
+      // Refuse to start only if the chain has no L1 position yet. One false answer can cause this
+      // exception, and must not keep a node out of a chain that it follows.
       if (follower.status().position().isEmpty()) {
         throw new NodeException(String.valueOf(e.getMessage()), e);
       }
@@ -283,7 +284,10 @@ public final class StakedMembers implements NodeExtension {
     }
   }
 
-  /** A member that retrieves lost payloads votes, and may be needed to replace a dead one. */
+  /**
+   * Returns why the node cannot work as a member, or empty if it can. Retrieving lost payloads is
+   * no obstacle: such a node votes, and may be needed to replace a dead member.
+   */
   static Optional<String> obstacleIn(NodeReadiness readiness) {
     return readiness.isReady() || readiness.reason() == NodeReadiness.Reason.RETRIEVING
         ? Optional.empty()

@@ -35,8 +35,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the settlement tree beside an application in a network with a DA committee. It has the
- * engine retrieve the payloads that the tree lacks, and keep the blocks that are not certified.
+ * Keeps the settlement tree beside an application in a network with a DA committee. It makes the
+ * engine retrieve the payloads that the tree lacks, and retain the blocks that no certified tree
+ * covers yet.
  */
 class TreeApplication extends ForwardingApplication implements DispersedApplication, OwnTree.Log {
   private final DispersedApplication inner;
@@ -45,7 +46,10 @@ class TreeApplication extends ForwardingApplication implements DispersedApplicat
   private volatile @Nullable OwnTree tree;
   private volatile @Nullable HotShotNode engine;
 
-  /** The blocks that were applied before the start, and whose payloads have not been requested. */
+  /**
+   * The start of the range of blocks, up to {@code requestUntil}, that were applied before this run
+   * and whose payloads have not been requested yet.
+   */
   private long requestFrom;
 
   private long requestUntil;
@@ -61,7 +65,7 @@ class TreeApplication extends ForwardingApplication implements DispersedApplicat
     return Objects.requireNonNull(tree);
   }
 
-  /** Starts to read verdicts. */
+  /** Sets the engine, from which the tree learns whether each decided block is valid or void. */
   final void use(HotShotNode running) {
     engine = running;
   }
@@ -120,7 +124,11 @@ class TreeApplication extends ForwardingApplication implements DispersedApplicat
         && inner.effective(block.payload()).transactions().isEmpty();
   }
 
-  /** The application may have a payload that the log has lost, or may not want it. */
+  /**
+   * Returns the heights whose payloads the tree lacks, followed by those that the application
+   * lacks. The tree asks for itself, because the application may have a payload that the log has
+   * lost, or may not want it.
+   */
   @Override
   public final List<BlockHeight> missingPayloads(int most) {
     Set<BlockHeight> heights = new LinkedHashSet<>();

@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the settlement tree in each run of a node whose network has a DA committee. It follows all
- * other extensions, because their parts of a snapshot cannot wait for a certificate.
+ * Keeps the settlement tree in each run of a node whose network has a DA committee. It is added
+ * after all other extensions, because their parts of a snapshot must be taken at once and cannot
+ * wait for the tree's certificate.
  */
 final class TreeExtension implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(TreeExtension.class);

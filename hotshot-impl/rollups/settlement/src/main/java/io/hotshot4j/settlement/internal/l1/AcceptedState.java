@@ -56,7 +56,10 @@ public record AcceptedState(
     return newest.height();
   }
 
-  /** Returns the slot of a state, if it is this one or one of so many before it. */
+  /**
+   * Returns a state's slot in the light client's history, if it is the newest state or one of the
+   * {@code earlier} states before that.
+   */
   OptionalLong slotOf(FinalizedState state, int earlier) throws IOException {
     String function = "isFinalized(" + LightClientContract.STATE + ",uint256)";
     for (int back = 0; back <= earlier; back++) {
@@ -81,7 +84,10 @@ public record AcceptedState(
     return Optional.empty();
   }
 
-  /** Puts the state together from its block, because the members that signed it may be gone. */
+  /**
+   * Rebuilds the full state from its block and the contract's values, because the members that
+   * signed it may no longer be reachable.
+   */
   public FinalizedState state(Block block) {
     return new FinalizedState(
         block.leaf().epoch().value(),

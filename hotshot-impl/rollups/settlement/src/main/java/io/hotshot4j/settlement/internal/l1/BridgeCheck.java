@@ -28,7 +28,7 @@ public record BridgeCheck(
     Epoch current,
     Optional<Roster> due,
     Function<Epoch, Optional<Roster>> rosters) {
-  /** How far below the trusted epoch a bridge is recognized, for a better message. */
+  /** How many epochs before the trusted one to search for a bridge's start, for a better error. */
   private static final int SEARCHED_EPOCHS = 16;
 
   /**
@@ -47,11 +47,15 @@ public record BridgeCheck(
         .objectionTo(bridge, trusted.orElse(in.epoch()));
   }
 
-  /** Returns why not, given the first epoch whose members the operator trusts. */
+  /**
+   * Returns why a node must not follow a bridge, or empty if it may. {@code trusted} is the first
+   * epoch whose members the operator trusts.
+   */
   public Optional<String> objectionTo(L1Bridge bridge, Epoch trusted) {
     try {
       if (bridge.isActive()) {
-        // That code always names an exit address, so the rest was checked at the activation.
+        // Check only the code. The genuine code always reports an exit address, so the members
+        // recognized it as a bridge and checked the rest at its activation.
         return BridgeCreation.isGenuine(kind, genesis, bridge) ? Optional.empty() : forged(bridge);
       }
       return objectionToActivating(bridge, trusted);

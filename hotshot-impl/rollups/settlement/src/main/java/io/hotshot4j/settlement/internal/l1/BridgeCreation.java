@@ -39,8 +39,9 @@ public record BridgeCreation(
       Hash.parse("0xac7b72f438c335c9de4db0b29c9d6b044384e1b5e2b4a880f9b2d6fdeb99d26f");
 
   /**
-   * PUSH20 bridge, DUP1, BALANCE, PUSH32 balance, EQ, PUSH1 64, JUMPI, PUSH1 0, DUP1, REVERT,
-   * JUMPDEST, SELFDESTRUCT.
+   * Creation code that sends its ether to the bridge by self-destructing, and reverts unless the
+   * bridge has the expected balance. It is: PUSH20 bridge, DUP1, BALANCE, PUSH32 balance, EQ, PUSH1
+   * 64, JUMPI, PUSH1 0, DUP1, REVERT, JUMPDEST, SELFDESTRUCT.
    */
   private static final String FUNDING = "73%s80317f%064x14604057600080fd5bff";
 
@@ -92,9 +93,10 @@ public record BridgeCreation(
   }
 
   /**
-   * Simulates a bridge's creation before its light client exists. The constructor only asks that
-   * for its genesis, so the SHA-256 precompile stands in, and its answer is passed as the genesis.
-   * The salt is the latest block's hash, so that nobody can have taken the address.
+   * Checks that there is enough gas to create the bridge, by simulating that before its light
+   * client exists. The constructor only calls the light client's {@code genesis()}, so the SHA-256
+   * precompile takes its place, and the precompile's answer is passed as the genesis. The salt is
+   * the latest block's hash, so that nobody can have taken the address.
    */
   private void requireGasForBridge(Rpc l1, EthereumAddress payer) throws IOException {
     Hash salt = L1Header.read(l1, "latest").hash();

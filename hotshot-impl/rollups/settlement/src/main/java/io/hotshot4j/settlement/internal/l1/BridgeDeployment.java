@@ -24,7 +24,10 @@ public final class BridgeDeployment {
   private static final SettingName EVM_BRIDGE_EPOCH =
       new SettingName("EVM_BRIDGE_EPOCH", "L1Contracts.planBridge's first epoch");
 
-  /** The funding costs less than this much code. */
+  /**
+   * The allowance for the funding transaction in the gas estimate, in bytes of contract code.
+   * Funding the bridge costs less gas than deploying this many bytes.
+   */
   private static final int FUNDING_BYTES = 400;
 
   private BridgeDeployment() {}
@@ -75,7 +78,10 @@ public final class BridgeDeployment {
     return contracts;
   }
 
-  /** An open bridge may have paid withdrawals, and ether that replaced them would stay locked. */
+  /**
+   * Throws if the bridge has already opened. It may then have paid withdrawals, and ether that
+   * topped it up again would stay locked.
+   */
   public static void requireUnopened(Rpc l1, EthereumAddress bridge) throws IOException {
     if (BridgeCreation.exists(l1, bridge) && new InboxContract(l1, bridge).next() > 0) {
       throw new IOException(
@@ -109,7 +115,10 @@ public final class BridgeDeployment {
         .divide(BigInteger.valueOf(sample.length()));
   }
 
-  /** A bridge's address depends on the epoch, so a repeated command could fund a second one. */
+  /**
+   * Throws if the bridge of an earlier epoch has funds. A bridge's address depends on the epoch, so
+   * a repeated command could otherwise fund a second one.
+   */
   private static void requireUnfunded(Rpc l1, List<Membership> epochs, long step, Duration window)
       throws IOException {
     for (Membership earlier : epochs.subList(0, epochs.size() - 1)) {

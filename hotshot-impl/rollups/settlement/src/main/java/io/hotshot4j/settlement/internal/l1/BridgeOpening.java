@@ -17,7 +17,7 @@ import java.util.Optional;
 public final class BridgeOpening {
   private static final Hash OPENED = Keccak.hash(Bytes.ofUtf8("Opened(uint64)"));
 
-  /** Also a server that lags has the logs of a block that is this far below the head. */
+  /** How far below the head the search for logs ends, so that even a lagging server has them. */
   private static final int DEPTH = 8;
 
   private static final int MAX_BLOCKS = 100_000;
@@ -40,7 +40,9 @@ public final class BridgeOpening {
   }
 
   /**
-   * A bridge that is open now was open in an earlier block, unless it has emitted the event since.
+   * Returns whether the bridge was open in the finalized block, without that block's state. It was
+   * if it is open in a recent block and has emitted no {@code Opened} event since the finalized
+   * one.
    */
   private static boolean wasOpenIn(long finalized, L1Client l1, Contract bridge)
       throws IOException {

@@ -21,12 +21,16 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * Gives a writer the states to post and the calls of {@code confirm}. It proves the latest state
- * first and has the members sign that height, so it needs no old version of the state. It stores
- * nothing: after any failure, the next round starts from what L1 shows. Not thread-safe.
+ * Gives the writer of a state machine's bridge the states to post and the {@code confirm} calls. It
+ * proves the latest state first and has the members sign that height, so it needs no old version of
+ * the state. It stores nothing: after any failure, the next round starts from what L1 shows. Not
+ * thread-safe.
  */
 public final class BridgeWriter implements Destination, ConfirmCalls {
-  /** How many states of other writers may come between this writer's state and its confirm. */
+  /**
+   * How many older states of the light client to search for this writer's own. Other writers may
+   * post that many between its state and its {@code confirm} call.
+   */
   static final int SEARCHED_SLOTS = 32;
 
   private static final long PROOF_SECONDS = 10;
@@ -36,7 +40,7 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
 
   private final StateUpdates updates;
 
-  /** This round's proofs, or why there are none. */
+  /** The proofs of the node's latest state for this round, or the failure to make them. */
   private CompletableFuture<BridgeAccess.Account> latest = new CompletableFuture<>();
 
   /** The proofs of the last height that the members have signed for this writer. */
@@ -48,13 +52,13 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
   /** What the bridge had recorded at the start of the last round. */
   private Optional<Confirmed> recorded = Optional.empty();
 
-  /** The oldest state that the rounds have found to need a confirm, and that still does. */
+  /** The oldest state that needed a {@code confirm} call in some round, and still does. */
   private Optional<BridgeAccess.Account> unconfirmed = Optional.empty();
 
   /** The last settled height that this node could prove from its history. */
   private long retained = -1;
 
-  /** The last such height that has left the history. */
+  /** The last settled height that this node could once prove, but has since pruned. */
   private long dropped = -1;
 
   /** Creates the calls for one node. */
@@ -64,7 +68,10 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
     this.updates = updates.idleIf(node::isIdle);
   }
 
-  /** A machine may withdraw in a block without requests, so the blocks alone are not enough. */
+  /**
+   * Returns whether the writer can skip this round. It checks the state as well as the blocks,
+   * because a state machine may withdraw in a block without requests.
+   */
   @Override
   public boolean isIdle() throws IOException, InterruptedException {
     if (!updates.isIdle() || recorded.isEmpty()) {
@@ -76,7 +83,11 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
         && !hasLeftHistory(updates.settled(), proved.get());
   }
 
-  /** {@code Rollup.proveSettled} then needs a new state. A node without history never has it. */
+  /**
+   * Returns whether this node could prove the settled height earlier but has since pruned it, so
+   * that {@code Rollup.proveSettled} needs a new state. Always false on a node that keeps no
+   * history.
+   */
   private boolean hasLeftHistory(long settled, BridgeAccess.Account top)
       throws IOException, InterruptedException {
     if (settled >= heightOf(top)) {
@@ -204,7 +215,8 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
       return Optional.empty();
     } catch (ExecutionException e) {
       if (e.getCause() instanceof HotShotException refusal) {
-        // The height of another writer's state is often gone, and this writer's next one will do.
+        // Do not report a pruned height, except the latest: another writer's state is often pruned
+        // here, and this writer's next state will do instead.
         if (!node.isNotRetained(refusal) || proving.equals(latest)) {
           unproved = Optional.of(String.valueOf(refusal.getMessage()));
         }
@@ -231,7 +243,10 @@ public final class BridgeWriter implements Destination, ConfirmCalls {
           bridge.age().compareTo(half) > 0);
     }
 
-    /** Returns whether a state is worth the gas of a confirm. */
+    /**
+     * Returns whether a state is worth the gas of a {@code confirm} call: it opens the bridge, adds
+     * withdrawals, or delivers a late message.
+     */
     boolean lacks(BridgeAccess.Account state) {
       return state
           .position()

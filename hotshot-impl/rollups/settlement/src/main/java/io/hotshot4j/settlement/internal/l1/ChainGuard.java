@@ -26,10 +26,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds a node after a forced rejoin or a recovery from backups. Any other node keeps voting,
- * because no provider may stop blocks, but signs nothing for contracts while it seems to be on a
- * second chain. A {@link GuardRounds} reads L1. One instance serves all runs of a node.
- * Thread-safe.
+ * Keeps a node from signing on a chain that L1 contradicts. After a forced rejoin or a recovery
+ * from backups, the node is <em>held</em>: it signs nothing until L1's latest state is found in its
+ * chain. Any other node keeps voting, because a provider must not be able to stop blocks, but signs
+ * nothing for contracts while it seems to be on a second chain. A {@link GuardRounds} reads L1. One
+ * instance serves all runs of a node. Thread-safe.
  */
 public final class ChainGuard implements SigningHold {
   private static final Logger LOG = LoggerFactory.getLogger(ChainGuard.class);
@@ -47,10 +48,13 @@ public final class ChainGuard implements SigningHold {
   private volatile Optional<NodeRun> run = Optional.empty();
   private volatile Optional<String> contradiction = Optional.empty();
 
-  /** Whether a forced engine has started before the node was known to read L1. */
+  /**
+   * Whether the engine started after a forced rejoin without being held, because the node was not
+   * yet known to read L1.
+   */
   private volatile boolean hasMissedHold;
 
-  /** Reads the node's notes, before its engine starts. */
+  /** Loads the node's files on light clients and signed states, before its engine starts. */
   public void open(NodeRun next) {
     run = Optional.of(next);
     hasSigned =
@@ -81,7 +85,8 @@ public final class ChainGuard implements SigningHold {
   }
 
   /**
-   * Durably records that a light client may have this chain's states, without this node knowing it.
+   * Durably records that this node has signed a state for an outside writer, so a light client that
+   * it does not know may have this chain's states.
    */
   public synchronized void recordSignedState() throws IOException {
     Optional<Path> file = run.flatMap(it -> it.file(HomeFileNames.SIGNED_STATES));
@@ -91,7 +96,10 @@ public final class ChainGuard implements SigningHold {
     }
   }
 
-  /** Returns why a hold cannot end without a light client, if it cannot. */
+  /**
+   * Returns the advice for a held node that has signed states for an outside writer, and so needs a
+   * light client to end its hold. Empty if it has signed none.
+   */
   Optional<String> needForLightClient() {
     return run.filter(any -> hasSigned)
         .flatMap(it -> it.file(HomeFileNames.SIGNED_STATES))
@@ -131,7 +139,7 @@ public final class ChainGuard implements SigningHold {
       }
     } else if (decided.equals(BlockHeight.GENESIS)) {
       try {
-        known.clearMatches(); // They may be those of a chain that was deleted.
+        known.clearMatches(); // The matches may belong to a chain that was deleted.
       } catch (IOException e) {
         throw unusable(e);
       }
@@ -154,7 +162,7 @@ public final class ChainGuard implements SigningHold {
     return reason.isPresent();
   }
 
-  /** Returns the node's notes. */
+  /** Returns the node's durable record of light clients. */
   public KnownLightClients known() {
     return known;
   }
@@ -165,8 +173,8 @@ public final class ChainGuard implements SigningHold {
   }
 
   /**
-   * Returns the height above which blocks are newer than the last hold: the maximum during a hold,
-   * and empty if there was none.
+   * Returns the height of the highest decided or locked block when the last hold ended: {@code
+   * Long.MAX_VALUE} during a hold, and empty if there was none.
    */
   public OptionalLong restoredHeight() {
     return isHeld() ? OptionalLong.of(Long.MAX_VALUE) : restored;
@@ -176,7 +184,7 @@ public final class ChainGuard implements SigningHold {
     return locked;
   }
 
-  /** Changes the reason, unless the hold has ended. */
+  /** Updates the reason why the node is held, unless the hold has ended. */
   synchronized void update(String why) {
     if (reason.isPresent()) {
       explain(why);
@@ -201,7 +209,7 @@ public final class ChainGuard implements SigningHold {
     return before.filter(old -> FailureText.isSame(old, now)).isEmpty();
   }
 
-  /** Restarts an engine that has missed its hold, because only one that starts can be held. */
+  /** Restarts the engine if it should have been held, because a hold begins only at a start. */
   void onBlocksMissing() {
     if (hasMissedHold) {
       reason.ifPresent(run.orElseThrow()::restart);

@@ -10,10 +10,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What a kind of chain supplies to the extension {@code Ethereum}, for one inbox or bridge. */
+/**
+ * The parts of the extension {@code Ethereum} that differ between a state machine and a chain with
+ * a block tree, for one inbox or bridge.
+ */
 public interface ChainKind {
   /**
-   * How far withdrawals are confirmed, in a unit that only grows with them.
+   * The progress of withdrawals, as a count or a block height, depending on the kind of chain.
    *
    * @param made what this node has decided
    * @param confirmed what can be claimed on L1
@@ -29,7 +32,10 @@ public interface ChainKind {
   /** Returns a writer that posts these updates and proves them with {@code confirm}. */
   BatchWriter writer(Hash genesis, StateUpdates updates, Function<Destination, BatchWriter> create);
 
-  /** Called every few seconds while the chain follows the bridge. An idle chain asks nothing. */
+  /**
+   * Updates what this node knows of the bridge. Called every few seconds while the chain follows
+   * it. On an idle chain, it sends no request.
+   */
   default void poll() throws IOException, InterruptedException {}
 
   /** Reads whether the bridge has ever accepted deposits. */

@@ -27,7 +27,10 @@ public record CommitteeSearch(
   private static final Hash FINALIZED =
       Keccak.hash(Bytes.ofUtf8("Finalized(uint64,bytes32,uint256)"));
 
-  /** More than the 180 days of Ethereum after which a claim needs no committee. */
+  /**
+   * How many L1 blocks to search for the latest update. They span more than 180 days of Ethereum,
+   * after which a claim needs no committee.
+   */
   private static final long MAX_BLOCKS = 1_400_000;
 
   private static final int MAX_SEALS = 32;
@@ -54,7 +57,8 @@ public record CommitteeSearch(
             .find(newest.epoch(), it -> it.hash().equals(hash), problems)
             .map(EthereumCommittee::encoded);
     try {
-      found = found.isPresent() ? found : sealed(hash); // The search for logs may be long.
+      // Try the seals first: the logs take longer.
+      found = found.isPresent() ? found : sealed(hash);
     } catch (IOException e) {
       problems.add(FailureText.text(e));
     }
@@ -89,7 +93,11 @@ public record CommitteeSearch(
     return Optional.of(provider.call("eth_getTransactionByHash", hash).field("input").bytes());
   }
 
-  /** Any contract may have passed the committee on, so it is looked for behind every length. */
+  /**
+   * Finds the committee with this hash in a transaction's input. The update may have gone through
+   * any other contract, so the layout is unknown, and every value that could be a length prefix is
+   * tried.
+   */
   private static Optional<Bytes> argumentOf(Bytes input, Hash hash) {
     ByteBuffer words = input.asReadOnlyBuffer();
     for (int start = Long.BYTES; start < input.length(); start += Integer.BYTES) {
@@ -104,7 +112,10 @@ public record CommitteeSearch(
     return Optional.empty();
   }
 
-  /** An epoch in which no state has been posted often has exactly the seats of a recent seal. */
+  /**
+   * Finds the committee with this hash among the recent seals. An epoch in which no state has been
+   * posted often has exactly the seats of one of them.
+   */
   private Optional<Bytes> sealed(Hash hash) throws IOException {
     Hash genesis = table.terms().genesis();
     Optional<Seal> seal = table.lastSeal(genesis);

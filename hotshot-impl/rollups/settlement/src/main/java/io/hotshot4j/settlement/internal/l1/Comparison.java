@@ -32,7 +32,10 @@ public record Comparison(
     KnownLightClients known,
     long nowMillis) {
 
-  /** Decides whether a state is that of a block with its height and time, but an unknown root. */
+  /**
+   * Decides whether a state belongs to a block that has the same height and time, when this node
+   * does not know the block's root.
+   */
   @FunctionalInterface
   interface WithoutRoot {
     boolean matches(Block block) throws IOException;
@@ -49,7 +52,7 @@ public record Comparison(
         nowMillis);
   }
 
-  /** Returns a comparison that ends at a later block, of which nothing is noted. */
+  /** Returns a comparison whose chain ends at an undecided block. It stores no conflicts. */
   Comparison upTo(Block undecided) {
     return new Comparison(
         genesis,
@@ -61,8 +64,9 @@ public record Comparison(
   }
 
   /**
-   * Throws unless a writer may post over this state, which is from L1's latest block. After a
-   * conflict that takes a newer L1 block, or a provider that lags would hide the conflict.
+   * Throws unless a writer may post on top of this state, which is from L1's latest block. After a
+   * recorded conflict, the state must also match in an L1 block newer than the conflict, or a
+   * lagging provider could hide it.
    */
   public void requireBeforePosting(LightClientContract contract, Newest state) throws IOException {
     require(contract, state);
@@ -120,7 +124,11 @@ public record Comparison(
     }
   }
 
-  /** Timestamps never decrease along a chain, so a block at another height may rule a state out. */
+  /**
+   * Returns a description of this node's block that contradicts the state, or empty if none does.
+   * Timestamps never decrease along a chain, so even a block at another height can rule a state
+   * out.
+   */
   private Optional<String> contradiction(
       EthereumAddress address, Newest state, WithoutRoot withoutRoot) throws IOException {
     long time = state.timestampMillis();
@@ -130,7 +138,8 @@ public record Comparison(
     Optional<Block> own = block(state.height());
     if (own.isEmpty()) {
       Optional<Block> oldest = oldestAbove(state.height());
-      own = block(state.height()); // A remote source may only have failed.
+      // Read it again: a remote source may only have failed.
+      own = block(state.height());
       if (own.isEmpty()) {
         return known.isConflict(address, state)
             ? Optional.of("pruned another block")

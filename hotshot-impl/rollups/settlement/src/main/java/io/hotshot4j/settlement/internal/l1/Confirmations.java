@@ -25,13 +25,19 @@ import java.util.Optional;
  * oldest unconfirmed message has used half of the window. Not thread-safe.
  */
 public final class Confirmations implements ConfirmCalls {
-  /** More than the empty blocks of an EVM chain's longest idle period, at 25 blocks per second. */
+  /**
+   * The most blocks to search backwards for a header with an L1 position. It exceeds the empty
+   * blocks of an EVM chain's longest idle period, at 25 blocks per second.
+   */
   private static final int MAX_SEARCHED = 100_000;
 
-  /** A longer search goes on in the next round, which may ask another source. */
+  /**
+   * The time limit for searching in one round. A longer search continues in the next round, which
+   * may ask another source.
+   */
   private static final Duration SEARCH_TIME = Duration.ofSeconds(10);
 
-  /** After so many failed rounds in a row a search starts again, as its blocks may be pruned. */
+  /** After this many failed rounds in a row a search starts over, as its blocks may be pruned. */
   private static final int MAX_RESUMED = 8;
 
   private final EthereumAddress address;
@@ -104,7 +110,10 @@ public final class Confirmations implements ConfirmCalls {
     return proof.map(InboxContract::confirm);
   }
 
-  /** Proves the state's latest header with a position, if that is past message {@code next}. */
+  /**
+   * Returns a proof of the latest header at or below the state that has an L1 position, if that
+   * position is past message {@code next}.
+   */
   private Optional<SettledBlock> proof(AcceptedState state, Block top, long next)
       throws IOException {
     Block block = latestWithPosition(top);
@@ -140,7 +149,10 @@ public final class Confirmations implements ConfirmCalls {
         .equals(Optional.of(state.newest().blocks()));
   }
 
-  /** Stops early at a header that would have a position if the chain followed L1. */
+  /**
+   * Searches backwards from {@code top} for the latest block whose header has an L1 position. It
+   * stops early at a header that would have one if the chain followed L1.
+   */
   private Block latestWithPosition(Block top) throws IOException {
     reached =
         reached.filter(it -> resumed++ < MAX_RESUMED && it.height().value() < top.height().value());
@@ -167,7 +179,10 @@ public final class Confirmations implements ConfirmCalls {
     return Optional.of(parent);
   }
 
-  /** The inbox reads only the start of a header's data, so an ending header does not count. */
+  /**
+   * Returns the L1 position at the start of a header's application data. The inbox contract reads
+   * only there, so a header that ends an epoch counts as having none.
+   */
   private static Optional<L1Position> positionOf(Block block) throws IOException {
     try {
       return L1Position.ofHeader(block.header().application());

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** The contracts whose code is in this jar. */
 public final class ContractCode {
-  /** Nodes compare addresses with this code again and again. */
+  /** Each contract's creation code, cached because nodes often check addresses against it. */
   private static final Map<String, Bytes> CODES =
       Stream.of("Bridge", "Inbox", "LightClient", "StakeTable", "StateBridge")
           .collect(Collectors.toUnmodifiableMap(name -> name, ContractCode::read));

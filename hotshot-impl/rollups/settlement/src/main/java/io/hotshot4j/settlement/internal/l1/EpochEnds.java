@@ -12,21 +12,24 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a light client through the ends of epochs, in order. They come before any other call: until
- * the light client has an end, it still trusts the former committee.
+ * Builds the calls that post the ends of epochs to a light client, in order. They come before any
+ * other call: until the light client has an end, it still trusts the former committee.
  */
 public final class EpochEnds {
   /** Chooses the height to post while the light client is in the network's latest epoch. */
   @FunctionalInterface
   public interface Within {
-    /** Nothing is posted unless the result is above {@code newest}, the light client's height. */
+    /** Returns the height to post, which is ignored unless it is above the light client's. */
     long height(long newest) throws IOException, InterruptedException;
   }
 
   private final Supplier<EpochHistory> fetchEpochs;
   private final Certificates certificates;
 
-  /** Fetched once. It stays current, because its source fetches the ends that its blocks need. */
+  /**
+   * The epoch history, fetched once. It stays current, because its source adds the ends of epochs
+   * as it verifies later blocks.
+   */
   private @Nullable EpochHistory epochs;
 
   /** Creates an instance; {@code fetchEpochs} asks a node for further ends. */
@@ -35,7 +38,10 @@ public final class EpochEnds {
     this.certificates = certificates;
   }
 
-  /** Returns the end of the light client's epoch if that has ended, or else the call within it. */
+  /**
+   * Returns the call that posts the end of the light client's epoch if that has ended, or else one
+   * for the height that {@code within} chooses.
+   */
   public Optional<Batch> next(LightClientContract lightClient, Within within)
       throws IOException, InterruptedException {
     LightClientContract.Newest newest = lightClient.requireNewest("latest");
@@ -50,7 +56,7 @@ public final class EpochEnds {
                   + " lasts, check that node, or put the current members' URLs in %s")
               .formatted(epoch, latest.epoch(), L1AdviceNames.NODE_URLS));
     }
-    // The blocks and states that the call needs may show that the epoch has ended.
+    // Check again afterwards: fetching the call's blocks and states may reveal the epoch's end.
     if (!hasEnded(epoch)) {
       try {
         Optional<Batch> batch = state(lightClient, latest, newest.height(), within);
@@ -78,7 +84,7 @@ public final class EpochEnds {
     try {
       return Optional.of(lightClient.update(certificates.at(signers, height), false));
     } catch (IOException e) {
-      // The height may be in a later epoch, of which former members return no state at all.
+      // Refresh the epochs: the height may be in a later one, whose states former members lack.
       fetchEpochs.get();
       throw e;
     }

@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Reads L1 for a {@link ChainGuard}, while there is something to find out. Not thread-safe. */
+/**
+ * Compares the light clients on L1 with the node's chain for a {@link ChainGuard}, in rounds, until
+ * no question is left open. Not thread-safe.
+ */
 public final class GuardRounds {
   private static final String MISSING =
       ". Start a member that has the missing blocks. If none has them, restore a newer backup, such as"
@@ -54,7 +57,10 @@ public final class GuardRounds {
 
   private final long startMillis;
 
-  /** A state stays valid if L1 drops it, or if the provider that has shown it fails. */
+  /**
+   * The highest state seen for each light client. It is remembered because a signed state stays
+   * valid even if L1 drops it, or the provider that showed it fails.
+   */
   private final Map<EthereumAddress, Newest> highest = new LinkedHashMap<>();
 
   private boolean hasMatched;
@@ -93,11 +99,15 @@ public final class GuardRounds {
     try {
       return !highest.isEmpty() && node.comparison().height() <= guard.restoredHeight().orElse(-1);
     } catch (IOException e) {
-      return true; // The node restarts.
+      return true; // The node is restarting.
     }
   }
 
-  /** The other members may take long to end their holds, and anyone can post a state meanwhile. */
+  /**
+   * Holds the node again if L1 now shows a state that its chain lacks. This runs from the end of a
+   * hold until the next block, because the other members may take long to end their holds, and
+   * anyone can post a state meanwhile.
+   */
   private void lookForLostState() throws IOException {
     for (Rpc provider : l1.providers()) {
       try {
@@ -114,7 +124,10 @@ public final class GuardRounds {
     }
   }
 
-  /** One current provider must show that nothing is missing, and none the opposite. */
+  /**
+   * Ends the hold if at least one up-to-date provider shows that the chain lacks no settled block,
+   * and no provider shows the opposite.
+   */
   private void tryToRelease() throws IOException {
     List<String> failures = new ArrayList<>();
     for (Rpc provider : l1.providers()) {
@@ -142,11 +155,15 @@ public final class GuardRounds {
     guard.release(highest.values(), node.comparison().height());
   }
 
-  /** Reads in the order in which a state moves: the pool, the pending block, the latest one. */
+  /**
+   * Throws unless a provider shows that every state on L1, mined or pending, is in this node's
+   * chain. It reads in the order in which a transaction moves, so as to miss none: the pool, the
+   * pending block, the latest block.
+   */
   private void requireNothingMissing(Rpc provider) throws IOException {
     Set<EthereumAddress> addresses = configured(provider);
     for (EthereumAddress earlier : guard.known().matched()) {
-      // Without code, it was on another L1.
+      // Skip a light client that has no code here: it was on another L1.
       if (!addresses.contains(earlier)
           && new LightClientContract(provider, earlier).newest("latest").isPresent()) {
         addresses.add(earlier);
@@ -182,7 +199,10 @@ public final class GuardRounds {
     }
   }
 
-  /** Anyone can deploy the same contracts on another L1, where they have no state. */
+  /**
+   * Throws if the provider serves a different L1 from the one that the chain has followed. Anyone
+   * can deploy the same contracts on another L1, where they have no state.
+   */
   private void requireSameL1(Rpc provider) throws IOException {
     Optional<L1Block> own = contracts.position().get().map(L1Position::block);
     if (own.isPresent()
@@ -222,7 +242,11 @@ public final class GuardRounds {
     }
   }
 
-  /** A held member cannot decide the blocks that it is locked on, but would extend no others. */
+  /**
+   * Returns the comparison for a state: up to a locked block with the state's height and time if
+   * there is one, and otherwise with the decided chain. A held member cannot decide the blocks that
+   * it is locked on, but would extend no others.
+   */
   private Comparison comparisonFor(Newest state) throws IOException {
     Comparison decided = node.comparison();
     return guard.locked().stream()
@@ -234,7 +258,10 @@ public final class GuardRounds {
         .orElse(decided);
   }
 
-  /** The node signs states unless there is evidence that no provider disputes. */
+  /**
+   * Compares the light clients with the chain of a node that is not held. The node stops signing
+   * states only if a provider shows a contradiction and none shows a match.
+   */
   private void lookForSecondChain() throws IOException {
     Optional<IOException> evidence = Optional.empty();
     for (Rpc provider : l1.providers()) {
@@ -259,7 +286,10 @@ public final class GuardRounds {
     }
   }
 
-  /** Such a bridge has no funds, and no quorum has checked that its light client is genuine. */
+  /**
+   * Returns whether the light client is known only from a state machine's bridge that has not
+   * opened. Such a bridge has no funds, and no quorum has checked that its light client is genuine.
+   */
   private boolean isUnopened(Rpc provider, EthereumAddress lightClient) throws IOException {
     return contracts.isStateBridge()
         && !contracts.lightClient().equals(Optional.of(lightClient))
@@ -269,13 +299,16 @@ public final class GuardRounds {
   private void match(LightClientContract contract) throws IOException {
     Newest state = contract.requireNewest("latest");
     if (guard.known().isSecondChain()) {
-      node.comparison().requireBeforePosting(contract, state); // A provider that lags is no proof.
+      node.comparison().requireBeforePosting(contract, state); // A lagging provider proves nothing.
     } else {
       node.comparison().require(contract, state);
     }
   }
 
-  /** The inbox is asked directly, because a backup may be older than the chain's first batch. */
+  /**
+   * Returns the configured light client and that of the inbox. The inbox contract is asked
+   * directly, because a backup may be older than the chain's first batch.
+   */
   private Set<EthereumAddress> configured(Rpc provider) throws IOException {
     Set<EthereumAddress> all = new LinkedHashSet<>();
     if (contracts.inbox().isPresent()) {

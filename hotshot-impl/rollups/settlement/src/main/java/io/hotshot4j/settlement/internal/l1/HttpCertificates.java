@@ -51,10 +51,13 @@ import java.util.stream.Collectors;
 public final class HttpCertificates implements Certificates, AutoCloseable {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
-  /** After this, the next node is asked too. So at most 20 requests are under way. */
+  /**
+   * How long to wait for a node before also asking the next. With the request timeout, this keeps
+   * at most 20 requests in flight.
+   */
   private static final Duration HEAD_START = Duration.ofMillis(250);
 
-  /** Enough for the addresses and signatures of 4,096 members. */
+  /** The size limit for a response: enough for the addresses and signatures of 4,096 members. */
   private static final int MAX_ANSWER = 2 << 20;
 
   private static final int MAX_PROBLEMS = 10;
@@ -62,7 +65,10 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
 
   private final Genesis genesis;
 
-  /** A node that fails or is late moves to the end, so that it does not delay each request. */
+  /**
+   * The order in which nodes are asked. One that fails or is late moves to the end, so that it does
+   * not delay each request.
+   */
   private final List<URI> order = new ArrayList<>();
 
   private final Supplier<List<URI>> nodes;
@@ -101,7 +107,10 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
     return committee(new Signers(membership.epoch().value(), Committees.hashOf(membership)));
   }
 
-  /** Nodes of release 2 do not serve committees, and they know only the first. */
+  /**
+   * Returns an epoch's committee from the cache, the genesis or a node. The first epoch's is never
+   * fetched: nodes of release 2 serve no committees, and know only the first.
+   */
   private EthereumCommittee committee(Signers signers) throws IOException {
     if (known.filter(it -> it.hash().equals(signers.committee())).isEmpty()) {
       known =
@@ -158,7 +167,10 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
     return complete(new Tally(signers), height);
   }
 
-  /** Each member signs on request. */
+  /**
+   * Asks the nodes for their signatures on the state at a height until the tally has a quorum. Each
+   * member signs on request.
+   */
   private AbiWriter complete(Tally tally, long height) throws IOException {
     return ask(
         "/v0/state-signature/block/" + height,
@@ -176,7 +188,10 @@ public final class HttpCertificates implements Certificates, AutoCloseable {
                 .formatted(L1AdviceNames.NODE_URLS, height, tally.epoch, tally.progress()));
   }
 
-  /** Every node stores the whole certificate. */
+  /**
+   * Fetches the certificate for the end of an epoch. One answer can be enough, because every node
+   * stores the whole certificate.
+   */
   @Override
   public AbiWriter atEnd(Signers signers) throws IOException {
     Tally tally = new Tally(signers);

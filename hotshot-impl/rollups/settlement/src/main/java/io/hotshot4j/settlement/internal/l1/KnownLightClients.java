@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A node's durable notes on light clients. The file exists once the node has been connected to L1.
- * Thread-safe.
+ * A node's durable record of which light clients have matched or contradicted its chain, and of
+ * whether it is held. The file exists once the node has been connected to L1. Thread-safe.
  */
 public final class KnownLightClients {
   private static final String HELD = "held";
@@ -73,7 +73,10 @@ public final class KnownLightClients {
     replace(HELD, Optional.of("").filter(any -> isHeld));
   }
 
-  /** Returns whether the first comparison has found a contradiction, and none has matched since. */
+  /**
+   * Returns whether the node seems to be on a second chain: its first comparison with a light
+   * client found a contradiction, and none has matched since.
+   */
   synchronized boolean isSecondChain() {
     return lines.contains(SECOND_CHAIN);
   }
@@ -97,7 +100,7 @@ public final class KnownLightClients {
     replace("matched ", Optional.empty());
   }
 
-  /** Keeps a state that contradicts the chain, because its block may be pruned later. */
+  /** Records a state that contradicts the chain, because this node's block may be pruned later. */
   synchronized void addConflict(EthereumAddress address, Newest state, long nowMillis)
       throws IOException {
     replace(

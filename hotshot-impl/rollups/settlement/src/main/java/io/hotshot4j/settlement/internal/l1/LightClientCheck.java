@@ -20,17 +20,22 @@ import java.util.Optional;
  */
 public record LightClientCheck(
     Rpc provider, EthereumAddress address, Hash genesis, KnownCommittees known) {
-  /** How many epochs before its current one a light client may have started in, or in the first. */
+  /**
+   * How many epochs back from its current one to search for the light client's starting epoch. The
+   * network's first epoch is always tried too.
+   */
   private static final int MAX_EPOCHS = 256;
 
   /**
-   * Returns what cannot be verified, or empty if the address proves the code and the first members.
+   * Returns a warning that says what cannot be verified, or empty if the light client's address
+   * proves its code and its first members.
    *
    * @throws IOException also if the light client has another committee than the network
    */
   public Optional<String> doubt() throws IOException {
     LightClientContract contract = new LightClientContract(provider, address);
-    String block = provider.call("eth_blockNumber").text(); // An epoch may end between two calls.
+    // Read everything at one block, because an epoch may end between two calls.
+    String block = provider.call("eth_blockNumber").text();
     long epoch = contract.requireNewest(block).epoch();
     List<String> problems = new ArrayList<>();
     Optional<EthereumCommittee> current = known.find(epoch, any -> true, problems);
@@ -89,7 +94,11 @@ public record LightClientCheck(
             .equals(address);
   }
 
-  /** Only the genesis is in the code, and a call without a recipient returns what it creates. */
+  /**
+   * Returns whether the light client has this release's code. The expected code comes from
+   * simulating a creation with {@code eth_call}. Of the constructor's arguments, only the genesis
+   * ends up in the code.
+   */
   private boolean hasCode() throws IOException {
     try {
       Map<String, String> call =

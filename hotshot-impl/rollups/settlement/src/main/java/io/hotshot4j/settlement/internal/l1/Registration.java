@@ -95,7 +95,10 @@ public record Registration(
         address.address(), gwei, scope.owner(), key.publicKey(), digest, signature, proof, text);
   }
 
-  /** A staker knows only the genesis hash, so the rest of the domain is fixed. */
+  /**
+   * Returns the statement that the consensus key signs for a registration. A staker knows only the
+   * genesis hash, so the rest of the signing domain is constant.
+   */
   private static Statement statement(Hash genesis, Hash digest) {
     Hash subject = CanonicalWriter.tagged(TAG, Hash.LENGTH).hash(digest).sha256();
     return Statement.approval(new SigningDomain(1, 0, genesis), Epoch.FIRST, subject);
@@ -123,7 +126,10 @@ public record Registration(
     return writer.raw(proof).raw(url).toBytes();
   }
 
-  /** Fails only for bytes that the contract cannot return, whatever a caller has registered. */
+  /**
+   * Decodes a registration as the contract lists it. It fails only for bytes that the contract
+   * cannot return, whatever a caller has registered.
+   */
   static Registration decode(Bytes encoded) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(Bytes.wrap(encoded.toByteArray()));
     EthereumAddress member = new EthereumAddress(reader.raw(EthereumAddress.LENGTH));

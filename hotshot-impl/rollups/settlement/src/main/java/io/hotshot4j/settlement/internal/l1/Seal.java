@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A sealed list of a stake table.
+ * A seal: a snapshot of a stake table's seats, which the contract stores.
  *
  * @param number counts from 1
  * @param l1Block the number of the L1 block in which it was sealed

@@ -28,7 +28,7 @@ public final class SettledHeights implements FinalityPoller.Reader {
   /** Gives the chain of the node's current run. */
   @FunctionalInterface
   public interface Source {
-    /** Throws if the node is not running. */
+    /** Returns the node's chain, or throws if the node is not running. */
     OwnChain chain() throws IOException;
 
     /** Returns {@link ChainGuard#restoredHeight}. */

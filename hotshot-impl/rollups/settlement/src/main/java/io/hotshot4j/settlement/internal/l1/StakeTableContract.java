@@ -26,18 +26,18 @@ public final class StakeTableContract {
   /** The most seats that a table has. */
   public static final int MAX_SEATS = 100;
 
-  /** How long after the delay the light client can hold a stake back. */
+  /** How long past the claim delay a stake stays locked while the light client lists its member. */
   public static final Duration MAX_HOLD = Duration.ofDays(180);
 
   private static final int WORD = Hash.LENGTH;
 
-  /** Far beyond any block's time, and far from overflowing. */
+  /** The limit on times read from L1: far beyond any block's time, and far from overflowing. */
   private static final long MAX_SECONDS = 1L << 40;
 
   private final Contract contract;
   private volatile Verified verified = new Verified(Hash.ZERO, Bytes.EMPTY, List.of());
 
-  /** The latest list of seats that was read, because verifying one takes milliseconds. */
+  /** The last list of seats that was verified, cached because verifying one takes milliseconds. */
   private record Verified(Hash genesis, Bytes answer, List<StakedSeat> seats) {}
 
   /**
@@ -169,7 +169,10 @@ public final class StakeTableContract {
     return Instant.ofEpochSecond(Math.min(block.field("timestamp").counter(), MAX_SECONDS));
   }
 
-  /** Returns the latest seal. It names the block, which "latest" lacks at a back end that lags. */
+  /**
+   * Returns the latest seal. It reads at an explicit block number, because "latest" may be an older
+   * block on a lagging server.
+   */
   public Optional<Seal> lastSeal(Hash genesis) throws IOException {
     long head = contract.provider().head();
     return sealed(Json.quantity(head), head, genesis);
@@ -259,7 +262,7 @@ public final class StakeTableContract {
     return result;
   }
 
-  /** Reads a {@code bytes[]} whose length is at a word, in the layout that Solidity writes. */
+  /** Reads registrations from an ABI {@code bytes[]} whose length is in the word at an index. */
   private List<Registration> list(Bytes words, int index) throws IOException {
     try {
       CanonicalReader reader = new CanonicalReader(words);

@@ -71,7 +71,7 @@ public final class StateBridgeContract extends MessageQueue {
       try {
         known = contract().provider().fromOne(one -> readConstants());
       } catch (Contract.Refused e) {
-        // The genuine contract's getters never revert, but a back end may not have it yet.
+        // The genuine contract's getters never revert. Missing code may only mean a lagging server.
         throw e.hasNoCode() ? e : new NotGenuineException(address());
       }
       verified = known;

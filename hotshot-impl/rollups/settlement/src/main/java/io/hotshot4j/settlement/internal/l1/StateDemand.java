@@ -19,7 +19,10 @@ import java.util.Optional;
 public final class StateDemand {
   private static final Duration MAX_HEARTBEAT = Duration.ofHours(1);
 
-  /** The namespace of an execution block's fields, which an EVM chain has without transactions. */
+  /**
+   * The namespace of the entry with an execution block's fields. An EVM chain's payload has that
+   * entry even without transactions.
+   */
   private static final long FIELDS_NAMESPACE = 1;
 
   /** Recognizes the blocks that a kind of chain decides while nobody uses it. */
@@ -33,7 +36,7 @@ public final class StateDemand {
   private long scanned = -1;
   private long active;
 
-  /** Creates the demand of one kind of chain. */
+  /** Creates an instance that recognizes idle blocks with this test. */
   public StateDemand(Idle idle) {
     this.idle = idle;
   }
@@ -43,7 +46,7 @@ public final class StateDemand {
     return Collections.min(List.of(window.dividedBy(4), MAX_HEARTBEAT));
   }
 
-  /** The {@link Idle} of an EVM chain. */
+  /** Returns whether an EVM chain's payload is {@link Idle}. */
   public static boolean isIdleEvm(Payload payload) throws DecodeException {
     for (Transaction entry : payload.transactions()) {
       Bytes bytes = entry.bytes();
@@ -81,7 +84,10 @@ public final class StateDemand {
     }
   }
 
-  /** Returns whether a light client at a height lacks activity, or is a heartbeat behind. */
+  /**
+   * Returns whether a light client at the height {@code settled} needs a new state: the chain has
+   * had activity since, or that block is pruned or a heartbeat older than the latest one.
+   */
   boolean isDue(OwnChain chain, long settled, Duration heartbeat) {
     if (lastActivity(chain) > settled || settled > scanned) {
       return true;

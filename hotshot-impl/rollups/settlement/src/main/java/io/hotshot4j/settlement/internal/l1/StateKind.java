@@ -18,7 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
-/** A state machine, whose bridge checks proofs of its state. Thread-safe. */
+/** The {@link ChainKind} of a state machine, whose bridge checks state proofs. Thread-safe. */
 public final class StateKind implements ChainKind {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -28,7 +28,7 @@ public final class StateKind implements ChainKind {
   private final Members members;
   private volatile long confirmed = -1;
 
-  /** Creates the kind of one node. */
+  /** Creates an instance for one node and its bridge. */
   public StateKind(L1Client l1, EthereumAddress bridge, BridgeAccess node, Members members) {
     this.contract = new StateBridgeContract(l1, bridge);
     this.l1 = l1;
@@ -86,7 +86,7 @@ public final class StateKind implements ChainKind {
 
   @Override
   public Withdrawals withdrawals(long posted) throws IOException, InterruptedException {
-    confirmed = contract.withdrawals(); // It falls if L1 reorganizes a confirm away.
+    confirmed = contract.withdrawals(); // Always read it: a reorganization can lower it.
     return new Withdrawals(made(), confirmed);
   }
 

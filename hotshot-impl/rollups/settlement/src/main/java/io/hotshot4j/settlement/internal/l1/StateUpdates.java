@@ -16,14 +16,18 @@ import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
- * A light client without a rollup contract. It gets the ends of all epochs, and then a state
- * whenever the chain has grown, or only on {@link StateDemand}. Not thread-safe.
+ * The {@link Destination} of a writer that posts to a light client directly, without a rollup
+ * contract. It posts the ends of all epochs, and then a state whenever the chain has grown, or only
+ * on {@link StateDemand}. Not thread-safe.
  */
 public final class StateUpdates implements Destination {
-  /** The other members decide and store a block slightly later, and only then sign it. */
+  /**
+   * The pause before asking for signatures. The other members decide and store a block slightly
+   * later, and only then sign it.
+   */
   private static final Duration HEAD_START = Duration.ofMillis(250);
 
-  /** How often an idle writer looks for confirms that are due, and for reorganizations. */
+  /** How often per heartbeat an idle writer checks L1 for due confirmations and reorganizations. */
   private static final int READS_PER_HEARTBEAT = 4;
 
   private final Scheduler scheduler;
@@ -33,7 +37,7 @@ public final class StateUpdates implements Destination {
   private final SigningTarget signingTarget = new SigningTarget();
   private StateDemand demand = new StateDemand(StateDemand::isIdleEvm);
 
-  // As read in the last round. Without a heartbeat, each round posts.
+  // These fields hold what the last round read. Without a heartbeat, each round posts.
   private Optional<Duration> heartbeat = Optional.empty();
   private long settled;
   private long readMillis;
@@ -65,7 +69,7 @@ public final class StateUpdates implements Destination {
     return node.chain();
   }
 
-  /** Returns the time in which the writer runs. */
+  /** Returns the scheduler that provides the writer's clock. */
   public Scheduler scheduler() {
     return scheduler;
   }
@@ -87,7 +91,10 @@ public final class StateUpdates implements Destination {
     return batch.stateHeight();
   }
 
-  /** A signed state of lost blocks can be posted until the light client has passed its height. */
+  /**
+   * Makes posting urgent after a hold, until the light client is past the restored height. Until
+   * then, anyone could post a signed state of the lost blocks.
+   */
   @Override
   public Urgency urgency(long written) {
     OptionalLong restored = node.restoredHeight();
@@ -108,7 +115,7 @@ public final class StateUpdates implements Destination {
     if (heartbeat.isEmpty() || demand.isDue(chain(), settled, heartbeat.get())) {
       return false;
     }
-    // By the wall clock, so that a writer that stands by does not see work long before the others.
+    // Go by the wall clock, so that a standby writer does not see work long before others.
     long period = Math.max(1, heartbeat.get().toMillis() / READS_PER_HEARTBEAT);
     return scheduler.currentTimeMillis() / period == readMillis / period;
   }
@@ -144,7 +151,7 @@ public final class StateUpdates implements Destination {
                   scheduler.sleep(height > newest ? HEAD_START : Duration.ZERO);
                   return height;
                 });
-    if (call.isPresent()) { // Last, because collecting the signatures takes time.
+    if (call.isPresent()) { // Check this last, because collecting the signatures takes time.
       requireInChain(lightClient, lightClient.requireNewest("latest"));
     }
     return call;
@@ -164,7 +171,11 @@ public final class StateUpdates implements Destination {
     node.comparison().requireBeforePosting(lightClient, state);
   }
 
-  /** Escape hatches may rely on the pace of a light client that no bridge uses. */
+  /**
+   * Returns the time between an idle chain's states if the inbox is a bridge that uses this light
+   * client. Otherwise it returns empty, and every round posts, because other contracts' escape
+   * hatches may rely on regular states.
+   */
   private static Optional<Duration> readHeartbeat(Contract lightClient, EthereumAddress inbox)
       throws IOException {
     MessageQueue queue = new MessageQueue(lightClient.provider(), inbox);
@@ -174,7 +185,7 @@ public final class StateUpdates implements Destination {
           ? Optional.of(StateDemand.heartbeat(queue.window()))
           : Optional.empty();
     } catch (Contract.Refused e) {
-      return Optional.empty(); // The confirms report a wrong address.
+      return Optional.empty(); // The confirm call reports a wrong address.
     }
   }
 }

@@ -31,12 +31,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * One node's part in agreeing on the next change. In each round it announces that it is ready. A
- * member also offers the change that follows from what it has heard, and approves the others'
- * offers if they follow from nearly the same. Not thread-safe.
+ * One node's part in agreeing on the next change of members from the stake table. In each round the
+ * node announces that it is ready. A member also offers the change that follows from the keys that
+ * it has heard to be ready, and approves others' offers that are based on nearly the same keys. Not
+ * thread-safe.
  */
 public final class Agreement {
-  /** A withdrawal names nobody new, and the next sequence number ends it anyway. */
+  /**
+   * The expiry of a change that cancels a due one. It needs no real expiry: it adds no member, and
+   * the next sequence number supersedes it anyway.
+   */
   private static final Instant NEVER = Instant.ofEpochMilli(View.MAX_VALUE);
 
   private static final int REMEMBERED = 256;
@@ -53,20 +57,23 @@ public final class Agreement {
     /** Returns why the node could not sign for L1 with a seat. */
     Optional<String> keyProblem(Seat seat);
 
-    /** See {@code EpochStatus.Change.heldBack}. */
+    /** Returns why the due change is held back, as {@code EpochStatus.Change.heldBack} does. */
     Optional<String> heldBack();
 
-    /** See {@code EpochStatus.neededFor}. */
+    /** Returns why the node must keep running, as {@code EpochStatus.neededFor} does. */
     Optional<String> neededFor();
 
-    /** See {@code Members.submit}. */
+    /** Submits an approved change, as {@code Members.submit} does. */
     void submit(Change change);
   }
 
-  /** The sealed keys that are not ready, whether the members are the seal's, and the reason. */
+  /**
+   * The result of a round: the sealed keys that are not ready, whether the members match the seal,
+   * and a description for operators.
+   */
   public record Report(List<PublicKey> notReady, boolean isCurrent, String detail) {}
 
-  /** Carries the frames. */
+  /** Sends frames to other nodes. */
   interface Peers {
     void send(PublicKey to, Frame frame);
 
@@ -83,7 +90,10 @@ public final class Agreement {
   private final Approvals approvals;
   private final Map<Hash, Signature> signed = new LinkedHashMap<>();
 
-  /** The expiries that this node has derived from the table. They identify the table's changes. */
+  /**
+   * The expiry times that this node has derived from the table. A due change with one of them came
+   * from the table, not from operators.
+   */
   private final Set<Instant> expiries = new LinkedHashSet<>();
 
   private Optional<Frame.Ready> announced = Optional.empty();
@@ -174,7 +184,11 @@ public final class Agreement {
     return new Report(notReady, isCurrent, detail);
   }
 
-  /** A newcomer with a wrong key gets no seat. A member stays ready, so that it can be replaced. */
+  /**
+   * Returns the problem with this node's Ethereum key if it is sealed but not yet a member, which
+   * keeps it from getting a seat. A member with a wrong key stays ready, so that it can be
+   * replaced.
+   */
   private Optional<String> wrongKey(Membership in, Optional<Sealed> sealed) {
     return sealed.stream()
         .flatMap(it -> it.seats().stream())
@@ -289,7 +303,7 @@ public final class Agreement {
       if (in.committee().indexOf(self).isEmpty()) {
         return Optional.of("the members have yet to approve the next change");
       }
-      // Until then it would not notice that an offer omits a ready key.
+      // Until it has listened this long, it would not notice that an offer omits a ready key.
       if (listened < 2 * Readiness.SPREAD_ROUNDS) {
         return Optional.of("this node is finding out who is ready");
       }
@@ -342,7 +356,10 @@ public final class Agreement {
       return chain.dueExpiry().filter(this::isObsolete).map(any -> change(chain.roster(), NEVER));
     }
 
-    /** A due change that operators have approved by hand stays until it expires. */
+    /**
+     * Returns whether the due change with this expiry should be cancelled: it has expired, or it
+     * came from the table. One that operators have approved by hand stays until it expires.
+     */
     private boolean isObsolete(Instant expiry) {
       return chain.time().isAfter(expiry)
           || sealed.filter(it -> it.l1Time().isAfter(expiry)).isPresent()

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 final class Approvals {
   private final Verifier verifier;
 
-  /** The oldest first. */
+  /** The offered changes by hash, oldest first. */
   private final Map<Hash, Change> offered = new LinkedHashMap<>();
 
   private record Received(PublicKey publicKey, Signature signature) implements Signer {
@@ -34,7 +34,7 @@ final class Approvals {
     return Statement.approval(change.domain(), change.epoch(), change.hash());
   }
 
-  /** Collects approvals of this change too, and drops those that it makes obsolete. */
+  /** Starts collecting approvals for a change, and drops the changes that it makes obsolete. */
   void open(Change change) {
     Change known = offered.remove(change.hash());
     offered

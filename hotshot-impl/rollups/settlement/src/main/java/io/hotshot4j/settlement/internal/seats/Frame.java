@@ -64,7 +64,10 @@ sealed interface Frame {
 
   ByteBuffer encoded();
 
-  /** Decodes a frame with at most so many statements of readiness, and keeps no part of it. */
+  /**
+   * Decodes a frame with at most {@code maxReady} statements of readiness. The result holds no
+   * reference to the buffer.
+   */
   static Frame decode(ByteBuffer frame, int maxReady) throws DecodeException {
     CanonicalReader reader = new CanonicalReader(Bytes.wrap(frame));
     reader.u8();

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The next step from the current members towards a seal: a pure function of those two and of the
- * keys that are ready.
+ * The next change of members on the way to the seats of a seal. It is a pure function of the
+ * current members, the seal and the keys that are ready.
  *
  * @param next empty if no change is needed or allowed
  * @param reason why there is none, as a clause for operators
@@ -28,13 +28,22 @@ import java.util.function.Predicate;
 record Plan(Optional<Roster> next, String reason) {
   static final int MIN_SEATS = 4;
 
-  /** Leaves room for rounding below the largest total of a committee. No seal reaches it. */
+  /**
+   * The highest total stake that a step may have: a committee's limit, less a margin for rounding.
+   * No seal reaches it.
+   */
   private static final long LARGEST_TOTAL = Long.MAX_VALUE / 2 - (1 << 16);
 
-  /** The least stake that a step takes from the target, so that rounding cannot outweigh it. */
+  /**
+   * The least total of the target's part in an intermediate step. Stakes are scaled up to it, so
+   * that rounding errors cannot outweigh that part.
+   */
   private static final long FINE_TOTAL = 1_000_000_000_000L;
 
-  /** Times {@link #FINE_TOTAL}, this is still below {@link #LARGEST_TOTAL}. */
+  /**
+   * The most parts into which the way to the target is divided. Times {@link #FINE_TOTAL}, it is
+   * still below {@link #LARGEST_TOTAL}.
+   */
   private static final long MAX_PARTS = 1 << 22;
 
   static Plan of(Genesis genesis, Roster current, Sealed seal, Set<PublicKey> ready) {
@@ -87,7 +96,10 @@ record Plan(Optional<Roster> next, String reason) {
     return new Plan(Optional.empty(), reason);
   }
 
-  /** Returns the sealed seats that are ready or sit. One whose address is in use has to wait. */
+  /**
+   * Returns the sealed seats whose keys are ready or are already members. A seat whose Ethereum
+   * address another current member uses is left out.
+   */
   private static Map<PublicKey, Seat> eligible(Roster current, Sealed seal, Set<PublicKey> ready) {
     Map<Bytes, PublicKey> owners = new HashMap<>();
     current.seats().forEach(seat -> seat.address().ifPresent(it -> owners.put(it, seat.key())));
@@ -104,7 +116,7 @@ record Plan(Optional<Roster> next, String reason) {
 
   /**
    * Returns the table's stakes, except that a member that is not ready has at most its current
-   * share. They are all doubled if they would otherwise be too coarse.
+   * share. All stakes are doubled repeatedly while one would round to zero.
    */
   private static Map<PublicKey, Long> target(
       Committee now, Collection<Seat> seats, Set<PublicKey> ready) {
@@ -138,7 +150,10 @@ record Plan(Optional<Roster> next, String reason) {
         .orElse(BigInteger.ZERO);
   }
 
-  /** Lowering one stake raises the other shares, so this repeats until none is too high. */
+  /**
+   * Returns the table's stakes, with each member that is not ready capped at its current share.
+   * Lowering one stake raises the other shares, so this repeats until none is too high.
+   */
   private static Map<PublicKey, Long> capped(
       Committee now, Map<PublicKey, Long> table, Set<PublicKey> ready) {
     Map<PublicKey, Long> before = stakes(now);
@@ -160,7 +175,10 @@ record Plan(Optional<Roster> next, String reason) {
     }
   }
 
-  /** Moves every share by one of so many equal parts of its way to the target. */
+  /**
+   * Returns intermediate stakes, in which each member's share has moved {@code 1/parts} of the way
+   * from the start to the target.
+   */
   private static Map<PublicKey, Long> between(
       Map<PublicKey, Long> start, Map<PublicKey, Long> target, long parts, Set<PublicKey> ready) {
     BigInteger from = sum(start.values());
@@ -174,7 +192,8 @@ record Plan(Optional<Roster> next, String reason) {
     Map<PublicKey, Long> stakes = new LinkedHashMap<>();
     weights.forEach(
         (key, it) -> stakes.put(key, Math.max(1, it.multiply(total).divide(whole).longValue())));
-    // With a lower total, rounding could raise the share of a member that is not ready.
+    // Give the rounding remainder to a ready member: a lower total could raise the share of one
+    // that is not ready.
     long rest = Math.max(0, total.subtract(sum(stakes.values())).longValue());
     target.keySet().stream()
         .filter(ready::contains)

@@ -15,22 +15,32 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Who is ready, as one member knows it. A faulty key chooses who hears of it and when, so members
- * never know exactly the same. Each therefore requires less than it offers, and offers less than it
- * accepts. Not thread-safe.
+ * Tracks which keys this member has recently heard to be ready. A faulty key chooses who hears from
+ * it and when, so members never know exactly the same. Each therefore uses three age limits: it
+ * requires the freshest statements in others' offers, includes older ones in its own offer, and
+ * accepts still older ones. Not thread-safe.
  */
 final class Readiness {
-  /** The rounds within which what one member has heard reaches another, and its offer returns. */
+  /**
+   * The number of rounds within which a statement that one member has heard reaches another, and
+   * that member's offer comes back.
+   */
   static final int SPREAD_ROUNDS = 4;
 
-  /** A statement replaces another only if it is more recent by this much. */
+  /**
+   * The age at which a node signs a new statement of readiness. A received statement replaces a
+   * known one only if it is newer by this much.
+   */
   static final long RENEW_MILLIS = 4_000;
 
   static final long REQUIRED_MILLIS = 15_000;
   static final long OFFERED_MILLIS = 25_000;
   static final long ACCEPTED_MILLIS = 35_000;
 
-  /** How long an epoch's changes may wait for a key that gains, and how long it is then ignored. */
+  /**
+   * How long an epoch's changes may wait for a key whose share would rise. After that, the key is
+   * ignored for {@code PAUSE_MILLIS}.
+   */
   static final long WAIT_MILLIS = 60_000;
 
   static final long PAUSE_MILLIS = 600_000;
@@ -39,10 +49,10 @@ final class Readiness {
   private final Verifier verifier;
   private final Map<PublicKey, Frame.Ready> heard = new LinkedHashMap<>();
 
-  /** For how many rounds in a row each key has been offered. */
+  /** For each key, for how many rounds in a row this member has counted it as ready. */
   private final Map<PublicKey, Integer> rounds = new HashMap<>();
 
-  /** For how long each key has been awaited in this epoch, since its last pause began. */
+  /** For each key, how long changes have waited for it in this epoch, since it was last paused. */
   private final Map<PublicKey, Long> awaitedMillis = new HashMap<>();
 
   private final Map<PublicKey, Long> pausedSince = new HashMap<>();
@@ -60,7 +70,8 @@ final class Readiness {
    * Begins a round.
    *
    * @param concerned the members and the sealed keys
-   * @param awaited the keys that gain by the due change, and that the engine has not heard
+   * @param awaited the keys whose share the due change raises, and that the engine has not heard to
+   *     be ready
    */
   void begin(Membership in, Set<PublicKey> concerned, Collection<PublicKey> awaited, long time) {
     if (!in.epoch().equals(membership.epoch())) {
@@ -70,7 +81,7 @@ final class Readiness {
     }
     membership = in;
     keys = concerned;
-    long passed = Math.min(distance(time), RENEW_MILLIS); // The clock may have jumped.
+    long passed = Math.min(distance(time), RENEW_MILLIS); // Capped, as the clock may jump.
     now = time;
     heard.keySet().retainAll(keys);
     awaitedMillis.keySet().retainAll(keys);
@@ -86,7 +97,7 @@ final class Readiness {
     offered.forEach(key -> rounds.merge(key, 1, (sum, one) -> Math.min(sum + one, SPREAD_ROUNDS)));
   }
 
-  /** Keeps the statements that are news. It stops at the first with an invalid signature. */
+  /** Stores recent statements that are newer than the known ones, up to the first invalid one. */
   void learn(List<Frame.Ready> statements) {
     for (Frame.Ready each : statements) {
       Frame.Ready known = heard.get(each.key());
@@ -108,7 +119,10 @@ final class Readiness {
     return within(OFFERED_MILLIS).toList();
   }
 
-  /** Returns whether an offer neither invents a ready key, nor omits one that it must know. */
+  /**
+   * Returns whether another member's set of ready keys is plausible: this member has heard from all
+   * of them, and it omits no key that the other must have heard by now.
+   */
   boolean accepts(Set<PublicKey> offer) {
     return keysOf(within(ACCEPTED_MILLIS).toList()).containsAll(offer)
         && within(REQUIRED_MILLIS)

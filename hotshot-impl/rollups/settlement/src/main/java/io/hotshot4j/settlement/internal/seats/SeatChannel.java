@@ -21,10 +21,10 @@ import java.util.function.Function;
  * keys to that transport, which then lets them connect and catch up before any change is due.
  */
 public final class SeatChannel implements Agreement.Peers {
-  /** Nodes without a stake table do not subscribe to it. */
+  /** The topic for these frames. Nodes without a stake table do not subscribe to it. */
   private static final Topic TOPIC = new Topic("staked-members");
 
-  /** For this long, members take the transactions that a former member still has. */
+  /** How long a former member may stay connected, to hand over its pending transactions. */
   private static final long HANDOVER_MILLIS = 600_000;
 
   private final SeatMailbox mailbox = new SeatMailbox();
@@ -56,8 +56,8 @@ public final class SeatChannel implements Agreement.Peers {
   }
 
   /**
-   * Admits the keys of a seal, and those that have just left. The mesh by itself admits those for
-   * one more epoch, which may last only seconds.
+   * Lets the keys of a seal, and members that have just left, connect to the transport. The mesh by
+   * itself admits former members only for one more epoch, which may last only seconds.
    *
    * @param history finds the members of an earlier epoch
    */

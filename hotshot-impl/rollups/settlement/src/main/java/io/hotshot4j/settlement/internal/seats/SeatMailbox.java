@@ -15,7 +15,7 @@ import java.util.Set;
 
 /**
  * The latest frame of each kind from each member, and the latest readiness of each sealed key,
- * unverified. Other senders cost one lookup. Thread-safe.
+ * unverified. Frames from other senders are dropped after one lookup. Thread-safe.
  */
 final class SeatMailbox {
   /** The frames that have arrived during one round. */
@@ -39,7 +39,7 @@ final class SeatMailbox {
     }
     boolean isMember = known.members().indexOf(key).isPresent();
     try {
-      // A member may know another seal than this node.
+      // Allow for a full table besides the members: the sender may know a different seal.
       int most = isMember ? known.members().size() + StakeTableContract.MAX_SEATS : 0;
       keep(key, isMember, Frame.decode(bytes, most));
     } catch (DecodeException e) {
@@ -57,7 +57,10 @@ final class SeatMailbox {
     }
   }
 
-  /** Returns what has arrived, and takes frames of these keys, which include the members, next. */
+  /**
+   * Removes and returns the frames that have arrived. From now on, only frames from {@code keys},
+   * which include the members, are accepted.
+   */
   synchronized Batch take(Committee members, Set<PublicKey> keys) {
     Map<PeerId, PublicKey> peers = new HashMap<>();
     keys.forEach(key -> peers.put(key.toPeerId(), key));

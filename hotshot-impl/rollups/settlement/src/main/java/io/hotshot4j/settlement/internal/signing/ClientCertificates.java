@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settlement tree for readers. All of them share one round of signatures at a time, and the
- * latest certificate. Thread-safe.
+ * Serves the settlement tree and its certificates to clients. All requests share the latest
+ * certificate, and one round of collecting signatures at a time. Thread-safe.
  */
 final class ClientCertificates implements SettlementTree {
   private static final int MAX_TICKS = 20;
@@ -122,7 +122,7 @@ final class ClientCertificates implements SettlementTree {
     open = null;
   }
 
-  /** Fails the readers that wait. */
+  /** Fails the requests that are waiting for a certificate. */
   void close() {
     synchronized (this) {
       isClosed = true;

@@ -52,10 +52,10 @@ final class EndCollector {
 
   private static final int ENDS_PER_ROUND = 8;
 
-  /** After 10 minutes, the signers of an end are no longer expected. */
+  /** For how many ticks (10 minutes) after an epoch's end its signatures are still expected. */
   private static final int COLLECTING_TICKS = 2_400;
 
-  /** The limit on answers to all non-members together. The engine's does not see these frames. */
+  /** The rate limit on answers to all non-members together. The engine's does not apply here. */
   private static final int NON_MEMBER_BYTES_PER_TICK = 32 << 10;
 
   /** What this node has for the end of an epoch. */
@@ -66,10 +66,13 @@ final class EndCollector {
     }
   }
 
-  /** An end whose certificate is incomplete or not durable yet. */
+  /** An epoch's end whose certificate is incomplete or not durable yet. */
   private record Open(StateCertificate certificate, Optional<EthereumSignature> own) {}
 
-  /** The reason why a leaver must stay, as of the time when this epoch was the latest. */
+  /**
+   * A snapshot for other threads, taken while {@code epoch} was the latest: why a departing member
+   * must keep running, and whether signatures are being collected.
+   */
   private record Status(Epoch epoch, Optional<String> obstacle, boolean isCollecting) {}
 
   private final Hash genesis;
@@ -84,13 +87,13 @@ final class EndCollector {
   private final Map<Epoch, End> published = new ConcurrentHashMap<>();
   private volatile Status status = new Status(Epoch.FIRST, Optional.empty(), false);
 
-  /** The ends that need a certificate, or may need one, and have none on disk. */
+  /** The ended epochs that need a certificate, or may need one, and have none on disk. */
   private final NavigableSet<Epoch> lacking = new TreeSet<>();
 
-  /** Those of them whose state is known. */
+  /** The ends in {@code lacking} whose state is known, with the signatures collected so far. */
   private final NavigableMap<Epoch, Open> open = new TreeMap<>();
 
-  /** The ends whose roots in the file have been tried. */
+  /** The ends for which the roots stored in the signature file have already been tried. */
   private final Set<Epoch> tried = new HashSet<>();
 
   private final NavigableSet<Epoch> stored = new TreeSet<>();
@@ -100,7 +103,7 @@ final class EndCollector {
   private int delay;
   private int ticksLeft;
 
-  /** The bytes that non-members may still get. A long answer overdraws it for several ticks. */
+  /** The bytes that non-members may still get. A long answer makes it negative for some ticks. */
   private int allowance;
 
   /** The members of the current and the previous epoch, whose answers are not limited. */
@@ -195,7 +198,10 @@ final class EndCollector {
     ticksLeft = 0;
   }
 
-  /** Starts on an end with the stored signatures, if the chain or the file gives its root. */
+  /**
+   * Starts collecting signatures for an epoch's end, beginning with the stored ones, if its root is
+   * known from the chain or the file.
+   */
   private void begin(Epoch end) {
     Optional<EthereumCommittee> signers = chain.committees().apply(end);
     if (!membership(end).supportsSettlement()
@@ -247,7 +253,10 @@ final class EndCollector {
   }
 
   /**
-   * With a settlement tree, clients trust this node's signature, so former keys must not obtain it.
+   * Returns whether enough members have signed a root for this node to adopt it: more than a third
+   * of the stake, or this node itself. With a settlement tree it takes a quorum instead of a third,
+   * because clients trust this node's signature, so former members' keys must not be able to obtain
+   * it.
    */
   private boolean isCredible(StateCertificate certificate) {
     return (chain.tree().isPresent() ? certificate.isComplete() : certificate.hasHonestSigner())
@@ -270,12 +279,16 @@ final class EndCollector {
     }
     EthereumSignature own = key.sign(certificate.state().signingHash(genesis));
     add(end, certificate, List.of(own));
-    // At once: if it completes the certificate here, no later round sends it.
+    // Broadcast it now: if it completes the certificate here, no later round would send it.
     peers.broadcast(new Signatures(end, List.of(own)));
     return new Open(certificate, Optional.of(own));
   }
 
-  /** The stored signature lets this node trust the root in its file once the block is pruned. */
+  /**
+   * With a settlement tree, signs an incomplete end even if this node was not among its members;
+   * see {@link Vouchers}. The stored signature also lets this node trust the root in its file once
+   * the block is pruned.
+   */
   private void vouch(Epoch end, Open entry) {
     if (vouchers.lacksOwn(end) && !entry.certificate().isComplete()) {
       EthereumSignature own = key.sign(entry.certificate().state().signingHash(genesis));
@@ -290,7 +303,10 @@ final class EndCollector {
     return chain.committees().apply(end).map(it -> it.stakeOf(key.address()) > 0).orElse(true);
   }
 
-  /** Stops at the first invalid signature, which an honest node never sends. */
+  /**
+   * Adds signatures to a certificate and to the file. It stops at the first invalid one, which an
+   * honest node never sends.
+   */
   private void add(Epoch end, StateCertificate certificate, List<EthereumSignature> signatures) {
     Set<EthereumSignature> known = new HashSet<>(certificate.signatures());
     for (EthereumSignature signature : signatures) {
@@ -345,7 +361,8 @@ final class EndCollector {
         && message instanceof SignedState some
         && lacking.contains(end)
         && some.signatures().size() <= membership(end).committee().size()) {
-      // If a node that merely lags signed a peer's root, less than a quorum could forge an end.
+      // Require a quorum unless this node can never compute the root. If a node that merely lags
+      // signed a peer's root, less than a quorum could forge an end.
       Predicate<StateCertificate> enough =
           isOutOfReach(end) ? this::isCredible : StateCertificate::isComplete;
       adopt(end, some.root(), some.signatures(), enough);
@@ -368,8 +385,9 @@ final class EndCollector {
   }
 
   /**
-   * Half of a round is for the latest ends, which leavers wait for. The other ends and the peers
-   * are chosen at random, so that neither an end nor a peer that never answers blocks others.
+   * Requests missing signatures and receipts from peers. Half of the ends requested in a round are
+   * the latest ones, which departing members wait for. The other ends and the peers are chosen at
+   * random, so that an end or a peer without an answer blocks no others.
    */
   private void ask() {
     List<Epoch> ends = new ArrayList<>(lacking.descendingSet());
@@ -379,7 +397,8 @@ final class EndCollector {
     for (Epoch end : ends.subList(0, Math.min(ends.size(), ENDS_PER_ROUND))) {
       Optional<Open> entry = Optional.ofNullable(open.get(end));
       entry.flatMap(Open::own).ifPresent(own -> peers.broadcast(new Signatures(end, List.of(own))));
-      // Leavers may be the only ones that have it, and they stay until the current members do.
+      // Also ask former members: they may be the only ones with the certificate, and they keep
+      // running until the current members have it.
       Stream.of(current, current, end, new Epoch(Math.max(1, current.value() - 1)))
           .map(this::anyMember)
           .distinct()
@@ -398,7 +417,7 @@ final class EndCollector {
 
   /**
    * Returns the first stored end above the last one that is lacking. A certificate that was lost
-   * for good thus does not keep the leavers of all later epochs.
+   * for good thus does not keep the departing members of all later epochs running.
    */
   private Optional<Epoch> storedFrom() {
     return storedFrom(current);
@@ -413,7 +432,10 @@ final class EndCollector {
     return Optional.of(new Epoch(current.value() - 1)).filter(lacking::contains);
   }
 
-  /** The last end counts on every node, and an earlier one where this node may have to sign it. */
+  /**
+   * Returns a message if an end still lacks signatures for which this node must keep running. The
+   * latest end counts on every node, and an earlier one only if this node may have to sign it.
+   */
   private Optional<String> missingSignatures() {
     for (Epoch end : lacking) {
       if ((mayHaveSeat(end) || end.next().equals(current))
@@ -426,7 +448,11 @@ final class EndCollector {
     return Optional.empty();
   }
 
-  /** A root that no header has is lost with its block, and release 4 peers do not send it. */
+  /**
+   * Returns whether this node can never compute an end's root, because it has pruned or skipped the
+   * block. A root that is in no header is lost with its block, and peers of release 4 do not send
+   * it.
+   */
   private boolean isOutOfReach(Epoch end) {
     Block last = membership(end.next()).root();
     long height = last.height().value();
@@ -445,7 +471,10 @@ final class EndCollector {
         : "too few of its members have signed (" + entry.certificate().progress() + ")";
   }
 
-  /** The current members must have the latest end, even if this node cannot get it. */
+  /**
+   * Returns a message if too few current members have confirmed that they store the certificates.
+   * They must have the latest end, even if this node cannot get it.
+   */
   private Optional<String> missingReceipts() {
     return lackingLatest()
         .map(end -> storedFrom(end).orElse(end))

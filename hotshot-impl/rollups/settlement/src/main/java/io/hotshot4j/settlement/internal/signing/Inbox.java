@@ -14,16 +14,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The messages that have arrived since the last tick. Each current or former member has a budget of
- * its own, and all other peers share one, of which each gets a part. Thread-safe.
+ * The messages that have arrived since the last tick. Each current or former member has its own
+ * byte budget per tick. All other peers share one, and each of them may send only a few frames.
+ * Thread-safe.
  */
 final class Inbox {
   private static final int BUDGET_BYTES = 64 << 10;
 
-  /** A short frame still costs a signature check or an answer. */
+  /** The least that a frame is charged: even a short one costs a signature check or an answer. */
   private static final int MIN_COST = 4 << 10;
 
-  /** An observer may ask for so many ends in a round. */
+  /** The most frames per tick from one non-member: an observer asks for up to this many ends. */
   private static final int MAX_FRAMES_OF_STRANGER = 8;
 
   record Received(PeerId from, boolean isMember, Message message) {}

@@ -20,9 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares Ethereum keys with the seats of the current members and of a due change. A node knows
- * its own key, and the key of each peer that reports it to be wrong. Silence thus means nothing,
- * and a member can discredit only itself. One thread calls {@link #tick}, and any may read.
+ * Detects members whose Ethereum key does not match the address of their seat, now or after a due
+ * change. Each node checks its own key and reports a mismatch to its peers. A silent peer is thus
+ * never suspected, and a member can accuse only itself. One thread calls {@link #tick}, and any may
+ * read.
  */
 public final class KeyCheck {
   public static final SettingName UNCERTIFIED_END =
@@ -83,7 +84,10 @@ public final class KeyCheck {
             .formatted(isOwn ? "this node" : "member " + seat.key(), seated.get(), used.get()));
   }
 
-  /** Returns the members that cannot sign for a committee, unless no contract can follow it. */
+  /**
+   * Returns the members of a committee that cannot sign for L1, each with the reason. Empty if the
+   * members with addresses are not a quorum, because no contract can follow that committee anyway.
+   */
   public Map<PublicKey, String> unable(Committee committee) {
     List<Roster> known = rosters.get();
     Map<PublicKey, String> unable = new LinkedHashMap<>();

@@ -21,7 +21,7 @@ import java.util.Optional;
 sealed interface Message {
   int MARK = 0xE5;
 
-  /** A certified tree has each member's address, stake and signature. */
+  /** The size limit, set by a certified tree with each member's address, stake and signature. */
   int MAX_BYTES =
       4096
           + Committee.MAX_MEMBERS
@@ -30,13 +30,16 @@ sealed interface Message {
   /** Returns the epoch whose end, or other block, the message is about. */
   Epoch epoch();
 
-  /** Signatures on the state at the end. */
+  /** Signatures on the state at the epoch's last block. */
   record Signatures(Epoch epoch, List<EthereumSignature> signatures) implements Message {}
 
-  /** Requests the signatures that the receiver has. */
+  /** Requests the signatures that the receiver has on the epoch's end. */
   record Fetch(Epoch epoch) implements Message {}
 
-  /** A member of the next epoch has stored the certificates from {@code from} to this end. */
+  /**
+   * A member's signed statement that it has stored the certificates of all ends from {@code from}
+   * to {@code epoch}. The signer is a member of the next epoch.
+   */
   record Receipt(Epoch epoch, Epoch from, EthereumSignature signature) implements Message {
     /** Returns the hash that the member signs. */
     static Hash signingHash(Hash genesis, Epoch epoch, Epoch from) {
@@ -49,7 +52,7 @@ sealed interface Message {
     }
   }
 
-  /** Requests the receiver's receipt. */
+  /** Requests the receiver's {@link Receipt} for the epoch's end. */
   record Poll(Epoch epoch) implements Message {}
 
   /** Requests the receiver's signature on the state at a height of the epoch. */
@@ -68,7 +71,7 @@ sealed interface Message {
   /** The sender's Ethereum key has this address, which is not that of its seat. */
   record WrongKey(Epoch epoch, EthereumAddress address) implements Message {}
 
-  /** The sender has no verdict on a block. */
+  /** Reports that the sender cannot tell whether a block is valid or void, for lack of its data. */
   record Lacking(Epoch epoch, long height) implements Message {}
 
   /** The answer to {@link Lacking} from a node that is past that block and cannot serve it. */

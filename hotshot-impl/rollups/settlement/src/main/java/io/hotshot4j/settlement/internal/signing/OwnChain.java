@@ -43,7 +43,10 @@ public record OwnChain(
     this(epochs, decidedHeight, blocks, committees, roots, payloads, Optional.empty());
   }
 
-  /** Returns this chain with the roots of a settlement tree. Blocks below it count as pruned. */
+  /**
+   * Returns a copy that takes its roots from a settlement tree. Blocks below the tree's first
+   * height count as pruned.
+   */
   public OwnChain with(OwnTree own) {
     return new OwnChain(
         epochs,

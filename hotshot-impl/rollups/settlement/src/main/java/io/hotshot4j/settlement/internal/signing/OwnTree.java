@@ -18,22 +18,26 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
- * This node's settlement tree during one run. It grows by the verdicts in the log, and jumps only
- * to a tree that a quorum has certified. See doc/spec/committee.md. Thread-safe.
+ * This node's settlement tree during one run. It grows by one entry for each block whose
+ * <em>verdict</em>, valid or void, is in the node's log. It skips blocks only by adopting a tree
+ * that a quorum has certified. See doc/spec/committee.md. Thread-safe.
  */
 public final class OwnTree {
-  /** The most blocks that one call reads. */
+  /** The most blocks that one call of {@link #grow} reads. */
   private static final int STEP = 32;
 
-  /** After a crash, at most this many blocks are read again. */
+  /** The blocks between two saves of the tree, and so the most that are reread after a crash. */
   private static final int SAVE_EVERY = 256;
 
   /** The node's log. Its methods throw an {@link UncheckedIOException} for a damaged block. */
   public interface Log {
-    /** Returns a decided block, with or without a verdict. */
+    /** Returns a decided block, whether or not it is known to be valid or void. */
     Optional<Block> block(long height);
 
-    /** Returns a decided block or its stand-in, if the log has the payload or the evidence. */
+    /**
+     * Returns a decided block if the log has its payload, or its stand-in if the log has the
+     * evidence that it is void.
+     */
     Optional<Block> settled(long height);
   }
 
@@ -74,17 +78,20 @@ public final class OwnTree {
     return start().stream().map(height -> Math.max(height, files.first())).findAny();
   }
 
-  /** Returns whether a height is at or above the first. */
+  /** Returns whether a height is at or above the tree's {@link #first} height. */
   public boolean covers(long height) {
     return height >= first().orElse(Long.MAX_VALUE);
   }
 
-  /** Returns the lowest height without a verdict. */
+  /** Returns the height of the next entry: the lowest block not yet known to be valid or void. */
   public long size() {
     return Math.max(files.size(), start().orElse(0));
   }
 
-  /** Drops what the log does not confirm, because a restored log may continue with other blocks. */
+  /**
+   * Drops the entries that the log does not confirm at a start, because a restored log may continue
+   * with other blocks.
+   */
   public synchronized void resume(long lastDecided) {
     files.truncate(lastDecided + 1);
     long last = files.size() - 1;
@@ -94,7 +101,7 @@ public final class OwnTree {
     }
   }
 
-  /** Adds some of the next verdicts, and returns whether more may be available. */
+  /** Appends entries for some of the next blocks, and returns whether more may be available. */
   public synchronized boolean grow() {
     if (isClosed || start().isEmpty()) {
       return false;
@@ -131,7 +138,7 @@ public final class OwnTree {
     return root;
   }
 
-  /** The engine reports and repairs a damaged block. */
+  /** Reads a block, and treats a damaged one as missing. The engine reports and repairs it. */
   static Optional<Block> readable(LongFunction<Optional<Block>> blocks, long height) {
     try {
       return blocks.apply(height);
@@ -140,7 +147,10 @@ public final class OwnTree {
     }
   }
 
-  /** Grows the tree without waiting for the background task, if it is just short of a size. */
+  /**
+   * Grows the tree on the calling thread if it is only a few blocks short of a size, instead of
+   * waiting for the background task.
+   */
   private void reach(long size) {
     if (files.size() < size && size - size() <= STEP) {
       grow();
@@ -202,7 +212,7 @@ public final class OwnTree {
     return certified;
   }
 
-  /** Keeps a verified tree, to continue from it if the log lacks the blocks below. */
+  /** Keeps a verified tree, from which this one continues if the log lacks the blocks below it. */
   public synchronized void remember(CertifiedSettlementTree tree) {
     certified = certified.filter(it -> it.height() > tree.height()).or(() -> Optional.of(tree));
   }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * chain, so a peer contributes only a signature, which is verified. Thread-safe.
  */
 final class PeerCertificates implements Certificates {
-  /** A member that has not applied the block yet ignores the request, so it is repeated. */
+  /** The ticks between repeats of a request, which members ignore until they apply the block. */
   static final int REPEAT_TICKS = 2;
 
   private static final Duration POLL = Duration.ofMillis(20);
@@ -40,7 +40,7 @@ final class PeerCertificates implements Certificates {
   private final Peers peers;
   private final BooleanSupplier maySign;
 
-  /** Writers for several contracts take turns. */
+  /** Allows one request for signatures at a time, so writers for several contracts take turns. */
   private final Lock turn = new ReentrantLock(true);
 
   private @Nullable StateCertificate pending;

@@ -22,18 +22,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the settlement tree past a block whose payload the members have pruned before this node
- * could retrieve it, and does that for others. Not thread-safe.
+ * Lets the settlement tree skip a block whose payload the members pruned before this node could
+ * retrieve it, by adopting a certified tree from a peer. It also answers such requests from others.
+ * Not thread-safe.
  */
 final class PrunedVerdicts {
   private static final Logger LOG = LoggerFactory.getLogger(PrunedVerdicts.class);
   static final int TIMEOUT_TICKS = 120;
   static final int REPEAT_TICKS = 20;
 
-  /** Unless a quorum lacks the payload, the others get this long to serve it. */
+  /**
+   * How long to wait before skipping a block if less than a quorum lacks its payload, so that the
+   * other members can still serve it.
+   */
   static final int LONG_TIMEOUT_TICKS = 10 * TIMEOUT_TICKS;
 
-  /** Each costs a read of a block. */
+  /** The most requests to answer in a tick, because each costs a read of a block. */
   private static final int ANSWERS_PER_TICK = 4;
 
   private final OwnChain chain;
@@ -90,7 +94,11 @@ final class PrunedVerdicts {
     }
   }
 
-  /** A jump loses the proofs of older blocks, so faulty members alone must not cause one. */
+  /**
+   * Adopts the highest valid tree that peers have offered, if enough members cannot serve the
+   * awaited block. Skipping loses the proofs of older blocks, so faulty members alone must not be
+   * able to cause it.
+   */
   private void skip(Membership present) {
     Committee committee = present.committee();
     answers.keySet().retainAll(Set.copyOf(committee.members()));

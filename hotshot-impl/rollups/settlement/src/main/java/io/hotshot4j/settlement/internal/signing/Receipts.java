@@ -21,7 +21,7 @@ final class Receipts {
   /** Members without an address cannot sign a receipt, so they do not count. */
   private final EthereumCommittee members;
 
-  /** For each member, the first of the consecutive ends that it has. */
+  /** For each member, the epoch from which it has stored the certificates of all ends. */
   private final Map<EthereumAddress, Epoch> holds = new HashMap<>();
 
   private Optional<Receipt> own = Optional.empty();
@@ -41,7 +41,10 @@ final class Receipts {
     return own;
   }
 
-  /** Signs a receipt and returns it, unless this node is no member or has said the same before. */
+  /**
+   * Signs and returns a receipt for the ends since {@code from}. Empty if this node is not a member
+   * or has signed that receipt before.
+   */
   Optional<Receipt> sign(EthereumKey key, Epoch from) {
     if (members.stakeOf(key.address()) == 0
         || own.filter(it -> it.from().equals(from)).isPresent()) {

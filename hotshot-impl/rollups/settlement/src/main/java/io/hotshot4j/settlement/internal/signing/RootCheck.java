@@ -69,9 +69,9 @@ public final class RootCheck {
   }
 
   /**
-   * Returns once more than a third of the stake has signed a state. Where most of the stake has
-   * lost its disks, exactly a third, or all other members, suffice if nobody has signed another
-   * state.
+   * Returns once more than a third of the stake has signed a state. If nobody has signed another
+   * state, exactly a third or all other members also suffice, for the case that most of the stake
+   * has lost its disks.
    *
    * @throws IOException if too few have signed it within 5 s
    */

@@ -9,7 +9,7 @@ import java.util.function.BiConsumer;
 
 /** Carries {@link Message}s over the engine's transport, and hides them from the engine. */
 public final class SharedTransport implements Peers {
-  /** Nodes that do not know these messages do not subscribe to it. */
+  /** The topic for these messages. Nodes that do not know them do not subscribe to it. */
   static final Topic TOPIC = new Topic("sequencer-ends");
 
   private final Inbox inbox = new Inbox();
@@ -26,7 +26,7 @@ public final class SharedTransport implements Peers {
     inbox.offer(from, frame);
   }
 
-  /** Shows each frame to a receiver that does not wait for the engine's start. */
+  /** Also passes each frame directly to a receiver, even before the engine has started. */
   void copyTo(BiConsumer<PeerId, ByteBuffer> receiver) {
     listener = receiver;
   }

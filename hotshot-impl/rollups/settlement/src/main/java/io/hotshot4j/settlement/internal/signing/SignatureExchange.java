@@ -138,7 +138,7 @@ public final class SignatureExchange implements AutoCloseable {
     return worker.isClosed() || ends.isCollecting();
   }
 
-  /** Waits for the thread, because the next run may open the same file. */
+  /** Stops the thread and waits for it, because the next run may open the same file. */
   @Override
   public void close() {
     worker.close();

@@ -25,10 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The stored ends: records of {@code epoch i64 | signature (65)} and of {@code -epoch i64 | root
- * (32) | zeros (33)}, which are only appended. Release 4 writes no roots, and skips them. Records
- * have no checksum, because signatures and roots are verified against each other when they are
- * read. Damage therefore costs only the records that it touches. Not thread-safe.
+ * The append-only file of the signatures and roots of epochs' ends. Its records are {@code epoch
+ * i64 | signature (65)} and {@code -epoch i64 | root (32) | zeros (33)}. Release 4 writes no roots,
+ * and skips them. Records have no checksum, because signatures and roots are verified against each
+ * other when they are read. Damage therefore costs only the records that it touches. Not
+ * thread-safe.
  */
 public final class SignatureFile {
   private static final Logger LOG = LoggerFactory.getLogger(SignatureFile.class);
@@ -83,12 +84,12 @@ public final class SignatureFile {
     }
   }
 
-  /** Returns what {@link #take} would. */
+  /** Returns the signatures that the file had for an epoch at startup, without removing them. */
   List<EthereumSignature> peek(Epoch epoch) {
     return unverified.getOrDefault(epoch, List.of());
   }
 
-  /** Returns, once, what the file had for an epoch at startup. */
+  /** Removes and returns the unverified signatures that the file had for an epoch at startup. */
   List<EthereumSignature> take(Epoch epoch) {
     return Objects.requireNonNullElse(unverified.remove(epoch), List.of());
   }
@@ -119,7 +120,10 @@ public final class SignatureFile {
     return !failing;
   }
 
-  /** Overwrites whatever a crash or a failed attempt has left behind the last whole record. */
+  /**
+   * Writes the unsaved records after the last whole record and syncs the file. This overwrites
+   * whatever a crash or a failed attempt has left there.
+   */
   private void append(Path path) throws IOException {
     ByteBuffer records = ByteBuffer.allocate(RECORD * unsaved.size());
     unsaved.forEach(record -> record.putInto(records));

@@ -1,16 +1,18 @@
 package io.hotshot4j.settlement.internal.signing;
 
 /**
- * Chooses the height at which to ask for signatures where members need verdicts. They may always be
- * behind this node, so every other attempt returns to an earlier height. That one moves up ever
- * more rarely, in case they have pruned it. Not thread-safe.
+ * Chooses the height at which to ask for signatures in a network with a DA committee, where members
+ * sign a block only after retrieving its payload. They may always be behind this node, so every
+ * second attempt asks for an earlier height again. That height is raised at doubling intervals, in
+ * case they have pruned it. Not thread-safe.
  */
 public final class SigningTarget {
   private long earlier = -1;
   private long attempts;
 
   /**
-   * Returns a height up to {@code top}, given the highest one that needs no signatures any more.
+   * Returns the height to ask for next, at most {@code top}. {@code signed} is the highest height
+   * that needs no more signatures.
    */
   public long next(long signed, long top) {
     attempts = earlier <= signed ? 0 : attempts + 1;

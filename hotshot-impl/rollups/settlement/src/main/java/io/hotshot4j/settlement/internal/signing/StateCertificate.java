@@ -27,7 +27,7 @@ public final class StateCertificate {
   private final Hash signed;
   private final Map<EthereumAddress, EthereumSignature> signatures = new TreeMap<>();
 
-  /** Cached, because each address in it costs a hash. */
+  /** The cached result of {@link #progress()}, because formatting each address costs a hash. */
   private @Nullable String progress;
 
   /**

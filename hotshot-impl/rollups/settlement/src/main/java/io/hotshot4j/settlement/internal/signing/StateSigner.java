@@ -32,7 +32,10 @@ final class StateSigner {
   private final Peers peers;
   private final Random random;
 
-  /** With a DA committee, the nodes of all readers ask for the same few states. */
+  /**
+   * The recent answers, cached because with a DA committee, all nodes that serve clients ask for
+   * the same few states.
+   */
   private final Map<Sign, Signed> recent = new LinkedHashMap<>();
 
   StateSigner(OwnChain chain, EthereumKey key, Peers peers, Random random) {
@@ -50,7 +53,8 @@ final class StateSigner {
     }
     List<Received> unsigned = new ArrayList<>(messages);
     unsigned.removeIf(it -> recent.containsKey(it.message()));
-    // A peer may ask for its readers, its snapshot and its writer at once.
+    // Shuffle, because only one request of a peer is served, and it may ask for its clients, its
+    // snapshot and its writer at once.
     Collections.shuffle(unsigned, random);
     choose(unsigned)
         .map(Map.Entry::getValue)
@@ -70,7 +74,10 @@ final class StateSigner {
         choose(messages, true, FOR_MEMBERS_PER_TICK), choose(messages, false, FOR_OTHERS_PER_TICK));
   }
 
-  /** Chooses at random, so that no peer can keep another from being served. */
+  /**
+   * Chooses up to {@code limit} requests from members or from non-members, one per peer. The choice
+   * is random, so that no peer can keep another from being served.
+   */
   private Stream<Map.Entry<PeerId, Sign>> choose(
       List<Received> messages, boolean members, int limit) {
     Map<PeerId, Sign> latest = new HashMap<>();
@@ -85,7 +92,8 @@ final class StateSigner {
   }
 
   private Optional<Signed> sign(Sign request) {
-    // The present members also vouch for a root of an earlier epoch, to a node that joins there.
+    // Current members also sign states of earlier epochs, to confirm a root for a node that starts
+    // from a snapshot there.
     return Stream.of(request.epoch(), chain.epochs().latest().epoch())
         .flatMap(epoch -> chain.committees().apply(epoch).stream())
         .filter(committee -> committee.stakeOf(key.address()) > 0)
@@ -97,7 +105,7 @@ final class StateSigner {
         .map(it -> new Signed(request.epoch(), request.height(), it));
   }
 
-  /** A peer must not be able to fill the log by asking for a damaged block. */
+  /** Reads a block. A damaged one counts as missing, so that requests cannot flood the log. */
   private Optional<Block> block(long height) {
     try {
       return chain.blocks().apply(height);

@@ -19,13 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a quorum certify the settlement tree, for a snapshot or before pruning. Any thread may ask,
- * also before the engine runs, and one thread ticks.
+ * Collects a quorum's signatures on the settlement tree, for a snapshot or before pruning. Any
+ * thread may call {@link #certify}, also before the engine runs. One thread calls {@code tick}.
  */
 public final class TreeCertifier {
   private static final Logger LOG = LoggerFactory.getLogger(TreeCertifier.class);
 
-  /** The members of an epoch that has ended may be gone, so a round must end too. */
+  /** The time limit for a round, because the members of an ended epoch may never answer. */
   private static final int MAX_TICKS = 240;
 
   private record Request(long height, CompletableFuture<CertifiedSettlementTree> result) {}
@@ -40,7 +40,10 @@ public final class TreeCertifier {
     every = blocks;
   }
 
-  /** Returns the tree up to a decided height, once this node and a quorum have all verdicts. */
+  /**
+   * Returns the certified tree up to a decided height. It completes once this node and a quorum
+   * know of each block up to there whether it is valid or void.
+   */
   public CompletionStage<CertifiedSettlementTree> certify(long height) {
     Request request = new Request(height, new CompletableFuture<>());
     requests.add(request);

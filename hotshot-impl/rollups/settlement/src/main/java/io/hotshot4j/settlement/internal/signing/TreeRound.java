@@ -22,7 +22,7 @@ final class TreeRound {
   private final Peers peers;
   private final Message.Sign request;
 
-  /** Only a member's first answer is verified. */
+  /** The members that have not answered yet. Only a member's first answer is verified. */
   private final Set<PeerId> silent = new LinkedHashSet<>();
 
   private int ticks;

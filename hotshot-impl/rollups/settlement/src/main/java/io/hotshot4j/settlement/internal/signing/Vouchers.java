@@ -14,14 +14,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The signatures of later members on ends that lack their certificates. Signers of such an end who
- * have skipped its part of the settlement tree learn its root from them. Not thread-safe.
+ * Keeps the signatures with which members of later epochs vouch for the root of an epoch's end that
+ * lacks its certificate. A member that must sign that end, but has skipped that part of the
+ * settlement tree, learns the root from them. Not thread-safe.
  */
 final class Vouchers {
   private final OwnChain chain;
   private final Map<Epoch, EthereumSignature> own = new HashMap<>();
 
-  /** The root that each member has signed last. */
+  /** For each end, the root that each member has signed last. */
   private final Map<Epoch, Map<EthereumAddress, Hash>> roots = new HashMap<>();
 
   Vouchers(OwnChain chain) {
@@ -49,7 +50,8 @@ final class Vouchers {
   }
 
   /**
-   * Counts the last signature, and returns whether an honest current member has signed the state.
+   * Records the last signature in the list, which is the sender's own. Returns whether current
+   * members with more than a third of the stake have now signed the state.
    */
   boolean add(FinalizedState state, List<EthereumSignature> signatures) {
     Optional<EthereumCommittee> current = chain.committees().apply(chain.epochs().latest().epoch());
