@@ -11,7 +11,7 @@ import java.time.Duration;
  * rate.
  */
 public final class BlockSpacingCodec {
-  /** The longest block spacing (a rate limit, as the time per block) that can be set. */
+  /** The longest block spacing that can be set. */
   public static final Duration LONGEST = Duration.ofSeconds(1);
 
   private BlockSpacingCodec() {}
@@ -26,20 +26,14 @@ public final class BlockSpacingCodec {
     return timing.withProposeTimes(Duration.ofNanos(Math.max(0, nanos - 1)), most);
   }
 
-  /**
-   * Returns the block spacing (a rate limit, as the time per block) that is encoded in a timing's
-   * minimum propose time, or zero.
-   */
+  /** Returns the block spacing that is encoded in a timing's minimum propose time, or zero. */
   public static Duration spacing(Timing timing) {
     Duration spacing = timing.minProposeTime().plusNanos(1);
     boolean isMarked = spacing.getNano() % 1000 == 0;
     return isMarked && spacing.compareTo(LONGEST) <= 0 ? spacing : Duration.ZERO;
   }
 
-  /**
-   * Returns the timing without the block spacing (a rate limit, as the time per block) that may be
-   * encoded in its minimum propose time.
-   */
+  /** Returns the timing without the block spacing that its minimum propose time may encode. */
   public static Timing withoutSpacing(Timing timing) {
     return spacing(timing).isZero() ? timing : of(timing, Duration.ZERO);
   }
