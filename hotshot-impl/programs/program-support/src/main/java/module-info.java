@@ -1,5 +1,5 @@
 /** Code that all programs share. It is open because picocli and Jackson use reflection. */
-@SuppressWarnings("module") // Its users are compiled later.
+@SuppressWarnings("module") // The export's target is compiled later.
 open module io.hotshot4j.program {
   requires static transitive org.jspecify;
   requires ch.qos.logback.classic;

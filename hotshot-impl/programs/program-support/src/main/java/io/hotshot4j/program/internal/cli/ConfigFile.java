@@ -21,23 +21,23 @@ import java.util.regex.Pattern;
  * #} comments. Malformed or ambiguous lines are rejected.
  */
 public final class ConfigFile {
-  /** Where there is none. */
+  /** The empty configuration, for a program that was given no file. */
   static final ConfigFile NONE = new ConfigFile(Map.of());
 
   private static final int MAX_BYTES = 1 << 20;
   private static final Pattern SETTING =
       Pattern.compile("(?:--)?(?<name>[\\p{L}\\p{N}_.-]+)\\s*[=:](?<value>.*)");
 
-  /** Quotes keep spaces and {@code #}; none may stand between them. */
+  /** Matches a quoted value, which keeps spaces and {@code #} but cannot contain its own quote. */
   private static final Pattern QUOTED =
       Pattern.compile("(?:\"(?<double>[^\"]*)\"|'(?<single>[^']*)')(?:\\s*#.*)?");
 
-  /** A {@code #} without a space before it belongs to the value. */
+  /** Matches a trailing comment. A {@code #} without a space before it belongs to the value. */
   private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)#.*");
 
   /** A value, whether it was in quotes, and the line that sets it. */
   public record Setting(String value, boolean isQuoted, Path file, int line) {
-    /** The place for a message. */
+    /** Returns the file and line, for messages. */
     String place() {
       return file + " line " + line;
     }
@@ -58,7 +58,7 @@ public final class ConfigFile {
     Map<String, Setting> settings = new HashMap<>();
     List<String> lines = text(file).lines().toList();
     for (int i = 0; i < lines.size(); i++) {
-      // Copied from a web page, a space may be one that does not break.
+      // Text that was copied from a web page may contain non-breaking spaces.
       String line = lines.get(i).replace('\u00a0', ' ').strip();
       if (line.isEmpty() || line.startsWith("#")) {
         continue;
@@ -85,7 +85,7 @@ public final class ConfigFile {
     return new ConfigFile(settings);
   }
 
-  /** The rest of a line may be a secret. */
+  /** Returns a line's first word for an error message, because the rest may be a secret. */
   private static String name(String line) {
     return line.split("[\\s=:]", 2)[0];
   }

@@ -50,7 +50,7 @@ public final class Converters {
   public static final class Http implements ITypeConverter<URI> {
     @Override
     public URI convert(String value) {
-      // A provider's API key may be in the path, also where the scheme is missing.
+      // Hide the path, even if the scheme is missing: it may contain a provider's API key.
       String shown = Urls.origins(value).replaceFirst("(?s)(?<![:/])/.+", "/...");
       String refusal = "'" + shown + "' is not a URL such as http://localhost:8545";
       return httpUrl(value).orElseThrow(() -> new TypeConversionException(refusal));
@@ -313,7 +313,7 @@ public final class Converters {
         return number;
       }
     } catch (NumberFormatException e) {
-      // Said below, with the range.
+      // Reported below, with the range.
     }
     throw new TypeConversionException(
         "'" + value + "' is not a whole number from " + least + " to " + most);

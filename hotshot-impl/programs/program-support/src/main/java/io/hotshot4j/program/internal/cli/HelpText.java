@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * @param hidden the options to leave out
  */
 public record HelpText(Map<String, String> descriptions, Set<String> hidden) {
-  /** Options are immutable, so all are replaced, which keeps their order. */
+  /** Applies the changes. Options are immutable, so all are replaced, which keeps their order. */
   public void applyTo(CommandSpec spec) {
     for (OptionSpec option : List.copyOf(spec.options())) {
       String name = option.longestName();

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How to reach L1 and who pays there. */
+/** The options for the L1 providers and the account that pays there. */
 public final class L1Arguments {
   /** The time limit for a provider's response. */
   public static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -18,7 +18,7 @@ public enum LogLevel {
     set("io.hotshot4j", Level.valueOf(name()));
   }
 
-  /** Another provider of SLF4J keeps its own configuration. */
+  /** Sets a logger's level if SLF4J uses Logback. Another provider keeps its own configuration. */
   private static void set(String name, Level level) {
     if (LoggerFactory.getLogger(name) instanceof Logger logger) {
       logger.setLevel(level);

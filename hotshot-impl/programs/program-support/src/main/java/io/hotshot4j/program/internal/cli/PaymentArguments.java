@@ -38,7 +38,10 @@ public final class PaymentArguments {
       description = "Maximum gas price. The tip may reach a tenth of it. [default: 500]")
   private long maxGasPrice;
 
-  /** Returns options with which each payment can be resumed until the command has succeeded. */
+  /**
+   * Returns options that journal each payment, so that repeating a command that has not succeeded
+   * resumes the payment instead of paying twice.
+   */
   public PaymentOptions options(Subcommand command) {
     Optional<Path> directory;
     try {
@@ -48,14 +51,17 @@ public final class PaymentArguments {
       if (isNamed()) {
         throw e;
       }
-      // Commands have always worked without a writable home, as in a container.
+      // Only warn, because commands must work without a writable home, as in a container.
       command.tell("warning: " + e.getMessage() + ". Without it, a repeated command pays again");
       directory = Optional.empty();
     }
     return new WalletSettings(directory, maxGasPrice, Optional.of(command::afterSuccess));
   }
 
-  /** Lets the payment with this transaction end with the command, although another has made it. */
+  /**
+   * Marks another command's journaled payment, given by its transaction, as complete once this
+   * command succeeds.
+   */
   public void adopt(Subcommand command, Hash transaction) {
     Optional<Path> directory;
     try {
@@ -73,7 +79,8 @@ public final class PaymentArguments {
   }
 
   private Optional<Path> journal() {
-    // The default belongs to the process's user, whichever program runs the command.
+    // Use the process's own environment: the default journal belongs to the user, whichever program
+    // runs the command.
     return journal == null ? defaultJournal(System.getenv()) : journal.directory();
   }
 

@@ -51,7 +51,7 @@ public abstract class Program implements Callable<Integer> {
 
   /** Returns the error of a program whose arguments do not begin with one of its commands. */
   protected final ParameterException noSuchCommand(List<String> words, String expected) {
-    // Anything but a word may be an option with a secret, and is not repeated.
+    // Echo only a plain word, because anything else may be an option with a secret.
     boolean isWord = !words.isEmpty() && words.get(0).matches("[a-zA-Z-]{1,20}");
     return new ParameterException(
         program(),

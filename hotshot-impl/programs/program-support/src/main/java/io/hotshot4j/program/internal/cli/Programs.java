@@ -35,10 +35,10 @@ import picocli.CommandLine.ParameterException;
 
 /** Behaviour shared by all programs: environment variables and one-line error messages. */
 public final class Programs {
-  /** Less than the 30 s after which Kubernetes kills a process by default. */
+  /** The time limit for closing. By default, Kubernetes kills a process after 30 s. */
   private static final long CLOSE_SECONDS = 25;
 
-  /** Set by the launchers. */
+  /** The system property with the default parent of data directories. The launchers set it. */
   private static final String STATE_PROPERTY = "hotshot4j.state";
 
   private final Sources sources;
@@ -89,7 +89,7 @@ public final class Programs {
     }
   }
 
-  /** Makes the library's messages advise a program's options, in the whole process. */
+  /** Makes the advice in the library's messages name this program's options, process-wide. */
   public static void nameSettings(ProgramNames names) {
     names.allSettings().forEach((id, name) -> System.setProperty(SettingName.property(id), name));
   }
@@ -97,7 +97,7 @@ public final class Programs {
   /**
    * Runs a step and turns failures that the user can fix into a {@link ProgramException}.
    *
-   * @param expected such failures other than an illegal argument and a failure of the transport
+   * @param expected the types of such failures, besides illegal arguments and transport failures
    */
   public static <T> T expecting(Supplier<T> step, Class<?>... expected) {
     try {
@@ -132,7 +132,7 @@ public final class Programs {
     return storage == null ? Optional.of(stateRoot().resolve(name)) : storage.directory();
   }
 
-  /** Waits until a node has ended, closes it, also at a signal, and returns the exit code. */
+  /** Waits until a node has ended, closes it and returns the exit code. A signal closes it too. */
   public static int runUntil(CompletionStage<?> ended, AutoCloseable node) {
     try {
       closeAtExit(node);
@@ -146,8 +146,9 @@ public final class Programs {
   }
 
   /**
-   * Logs what ends a thread, because the JVM's own report would wait for standard error. Ends the
-   * process if it has lost its main thread or its classes, as when its jars are overwritten.
+   * Installs a handler that logs uncaught exceptions, because the JVM's own report could block on
+   * standard error. It ends the process if the main thread dies or classes no longer load, as when
+   * the jars are overwritten.
    */
   static void handleUncaught() {
     Thread.setDefaultUncaughtExceptionHandler(
@@ -241,7 +242,10 @@ public final class Programs {
                     : argument.startsWith(name));
   }
 
-  /** Expected failures are one line; anything else is a bug and shows where it happened. */
+  /**
+   * Reports a failure and returns the exit code. An expected one takes one line; any other is a
+   * bug, and gets its stack trace.
+   */
   private static int fail(CommandLine commandLine, Exception failure) {
     boolean isBug = !(failure instanceof ProgramException);
     String message = Urls.redact(FileFaults.explain(failure));

@@ -15,7 +15,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 final class SecretOptions {
   private static final int MIN_WORDS = 12;
 
-  /** A key in hex or PEM, or a mnemonic. */
+  /** Matches a private key in hex or PEM, or a mnemonic. */
   private static final Pattern KEY =
       Pattern.compile(
           "(?s)[^\\w/]*(0[xX])?\\p{XDigit}{60,}\\W*|.*PRIVATE KEY-.*|([^\\p{L}/]*+\\p{L}++[,\\s]){11}[^/]*");
@@ -28,7 +28,7 @@ final class SecretOptions {
   }
 
   /**
-   * Checks the value of an option.
+   * Refuses a secret that is given in place of its file's name, or a mnemonic without quotes.
    *
    * @param arguments the command line, in order
    * @param preset the value from the environment or a configuration file

@@ -22,7 +22,9 @@ import picocli.CommandLine.Spec;
 
 /** The logging and configuration file options that all long-running programs share. */
 public final class ServiceArguments {
-  /** {@link Sources} reads the file before the other options are set. */
+  /**
+   * The option for the configuration file, which {@link Sources} reads before the other options.
+   */
   public static final String CONFIG = "--config";
 
   private static final Logger LOG = LoggerFactory.getLogger(ServiceArguments.class);

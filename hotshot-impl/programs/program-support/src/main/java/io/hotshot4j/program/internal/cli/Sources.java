@@ -37,8 +37,9 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   private static final String ENVIRONMENT = "environment";
 
   /**
-   * Picocli does not tell a converter where a value is from, so a default path begins with the name
-   * of its option between two of these. No argument or path can contain the character.
+   * The delimiter around the option's name, with which a default path is prefixed because Picocli
+   * does not tell a converter where a value is from. No argument or path can contain this
+   * character.
    */
   private static final String TAG = "\0";
 
@@ -49,9 +50,9 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   private boolean hasJoinedStorage;
 
   /**
-   * Those of a program.
+   * Creates the sources of a program.
    *
-   * @param variables names of options and the environment variables that stand in for them
+   * @param variables maps each option's name to its environment variable
    */
   Sources(Map<String, String> variables, Map<String, String> environment) {
     this.variables = variables;
@@ -96,9 +97,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
     return option.type().equals(Path.class) || option.type().equals(Storage.class);
   }
 
-  /**
-   * The variable that stands in for an option: of "A or B", the first that is set. May be empty.
-   */
+  /** Returns an option's environment variable, or "". Of "A or B", it is the first that is set. */
   String variable(ArgSpec argument) {
     String names =
         argument instanceof OptionSpec option
@@ -182,7 +181,10 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
     return program.defaultValueProvider() instanceof Sources sources && sources.hasJoinedStorage;
   }
 
-  /** A template whose variable was not filled in must not turn a protection off. */
+  /**
+   * Refuses an empty value for a {@code NotEmpty} option, so that a template whose variable was not
+   * filled in cannot turn a protection off.
+   */
   private void refuseEmpty(OptionSpec option, List<String> arguments) {
     String name = option.longestName();
     if (!isMarked(option, NotEmpty.class)
@@ -198,7 +200,7 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
     }
   }
 
-  /** For an option that has no value, the place that sets it to an empty one. */
+  /** Describes the variable or line that sets an option without a value to the empty string. */
   private Optional<String> emptyPlace(OptionSpec option) {
     return environment.containsKey(variable(option))
         ? Optional.of("the environment variable " + variable(option))
@@ -215,7 +217,10 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
         : List.of();
   }
 
-  /** Returns a data directory that the file names and that only this working directory finds. */
+  /**
+   * Returns the data directory if the configuration file gives it relative to the working
+   * directory, so that a start from elsewhere would not find it.
+   */
   static Optional<Path> unanchoredStorage(CommandSpec program) {
     OptionSpec option = program.findOption("--storage");
     if (option == null
@@ -248,9 +253,9 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
   }
 
   /**
-   * The file that the command line names.
+   * Returns the value of {@code --config} on the command line.
    *
-   * @param arguments the last one first
+   * @param arguments the command line, in reverse order
    */
   private static Optional<String> given(List<String> arguments) {
     for (int i = arguments.size() - 1; i >= 0; i--) {
@@ -279,7 +284,10 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
         .orElse(null);
   }
 
-  /** Files of variables that Windows saved leave a carriage return at the end of each value. */
+  /**
+   * Returns an option's value from the environment. It is stripped, because files of variables that
+   * were saved on Windows leave a carriage return at the end.
+   */
   private Optional<String> fromEnvironment(ArgSpec argument) {
     return Optional.of(environment.getOrDefault(variable(argument), "").strip())
         .filter(value -> !value.isEmpty());
@@ -338,7 +346,10 @@ public final class Sources implements IDefaultValueProvider, IParameterPreproces
         .collect(Collectors.joining("; "));
   }
 
-  /** Without what is nobody's business: providers of L1 have keys in the paths of URLs, too. */
+  /**
+   * Returns a value for the log, with secrets hidden. URLs are cut to their origin, because L1
+   * providers put API keys in the path.
+   */
   private static String shown(OptionSpec option, String value) {
     boolean mayBePassword =
         SecretOptions.isPasswordFile(option)

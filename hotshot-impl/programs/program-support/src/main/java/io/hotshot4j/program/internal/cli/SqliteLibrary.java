@@ -36,7 +36,10 @@ public final class SqliteLibrary {
     }
   }
 
-  /** The driver deletes its copy only at a normal exit, so each kill would leave one behind. */
+  /**
+   * Loads the library and deletes the extracted copy. The driver would delete it only at a normal
+   * exit, so each kill would leave one behind.
+   */
   private static synchronized void load() {
     Properties properties = System.getProperties();
     String chosen = properties.getProperty(DIRECTORY);
@@ -78,7 +81,10 @@ public final class SqliteLibrary {
             .formatted(tried, DIRECTORY));
   }
 
-  /** A process that was killed while it loaded the library has left a copy. */
+  /**
+   * Returns an empty directory for the library inside the data directory. It removes any copy left
+   * by a process that was killed while loading.
+   */
   private static Path emptied(Path storage) {
     try (NodeHome state = Programs.expecting(NodeHome.of(storage)::lock, NodeException.class)) {
       Path directory = state.path().resolve(".native");
@@ -95,7 +101,7 @@ public final class SqliteLibrary {
     }
   }
 
-  /** On a file system that is mounted noexec, no file is executable, whatever its mode. */
+  /** Returns whether files in a directory can be executed, which a noexec mount prevents. */
   static boolean allowsExecution(Path directory) {
     try {
       Path probe = Files.createTempFile(directory, "hotshot4j", ".probe");

@@ -30,7 +30,7 @@ public abstract class Subcommand extends Program {
     connector = clients;
   }
 
-  /** Returns the time in which the command waits. */
+  /** Returns the scheduler that the command uses to wait. */
   protected final Scheduler time() {
     return time;
   }
@@ -48,8 +48,8 @@ public abstract class Subcommand extends Program {
   }
 
   /**
-   * Ends the payments so far, so that an equal command pays again. The command has succeeded even
-   * if this fails, and an error would invite a repeat.
+   * Marks the payments so far as complete in the journal, so that an identical command pays again.
+   * A failure is only a warning: the command has succeeded, and an error would invite a repeat.
    */
   protected final void completePayments() throws InterruptedException {
     try {

@@ -45,7 +45,7 @@ final class UserPaths {
   private final Map<String, String> environment;
   private final Path workingDirectory;
 
-  /** Relative results are relative to the working directory, which is empty except in tests. */
+  /** Creates a converter. {@code workingDirectory} is the empty path, except in tests. */
   UserPaths(Map<String, String> environment, Path workingDirectory) {
     this.environment = environment;
     this.workingDirectory = workingDirectory;
@@ -63,7 +63,10 @@ final class UserPaths {
     return beside(written, text).filter(other -> !exists(here) && exists(other)).orElse(here);
   }
 
-  /** Converts a data directory, where the wrong one of two places would mean a new identity. */
+  /**
+   * Converts a data directory. If a relative path could mean two places, the one that holds state
+   * is preferred, because the wrong one would give the node a new identity.
+   */
   Storage storage(Written written) {
     if (written.text().isEmpty() && Directories.holdsState(workingDirectory)) {
       return new Storage(Optional.of(workingDirectory));
@@ -95,7 +98,10 @@ final class UserPaths {
     return beside(written, converted.toString()).isPresent();
   }
 
-  /** The other place that a relative path in a configuration file can mean. */
+  /**
+   * Resolves a relative path against its configuration file's directory, unless that is the working
+   * directory.
+   */
   private Optional<Path> beside(Written written, String text) {
     Path working = workingDirectory.toAbsolutePath().normalize();
     return written

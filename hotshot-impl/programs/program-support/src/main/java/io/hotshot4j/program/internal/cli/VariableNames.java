@@ -25,9 +25,9 @@ final class VariableNames extends ResourceBundle {
     placeholders = names.placeholders();
   }
 
-  /** Completes the descriptions of a program. */
+  /** Adds each option's environment variable to its description. */
   static void describe(CommandSpec program, ProgramNames own, Map<String, String> variables) {
-    // Reading a description already fills in its placeholders.
+    // Install the placeholders first, because reading a description already fills them in.
     program.resourceBundle(new VariableNames(own));
     VariableNames names = new VariableNames(own);
     for (OptionSpec option : program.options()) {

@@ -29,7 +29,7 @@ public abstract class ChainProgram extends StateProgram {
         .progress(new ProgressLines(err, System::nanoTime));
   }
 
-  /** Runs a job over a chain; says which blocks, and how fast it was. */
+  /** Runs a job over a chain, and returns a summary of its blocks and its speed. */
   protected static String timed(Supplier<ChainReport> job) {
     long begun = System.nanoTime();
     ChainReport done;

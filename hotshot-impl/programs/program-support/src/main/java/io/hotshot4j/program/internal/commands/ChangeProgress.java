@@ -38,7 +38,7 @@ public final class ChangeProgress {
       try {
         return stepOrSubmit(status);
       } catch (ProgramException e) {
-        // A block may have taken the change between the two requests.
+        // Check again: a block may have included the change between the two requests.
         return step(node.status()).orElseThrow(() -> e);
       }
     } catch (MembersNode.UnavailableException e) {
@@ -54,7 +54,7 @@ public final class ChangeProgress {
     return step.orElseGet(() -> waiting("the node had lost the change; submitted it again"));
   }
 
-  /** Returns empty if the node knows nothing of the change. */
+  /** Returns the change's progress in a status, or empty if the node does not know the change. */
   private Optional<Step> step(MembersStatus status) {
     if (!status.genesis().equals(change.domain().genesis().toString())) {
       return Optional.empty();
@@ -76,7 +76,10 @@ public final class ChangeProgress {
         .map(held -> unlessStale(status, held(held)));
   }
 
-  /** A node that is out of date cannot tell what the change waits for. */
+  /**
+   * Returns the step, or a warning instead if the node is out of date and so cannot tell what the
+   * change waits for.
+   */
   private static Step unlessStale(MembersStatus status, Step waiting) {
     return status.node().upToDate()
         ? waiting

@@ -66,7 +66,7 @@ public final class MembersNode {
       throw wrongApi();
     }
     if (body.get("node") instanceof ObjectNode self && !self.has("up_to_date")) {
-      // Release 3 presents its own state as the network's, however old it is.
+      // Release 3 does not report whether it is up to date, so use its readiness instead.
       boolean isReady = isReady();
       self.put("up_to_date", isReady);
       if (!isReady) {
@@ -92,7 +92,10 @@ public final class MembersNode {
     return fetch(Http.request(URI.create(base), "/readyz")).status() == 200;
   }
 
-  /** Returns the status once the node is up to date, or after so long. It may have to ask first. */
+  /**
+   * Polls the status until the node is up to date or the time is up, and returns the last one. The
+   * node may need a moment to ask its peers.
+   */
   MembersStatus upToDateStatus(Duration most) {
     long begun = System.nanoTime();
     MembersStatus status = status();

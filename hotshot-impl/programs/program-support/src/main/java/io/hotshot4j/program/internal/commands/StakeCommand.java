@@ -40,7 +40,7 @@ abstract class StakeCommand extends Subcommand {
           "Comma-separated JSON-RPC URLs of L1 providers. If one fails, the next is used. Required.")
   private List<URI> providers = new ArrayList<>();
 
-  /** Options that a node also has take the node's environment variables. */
+  /** Creates the command line. Options shared with a node use the node's environment variables. */
   final CommandLine commandLine(
       ProgramNames names,
       Map<String, String> environment,
@@ -76,7 +76,7 @@ abstract class StakeCommand extends Subcommand {
     }
   }
 
-  /** The options that name the account that sends, and say how it pays. */
+  /** The options for the paying account and its payments. */
   static final class PayerFile {
     @Option(
         names = "--payer-file",

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say what a staker has of its node: the key, the genesis and an API. */
+/** The options that give a staker's key, the network's genesis and a node's API. */
 final class StakerFiles {
   @Option(
       names = "--home",
@@ -58,7 +58,7 @@ final class StakerFiles {
     return table.nodes(nodes);
   }
 
-  /** Never creates a key, unlike a node with an empty home. */
+  /** Reads the member's key, if there is one. Unlike a node with an empty home, it creates none. */
   Optional<KeyPair> key(StakeCommand command) {
     return Optional.ofNullable(key)
         .or(() -> home().map(NodeHome::keyFile).filter(Files::exists))

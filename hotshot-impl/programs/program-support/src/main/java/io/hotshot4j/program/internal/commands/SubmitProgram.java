@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             + " Hands it in again if that node restarts. Stopping this command does not cancel"
             + " the change, and it is safe to run it again.")
 final class SubmitProgram extends StateProgram {
-  /** How soon a line of progress follows another that differs, or one that is the same. */
+  /** The minimum interval before a changed progress line. An unchanged one waits {@code REPEAT}. */
   private static final Duration NEWS = Duration.ofSeconds(2);
 
   private static final Duration REPEAT = Duration.ofSeconds(15);
@@ -49,7 +49,7 @@ final class SubmitProgram extends StateProgram {
     Change change = merged();
     MembersNode node = url.node(names());
     ChangeProgress progress = new ChangeProgress(node, change, names());
-    node.submit(change); // A failure of the first submission is final.
+    node.submit(change); // Unlike later attempts, this one is not retried.
     long begun = System.nanoTime();
     long toldAt = begun;
     String told = "";

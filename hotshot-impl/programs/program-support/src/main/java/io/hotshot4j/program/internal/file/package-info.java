@@ -1,4 +1,4 @@
-/** Directories and file errors, as operators meet them. Any thread may call these classes. */
+/** Creates directories and explains file errors to operators. Any thread may call these classes. */
 @NullMarked
 package io.hotshot4j.program.internal.file;
 

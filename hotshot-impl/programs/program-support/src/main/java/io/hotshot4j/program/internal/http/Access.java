@@ -16,8 +16,8 @@ public record Access(Optional<Tls> tls, Optional<Path> submitTokens) {
   /**
    * The server's certificate chain and private key, as PEM files.
    *
-   * @param certificate its own, and behind it those up to the authority's
-   * @param key of the first one
+   * @param certificate the server's certificate, followed by those of its issuers
+   * @param key the private key of the server's certificate
    */
   public record Tls(Path certificate, Path key) {}
 }

@@ -5,10 +5,10 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 
 /**
- * The IP addresses that begin with the same bits.
+ * A range of IP addresses with a common prefix, as in CIDR notation.
  *
- * @param first the lowest of them
- * @param bits how many bits they have in common
+ * @param first the lowest address
+ * @param bits the length of the prefix
  */
 public record AddressRange(InetAddress first, int bits) {
   private static final int IPV6_BYTES = 16;
@@ -43,7 +43,7 @@ public record AddressRange(InetAddress first, int bits) {
   }
 
   /**
-   * An address in figures; no name is ever looked up.
+   * Parses a literal IP address, without any DNS look-up.
    *
    * @throws IllegalArgumentException if the text is something else
    */
@@ -52,7 +52,7 @@ public record AddressRange(InetAddress first, int bits) {
       try {
         return InetAddress.getByName(text);
       } catch (UnknownHostException e) {
-        // Said below.
+        // Reported below.
       }
     }
     throw new IllegalArgumentException("'" + text + "' is not an IP address");

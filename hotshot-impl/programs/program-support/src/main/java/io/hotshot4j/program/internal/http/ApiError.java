@@ -1,6 +1,6 @@
 package io.hotshot4j.program.internal.http;
 
-/** An answer other than success. Without a stack trace: bad requests must not buy one. */
+/** An HTTP error response, as an exception. It has no stack trace, so bad requests stay cheap. */
 public final class ApiError extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final int LONGEST_ECHO = 64;
@@ -45,10 +45,10 @@ public final class ApiError extends RuntimeException {
   }
 
   /**
-   * How every error looks.
+   * The JSON body of every error response.
    *
    * @param status the HTTP status
-   * @param code a stable word for programs
+   * @param code a stable identifier for programs
    * @param message a sentence for people
    */
   public record ErrorBody(int status, String code, String message) {}

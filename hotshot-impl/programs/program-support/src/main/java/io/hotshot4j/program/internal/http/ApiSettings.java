@@ -3,14 +3,14 @@ package io.hotshot4j.program.internal.http;
 import java.util.Optional;
 
 /**
- * How a node serves its API.
+ * The settings of a node's HTTP API.
  *
- * @param host what to bind; absent for all interfaces
- * @param port 0 for any free one
- * @param trustedProxies who is believed to say whose request it is
- * @param pageOrigins whose web pages may read
- * @param access who may submit, and whether over TLS
- * @param version of the program
+ * @param host the address to listen on; empty for all interfaces
+ * @param port the port to listen on; 0 for any free one
+ * @param trustedProxies the proxies whose forwarding headers are trusted
+ * @param pageOrigins the origins whose web pages may read the API
+ * @param access the TLS and submit token settings
+ * @param version the program's version
  */
 public record ApiSettings(
     Optional<String> host,

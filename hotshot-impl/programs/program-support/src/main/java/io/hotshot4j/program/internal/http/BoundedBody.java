@@ -7,13 +7,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * A request body that fails with 413 once more than the limit has been read, whatever it claims,
- * and with 408 once it comes too slowly: a thread waits for it.
+ * A request body that fails with 413 once more than the limit has been read, whatever length it
+ * declares. It fails with 408 if it arrives too slowly, because a thread waits for it.
  */
 public final class BoundedBody extends FilterInputStream {
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** A second more for each of these: a body of 6 MiB has 101 seconds. */
+  /** The minimum rate after the grace period. A body of 6 MiB thus has 101 seconds. */
   private static final long BYTES_PER_SECOND = 64 * 1024;
 
   private final LongSupplier nanoClock;
@@ -57,7 +57,7 @@ public final class BoundedBody extends FilterInputStream {
     check(taken, limit, nanoClock.getAsLong() - begin);
   }
 
-  /** Refuses a body of which so many bytes have arrived in so many nanoseconds, if it must. */
+  /** Throws if a body is too large or too slow, given the bytes read and the time elapsed. */
   static void check(long taken, long limit, long nanos) {
     if (taken > limit) {
       throw tooLarge(limit);

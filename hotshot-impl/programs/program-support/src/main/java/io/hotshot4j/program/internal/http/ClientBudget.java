@@ -3,7 +3,7 @@ package io.hotshot4j.program.internal.http;
 import java.util.HashMap;
 import java.util.Map;
 
-/** An amount that all clients share, of which one client may hold a part. Thread-safe. */
+/** A resource that all clients share, with a total limit and a limit per client. Thread-safe. */
 public final class ClientBudget {
   private final long total;
   private final long perClient;
@@ -37,7 +37,7 @@ public final class ClientBudget {
     return byClient.getOrDefault(client, 0L) >= perClient;
   }
 
-  /** Returns an amount that the client has taken. */
+  /** Releases an amount that the client has taken. */
   public synchronized void release(AddressRange client, long amount) {
     held -= amount;
     byClient.computeIfPresent(client, (key, had) -> had == amount ? null : had - amount);

@@ -34,7 +34,7 @@ final class ConnectionBounds implements Connection.Listener {
   private final Quota limit;
   private final TrustedProxies proxies;
 
-  // Guarded by this. The connections without an admitted request are in order of their last use.
+  // Guarded by this. Idle connections, which have no admitted request, are in order of last use.
   private final Map<Connection, AddressRange> idle = new LinkedHashMap<>();
   private final Map<Connection, AddressRange> busy = new HashMap<>();
   private final Map<AddressRange, Integer> byClient = new HashMap<>();
@@ -75,13 +75,19 @@ final class ConnectionBounds implements Connection.Listener {
     leaving.ifPresent(ConnectionBounds::refuse);
   }
 
-  /** A WebSocket that was refused or has ended only waits for the client to close it. */
+  /**
+   * Returns whether a connection is an active WebSocket. One that was refused or has ended only
+   * waits for the client to close it.
+   */
   private static boolean isOpenStream(Connection connection) {
     return connection instanceof WebSocketConnection
         && !ProxySafety.socketOf(connection.getEndPoint()).isOutputShutdown();
   }
 
-  /** Writing over TLS could start a handshake, which is too much work for a selector. */
+  /**
+   * Closes a connection, after sending the refusal if it is plain HTTP. Writing over TLS could
+   * start a handshake, which is too much work for a selector thread.
+   */
   private static void refuse(Connection connection) {
     EndPoint socket = connection.getEndPoint();
     try {

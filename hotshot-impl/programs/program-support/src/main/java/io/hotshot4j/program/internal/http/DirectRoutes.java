@@ -14,7 +14,10 @@ import org.eclipse.jetty.util.Callback;
  * pool. Only {@link RequestBounds} may be in front of it.
  */
 public final class DirectRoutes extends Handler.Wrapper {
-  /** A client that always has its next request ready must not keep the selector to itself. */
+  /**
+   * The number of a connection's requests after which one goes to the thread pool, so that a client
+   * that always has its next request ready cannot monopolize the selector.
+   */
   private static final int REQUESTS_PER_TURN = 64;
 
   private static final long MEMORY_BYTES =

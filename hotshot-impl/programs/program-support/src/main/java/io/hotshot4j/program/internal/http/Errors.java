@@ -43,7 +43,7 @@ public final class Errors {
           LOG.debug("connection lost while responding to {}", c.path(), e);
           answer(c, incomplete());
         });
-    // A bug of ours must not take the server down, nor tell the client more than that.
+    // A bug must not take the server down, and the client learns no details of it.
     routes.exception(
         Exception.class,
         (e, c) -> {
@@ -122,7 +122,7 @@ public final class Errors {
     return ApiError.unavailable("busy", "too many requests are in progress; try again later");
   }
 
-  /** Whether the response says when to try again. */
+  /** Returns whether a status is temporary, so that its response gets {@code Retry-After}. */
   static boolean isTemporary(int status) {
     return status == 429 || status == 503;
   }
@@ -153,7 +153,7 @@ public final class Errors {
     return ApiError.badRequest("incomplete_body", "the request body is incomplete");
   }
 
-  /** Instead of what the handler may have written before it failed. */
+  /** Sends an error in place of the handler's output, or aborts a response that has begun. */
   public static void answer(Context context, ApiError error) {
     HttpServletResponse response = context.res();
     if (response.isCommitted()) {
@@ -177,12 +177,12 @@ public final class Errors {
     }
   }
 
-  /** Whether the rest of the request body is not worth reading. */
+  /** Returns whether a status closes the connection, as the remaining body is not worth reading. */
   static boolean endsConnection(int status) {
     return status == 408 || status == 413 || status == 415;
   }
 
-  /** Past the compression, which has begun with the answer that failed. */
+  /** Writes an uncompressed body, bypassing the compression that the failed response has begun. */
   private static void writePlain(HttpServletResponse response, byte[] body) {
     response.setHeader("Content-Encoding", null);
     try (OutputStream out = response.getOutputStream()) {
@@ -192,7 +192,7 @@ public final class Errors {
     }
   }
 
-  /** Half an answer is under way: who gets it must not take it for the whole. */
+  /** Aborts the connection, so that the client does not take a partial response as complete. */
   private static void cutOff(HttpServletResponse response) {
     ProxySafety.abort(
         ServletContextResponse.getServletContextResponse(response)

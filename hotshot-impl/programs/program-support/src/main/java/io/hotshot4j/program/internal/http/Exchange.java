@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  * call {@link #answer} or {@link #refuse} once. Any thread may use it, one at a time.
  */
 public final class Exchange {
-  /** The memory that a request may use without asking; the limit on requests bounds the sum. */
+  /** The memory that a request may use outside the budget. The limit on requests bounds the sum. */
   static final int SMALL_BYTES = 16 * 1024;
 
-  /** The JDK keeps a native buffer per thread that is as large as its largest write. */
+  /** The largest single write. The JDK keeps a native buffer of that size for each thread. */
   private static final int WRITE_BYTES = 64 * 1024;
 
   private static final HttpField NO_STORE =
@@ -111,7 +111,7 @@ public final class Exchange {
     return client;
   }
 
-  /** Whether the selector may do the work. */
+  /** Returns whether the request is small enough to be handled on the selector thread. */
   boolean isQuick() {
     return isQuick;
   }
@@ -146,7 +146,7 @@ public final class Exchange {
     return Math.max(0, bytes - SMALL_BYTES);
   }
 
-  /** Returns the reserved memory, if the response has not done so yet. Thread-safe. */
+  /** Releases the reserved memory, if the response has not done so yet. Thread-safe. */
   public synchronized void release() {
     if (charge(reserved) > 0) {
       memory.release(client(), charge(reserved));
@@ -175,7 +175,7 @@ public final class Exchange {
     Request.addCompletionListener(request, failure -> action.run());
   }
 
-  /** Suspends the connection's time limit except during writes. The route must limit its wait. */
+  /** Suspends the idle timeout except during writes. The route must limit its own wait. */
   public void awaitNode() {
     isPatient = true;
     socket().setIdleTimeout(0);
@@ -197,7 +197,7 @@ public final class Exchange {
     try {
       step.run();
     } catch (RuntimeException | Error e) {
-      // Failure policy: a bug must cost one request, and not the selector.
+      // Failure policy: a bug fails one request, but must not end the selector thread.
       refuse(e);
     }
   }
@@ -251,7 +251,7 @@ public final class Exchange {
   }
 
   /**
-   * Sends a part of a response, and then returns the reserved memory. {@link #answer} sends the
+   * Sends a part of a response, and then releases the reserved memory. {@link #answer} sends the
    * last part.
    *
    * @param next runs when the next part may be sent. If the client has gone or stalls, the response

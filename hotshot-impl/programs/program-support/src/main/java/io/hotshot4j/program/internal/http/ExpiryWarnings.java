@@ -12,7 +12,10 @@ final class ExpiryWarnings {
   private static final Duration LONGEST_NOTICE = Duration.ofDays(14);
   private static final Duration INTERVAL = Duration.ofDays(1);
 
-  /** A short-lived certificate has usually been renewed before this last part of its lifetime. */
+  /**
+   * Warnings start no earlier than the last sixth of the lifetime, by when a short-lived
+   * certificate has usually been renewed.
+   */
   private static final int NOTICE_PARTS = 6;
 
   private final Instant expiry;

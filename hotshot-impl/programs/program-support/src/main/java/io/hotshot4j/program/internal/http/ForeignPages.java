@@ -6,10 +6,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps web pages of others from using the API through the browser of whoever visits them. A
- * browser asks first ({@code OPTIONS}) before a page sends JSON or bytes to another origin, and is
- * not allowed to. Plain text and forms it just sends, and says so in {@code Sec-Fetch-Site} or
- * {@code Origin}, which no page can change and other programs do not send.
+ * Keeps web pages of other origins from using the API through a visitor's browser. Before a page
+ * sends JSON or binary data to another origin, the browser makes a preflight request ({@code
+ * OPTIONS}), which this server does not allow. Plain text and forms need no preflight, but are
+ * recognized by {@code Sec-Fetch-Site} or {@code Origin}, which no page can change and other
+ * programs do not send.
  */
 public final class ForeignPages {
   private static final Set<String> ASKED_FOR =
@@ -18,9 +19,9 @@ public final class ForeignPages {
   private ForeignPages() {}
 
   /**
-   * Refuses a request that a browser sends for a page of another origin without asking first.
+   * Refuses a cross-origin request that a browser has sent without a preflight.
    *
-   * @param mediaType of its body, in lower case, empty if it says none
+   * @param mediaType the type of its body, in lower case; empty if it has none
    */
   public static void refuse(Exchange exchange, String mediaType) {
     if (!ASKED_FOR.contains(mediaType) && isForeign(exchange::header)) {
@@ -30,22 +31,22 @@ public final class ForeignPages {
   }
 
   /**
-   * Whether a browser sends a request for a page of another origin.
+   * Returns whether a request comes from a web page of another origin.
    *
-   * @param headers the value of each, or null
+   * @param headers returns the value of a request header, or null
    */
   public static boolean isForeign(Function<String, @Nullable String> headers) {
     @Nullable String site = headers.apply("Sec-Fetch-Site");
     if (site != null) {
       return !site.equals("same-origin") && !site.equals("none");
     }
-    // Browsers leave it out where there is neither TLS nor loopback.
+    // Browsers omit Sec-Fetch-Site unless the server uses TLS or is on loopback.
     @Nullable String origin = headers.apply("Origin");
     @Nullable String host = headers.apply("Host");
     return origin != null && (host == null || !authority(origin).equals(authority(host)));
   }
 
-  /** Host and port, if it is not the usual one. */
+  /** Returns the host and port of an origin, without a default port. */
   private static String authority(String text) {
     return text.toLowerCase(Locale.ROOT)
         .replaceFirst("^https?://", "")

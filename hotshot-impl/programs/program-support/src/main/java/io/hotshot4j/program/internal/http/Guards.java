@@ -26,7 +26,7 @@ public record Guards(Optional<TlsConnector> tls, Optional<SubmitTokens> tokens)
     }
   }
 
-  /** Looks at once whether a file has changed, as they do by themselves every few seconds. */
+  /** Reloads changed files now, which otherwise happens every few seconds. */
   public void look() {
     tls.ifPresent(TlsConnector::look);
     tokens.ifPresent(SubmitTokens::look);

@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The limits of a public HTTP server, and errors that tell no more than they should.
+ * Configures a public HTTP server's limits, and error responses that reveal no internals.
  *
  * <p>Each kind of request and stream has a quota, beyond which it is refused with a response. The
  * limits on connections and threads are computed from those quotas. Only a low limit on open files
@@ -33,37 +33,37 @@ public final class HttpBounds {
   /** Accepted sockets beyond the limit, each of which is about to replace an idle connection. */
   private static final int ACCEPTING = 8;
 
-  /** The default for {@code POST} requests in progress. */
+  /** The default quota of {@code POST} requests in progress. */
   public static final Quota POSTS = new Quota(1_024, 256);
 
-  /** All other requests in progress. */
+  /** The quota of all other requests in progress. */
   public static final Quota READS = new Quota(512, 256);
 
   /** Connections that remain for idle and new clients when every quota is used up. */
   private static final Quota SPARE = new Quota(512, 512);
 
-  /** Requests that have a thread, and how long the others wait for one. */
+  /** The quota of requests that hold a thread. The others wait up to {@code QUEUE_TIME} for one. */
   private static final Quota BLOCKING = new Quota(32, 16);
 
   private static final Duration QUEUE_TIME = Duration.ofSeconds(30);
 
-  /** For acceptors, selectors and work that never blocks. */
+  /** The threads for acceptors, selectors and work that never blocks. */
   private static final int OTHER_THREADS = 16;
 
-  /** Silence in the middle of a request; a connection between requests may be silent longer. */
+  /** The idle timeout during a request. Between requests, a connection may be idle for longer. */
   static final int STALL_MILLIS = 10_000;
 
   private static final int HEADER_BYTES = 16 * 1024;
 
-  /** Read from a socket at once. A connection has this buffer only while it holds data. */
+  /** The size of a socket's read buffer. A connection has the buffer only while it holds data. */
   private static final int READ_BYTES = 32 * 1024;
 
   private HttpBounds() {}
 
   /**
-   * Reads a body that may be so long and has to arrive at a bearable pace.
+   * Reads a request body, with a size limit and a minimum rate.
    *
-   * @throws RuntimeException that {@link Errors} answers
+   * @throws RuntimeException that {@link Errors} turns into a response
    */
   public static byte[] body(Context context, long limit) throws IOException {
     return new BoundedBody(context.req().getInputStream(), limit).readAllBytes();
@@ -135,7 +135,7 @@ public final class HttpBounds {
         });
   }
 
-  /** Nobody needs them, but each WebSocket is given one, which would be kept for ever. */
+  /** Disables HTTP sessions. They are unused, but each WebSocket gets one that never expires. */
   private static void forgetSessions(SessionHandler sessions) {
     sessions.setUsingCookies(false);
     NullSessionCache none = new NullSessionCache(sessions);
@@ -156,11 +156,14 @@ public final class HttpBounds {
     http.setSendServerVersion(false);
     http.setRequestHeaderSize(HEADER_BYTES);
     http.setInputBufferSize(READ_BYTES);
-    http.setHeaderCacheSize(0); // It would take 100 KB for each connection that is used twice.
+    http.setHeaderCacheSize(0); // The cache takes 100 KB for each reused connection.
     http.setIdleTimeout(STALL_MILLIS);
   }
 
-  /** Connectors and all other handlers are there by the time the server starts. */
+  /**
+   * Returns a listener that installs the limits on connections and requests when the server starts,
+   * because only then do all connectors and handlers exist.
+   */
   private static LifeCycle.Listener admit(
       Server jetty, TrustedProxies proxies, Quota posts, Quota connections) {
     return new LifeCycle.Listener() {

@@ -10,7 +10,7 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.function.LongFunction;
 
-/** Writes answers: records with snake-case names, byte arrays as base64. */
+/** Writes JSON responses: records with snake-case names, byte arrays as base64. */
 public final class Json {
   private static final ObjectWriter WRITER =
       JsonMapper.builder()
@@ -21,7 +21,7 @@ public final class Json {
 
   private Json() {}
 
-  /** Answers a value. */
+  /** Sends a value as the JSON response. */
   public static void write(Context context, Object value) throws IOException {
     context.contentType("application/json");
     if (WholeBody.needsLength(context)) {
@@ -31,7 +31,7 @@ public final class Json {
     }
   }
 
-  /** A value as bytes. */
+  /** Serializes a value to JSON. */
   public static byte[] bytes(Object value) {
     try {
       return WRITER.writeValueAsBytes(value);
@@ -40,7 +40,7 @@ public final class Json {
     }
   }
 
-  /** Answers the values of a range one by one, so that only one is in memory at a time. */
+  /** Sends the values of a range as a JSON array, with only one in memory at a time. */
   public static void writeRange(Context context, long from, long until, LongFunction<?> value)
       throws IOException {
     context.contentType("application/json");
@@ -48,7 +48,7 @@ public final class Json {
     for (long height = from; height < until; height++) {
       values.write(value.apply(height));
     }
-    // Not after a failure: the closing bracket would make half a range valid JSON.
+    // Close only on success: the closing bracket would make half a range valid JSON.
     values.close();
   }
 }

@@ -48,7 +48,7 @@ public record PageOrigins(Set<String> allowed) {
         && (allowed.contains(ANY) || allowed.contains(origin.toLowerCase(Locale.ROOT)));
   }
 
-  /** Tells the browser that the page may have what is read. */
+  /** Sets the CORS headers that let an allowed page read the response. */
   public void answer(Context context) {
     answer(context.method().name().matches("GET|HEAD"), context.header("Origin"), context::header);
   }

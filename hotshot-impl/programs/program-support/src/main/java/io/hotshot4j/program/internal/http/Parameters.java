@@ -5,7 +5,7 @@ import io.hotshot4j.api.types.View;
 import io.javalin.http.Context;
 import org.jspecify.annotations.Nullable;
 
-/** Path parameters; every fault names the parameter and what is allowed. */
+/** Parses request parameters. Each error names the parameter and what is allowed. */
 public final class Parameters {
   private Parameters() {}
 
@@ -47,7 +47,7 @@ public final class Parameters {
       try {
         return Long.parseUnsignedLong(text);
       } catch (NumberFormatException e) {
-        // Twenty digits may exceed 64 bits; said below.
+        // Twenty digits may exceed 64 bits; reported below.
       }
     }
     throw ApiError.badRequest(
@@ -69,7 +69,7 @@ public final class Parameters {
           return value;
         }
       } catch (NumberFormatException e) {
-        // Nineteen digits may exceed a long; said below.
+        // Nineteen digits may exceed a long; reported below.
       }
     }
     throw ApiError.badRequest(

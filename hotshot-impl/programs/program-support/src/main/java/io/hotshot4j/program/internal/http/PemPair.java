@@ -28,7 +28,7 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
  * in PEM, the key as PKCS#8 or in the older forms of RSA and EC.
  *
  * @param chain the server's own certificate first
- * @param key that belongs to it
+ * @param key the private key of that certificate
  */
 public record PemPair(List<X509Certificate> chain, PrivateKey key) {
   private static final Pattern BLOCK =
@@ -48,7 +48,7 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
   }
 
   /**
-   * Reads both.
+   * Parses the contents of the certificate file and the key file.
    *
    * @param files their names, for messages
    * @throws IllegalArgumentException that says what is wrong with which file
@@ -87,7 +87,7 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
     return new PemPair(inOrder(chain), key(files, chain.get(0), key));
   }
 
-  /** The first one and, behind each, who has issued it; others are of no use to clients. */
+  /** Returns the first certificate, followed by its chain of issuers. Clients need no others. */
   private static List<X509Certificate> inOrder(List<X509Certificate> all) {
     List<X509Certificate> chain = new ArrayList<>();
     Optional<X509Certificate> next = Optional.of(all.get(0));
@@ -175,7 +175,7 @@ public record PemPair(List<X509Certificate> chain, PrivateKey key) {
     return new PrivateKeyInfo(algorithm, key).getEncoded();
   }
 
-  /** Both in the form that the JDK takes. */
+  /** Returns the chain and the key as an in-memory key store. */
   KeyStore toKeyStore(String password) {
     try {
       KeyStore store = KeyStore.getInstance("PKCS12");

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Says why a port cannot be listened on, as far as the machine tells who has it. */
+/** Explains why a port cannot be bound, and what holds it if the operating system reveals that. */
 public final class PortFault {
-  /** Where Linux lists TCP sockets: number, own address and port in hex, the other's, state. */
+  /** Linux's lists of TCP sockets. Columns: number, local and remote address:port in hex, state. */
   private static final List<Path> SOCKETS =
       List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
 
@@ -21,7 +21,7 @@ public final class PortFault {
 
   private PortFault() {}
 
-  /** Returns why one of so many consecutive ports is not free. */
+  /** Returns why one of {@code count} consecutive ports is not free, or empty if all are. */
   public static Optional<String> inRange(int base, int count) {
     for (int port = base; port < base + count; port++) {
       try {
@@ -76,7 +76,7 @@ public final class PortFault {
         .orElse("in the same range");
   }
 
-  /** None where there is no such file. */
+  /** Returns the lines of a file, or none if it cannot be read. */
   private static Stream<String> lines(Path file) {
     try {
       return Files.readAllLines(file).stream();

@@ -32,7 +32,7 @@ public final class Preferences {
     }
   }
 
-  /** Whether {@code Accept} prefers bytes to JSON, or names them and likes both equally. */
+  /** Returns whether {@code Accept} prefers binary to JSON, or names it and ranks both equally. */
   public boolean prefersBinary() {
     String type = "application/octet-stream";
     double binary = weight(type, "application/*", "*/*");

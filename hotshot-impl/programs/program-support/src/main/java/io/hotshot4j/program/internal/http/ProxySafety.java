@@ -29,7 +29,7 @@ public final class ProxySafety extends Handler.Wrapper {
   private static final int RESET = 0;
   private static final int ORDERLY = -1;
 
-  /** Closes a connection in the middle of a response. TLS would announce an orderly end. */
+  /** Closes the socket during a response. It bypasses TLS, which would signal a clean end. */
   static void abort(EndPoint connection) {
     socketOf(connection).close();
   }
@@ -78,7 +78,7 @@ public final class ProxySafety extends Handler.Wrapper {
       }
     }
 
-    /** Returns false, and fails the callback, if the connection is already closed. */
+    /** Sets SO_LINGER. If the connection is closed, fails the callback and returns false. */
     private boolean closeWith(int linger, Callback callback) {
       EndPoint connection = getRequest().getConnectionMetaData().getConnection().getEndPoint();
       try {

@@ -10,9 +10,9 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Lets the time limit of a connection run only while its other side is awaited. By itself it runs
- * on while the node prepares an answer. If that takes long, it fails the write that has just begun,
- * and a reader who was never slow gets half an answer, at times one that looks whole.
+ * Runs a connection's idle timeout only while the server waits for the client. By default it also
+ * runs while the node prepares a response. If that takes long, the next write fails, and a client
+ * that was never slow gets half a response, which may look complete.
  */
 public final class ReaderTimeout extends Handler.Wrapper {
   private final long millis;
@@ -53,7 +53,7 @@ public final class ReaderTimeout extends Handler.Wrapper {
           last,
           content,
           new Callback.Nested(callback) {
-            /** After the last one, the server sets the limit for connections between requests. */
+            /** Suspends the timeout. After the last write, the server sets its own. */
             @Override
             public void succeeded() {
               if (!last) {
@@ -62,7 +62,7 @@ public final class ReaderTimeout extends Handler.Wrapper {
               super.succeeded();
             }
 
-            /** Else the answer would be ended in order, as if it were whole. */
+            /** Aborts the connection, or the partial response would look complete. */
             @Override
             public void failed(Throwable cause) {
               ProxySafety.abort(socket);

@@ -10,11 +10,11 @@ import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.util.thread.Scheduler;
 
 /**
- * Cuts off whoever reads an answer too slowly while others wait for its place. Looked at from
- * outside: the thread that writes the answer is the one that is held up.
+ * Disconnects a client that reads a response too slowly while other requests wait for its permit. A
+ * timer makes the checks, because the thread that writes the response is blocked.
  *
- * <p>Only time counts in which the reader has not taken what was sent. A node that is slow to come
- * up with the rest of an answer is not the reader's fault.
+ * <p>Only time in which the client has not read what was sent counts, so that a slow node is not
+ * blamed on the client.
  *
  * <p>Threads: any.
  */
@@ -24,7 +24,10 @@ final class ReadingPace implements AutoCloseable {
    */
   static final long MIN_BYTES = 1 << 20;
 
-  /** A second: two rounds of slow readers end before those behind them are sent away. */
+  /**
+   * The checks in such a series, which take a second. Two rounds of slow readers thus end before
+   * the requests behind them time out.
+   */
   static final int LOOKS = 10;
 
   private static final long MILLIS_BETWEEN_LOOKS = 100;
@@ -34,7 +37,7 @@ final class ReadingPace implements AutoCloseable {
   private final BooleanSupplier othersWait;
   private final Runnable cutOff;
 
-  // Guarded by this: looks in a row at which the reader was awaited, and what was sent before.
+  // Guarded by this: the consecutive checks that found the socket full, and the bytes sent before.
   private int waits;
   private long sentBefore;
   private boolean over;
@@ -50,7 +53,7 @@ final class ReadingPace implements AutoCloseable {
     this.cutOff = cutOff;
   }
 
-  /** Looks at the answer to a request again and again until it is closed. */
+  /** Starts checking the response to a request periodically, until the result is closed. */
   static ReadingPace of(Context context, BooleanSupplier othersWait) {
     ServletContextRequest request = ServletContextRequest.getServletContextRequest(context.req());
     Connection connection = request.getConnectionMetaData().getConnection();
@@ -64,7 +67,7 @@ final class ReadingPace implements AutoCloseable {
     return pace;
   }
 
-  /** Whether the socket takes no more, as its reader has not read what it holds. */
+  /** Returns whether a write is pending because the client has not read the earlier data. */
   private static boolean isFull(Connection connection) {
     return connection.getEndPoint() instanceof AbstractEndPoint socket
         && socket.getWriteFlusher().isPending();
@@ -81,7 +84,7 @@ final class ReadingPace implements AutoCloseable {
         TimeUnit.MILLISECONDS);
   }
 
-  /** Whether to look again. */
+  /** Makes one check, which may disconnect the client. Returns whether to check again. */
   synchronized boolean look() {
     long now = sent.getAsLong();
     if (!readerIsAwaited.getAsBoolean()) {
@@ -96,7 +99,7 @@ final class ReadingPace implements AutoCloseable {
     return !over;
   }
 
-  /** The answer is written: what its connection does from now on is another matter. */
+  /** Stops the checks, so that they do not affect the connection's next request. */
   @Override
   public synchronized void close() {
     over = true;

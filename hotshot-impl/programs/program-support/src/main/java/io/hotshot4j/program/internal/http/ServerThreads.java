@@ -7,7 +7,7 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /** The threads of an HTTP server, among which are its selectors. */
 final class ServerThreads extends QueuedThreadPool {
-  @SuppressWarnings("ThreadLocalUsage") // Of one server, and set only during a call.
+  @SuppressWarnings("ThreadLocalUsage") // Per server; set only during a call.
   private final ThreadLocal<List<Runnable>> kept = new ThreadLocal<>();
 
   ServerThreads(int most) {

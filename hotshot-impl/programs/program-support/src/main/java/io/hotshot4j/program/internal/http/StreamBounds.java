@@ -39,7 +39,7 @@ public final class StreamBounds {
     return Optional.ofNullable(session.getUpgradeRequest().getHeaders(header)).orElse(List.of());
   }
 
-  /** Counts one more, which has to leave; refused if there are too many. */
+  /** Counts a new stream until {@code leave} is called, or refuses it if there are too many. */
   public synchronized void enter(AddressRange client) {
     if (isClosed) {
       throw ApiError.unavailable("not_running", "the node is shutting down");
@@ -68,7 +68,7 @@ public final class StreamBounds {
     notifyAll();
   }
 
-  /** Lets nobody in any more, and waits a while until all have left. */
+  /** Refuses new streams, and waits up to {@code most} for the open ones to end. */
   public synchronized void close(Duration most) {
     isClosed = true;
     long end = System.nanoTime() + most.toNanos();

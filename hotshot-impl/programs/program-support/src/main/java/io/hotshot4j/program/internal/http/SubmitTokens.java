@@ -26,7 +26,7 @@ public final class SubmitTokens implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SubmitTokens.class);
   private static final Pattern LINE = Pattern.compile("(\\S{1,64})\\s+(\\S+)");
 
-  /** The characters that a header can carry. Shorter tokens could be guessed. */
+  /** A valid token: characters that a header can carry, and too many of them to guess. */
   private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]{16,256}={0,2}");
 
   private static final Pattern HEADER = Pattern.compile("(?i:bearer) +(\\S+) *");
@@ -46,7 +46,8 @@ public final class SubmitTokens implements AutoCloseable {
   }
 
   /**
-   * An invalid line prevents the start. Later it is skipped, so that it cannot block a revocation.
+   * Parses the file. An invalid line prevents the start, but is skipped on a reload, so that it
+   * cannot block a revocation.
    */
   private final class Loader implements WatchedFiles.Use {
     private final Path file;
@@ -119,9 +120,9 @@ public final class SubmitTokens implements AutoCloseable {
   }
 
   /**
-   * The name that a request may submit under.
+   * Returns the name that belongs to a request's token, or empty if it has no valid token.
    *
-   * @param authorization its header of that name
+   * @param authorization the value of the Authorization header
    */
   public Optional<String> submitter(@Nullable String authorization) {
     Matcher said = HEADER.matcher(authorization == null ? "" : authorization);
@@ -130,7 +131,7 @@ public final class SubmitTokens implements AutoCloseable {
     }
     byte[] hash = hash(said.group(1));
     Optional<String> found = Optional.empty();
-    // All of them, so that the time does not tell how far one got.
+    // Compare all tokens, so that the timing does not reveal which one matched.
     for (Submitter submitter : submitters) {
       if (MessageDigest.isEqual(submitter.hash(), hash)) {
         found = Optional.of(submitter.name());
@@ -160,7 +161,7 @@ public final class SubmitTokens implements AutoCloseable {
     return Hashing.sha256().hashString(token, StandardCharsets.UTF_8).asBytes();
   }
 
-  /** Looks for other tokens now. */
+  /** Reloads the file now if it has changed. */
   public void look() {
     files.look();
   }

@@ -53,7 +53,7 @@ final class ThreadBounds extends Handler.Wrapper {
     return true;
   }
 
-  /** Returns a thread to its budget, and returns the request that gets it. */
+  /** Releases an ended request's thread, and returns the waiting request that gets it, if any. */
   private synchronized @Nullable Turn next(Turn ended) {
     ended.budget.release(ended.client, 1);
     for (Turn turn : waiting) {
@@ -117,7 +117,7 @@ final class ThreadBounds extends Handler.Wrapper {
       }
     }
 
-    /** The time in the queue is not the client's silence. */
+    /** Restarts the idle timeout, so that time in the queue is not counted against the client. */
     void setIdleTimeout(long millis) {
       if (request.getConnectionMetaData().getConnection().getEndPoint()
           instanceof AbstractEndPoint socket) {

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Bounds how many answers with a whole payload are in memory at once; the rest waits its turn, and
- * whoever reads slowly meanwhile is cut off.
+ * Limits how many responses hold a whole payload in memory at once. Other requests wait, and while
+ * they do, clients that read slowly are disconnected.
  */
 public final class Throttle {
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
@@ -32,7 +32,7 @@ public final class Throttle {
     }
   }
 
-  /** Runs a large read that writes no answer. */
+  /** Runs a large read that writes no response, under the same limit. */
   public <T> T call(Supplier<T> read) {
     try {
       acquire();

@@ -18,13 +18,11 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Serves over TLS, always with the certificate that is in its files: renewing it takes no restart.
- */
+/** Serves TLS, and reloads the certificate when its files change, so renewal needs no restart. */
 public final class TlsConnector implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TlsConnector.class);
 
-  /** The store never leaves this process. */
+  /** The key store's password. It is no secret, because the store never leaves this process. */
   private static final String PASSWORD = "in memory";
 
   private final SslContextFactory.Server tls = new SslContextFactory.Server();
@@ -58,7 +56,7 @@ public final class TlsConnector implements AutoCloseable {
     X509Certificate own = pair.chain().get(0);
     var store = pair.toKeyStore(PASSWORD);
     try {
-      // Those who are connected stay so.
+      // Existing connections stay open.
       tls.reload(factory -> factory.setKeyStore(store));
     } catch (Exception e) {
       throw new IllegalArgumentException(
@@ -92,7 +90,7 @@ public final class TlsConnector implements AutoCloseable {
   /** Creates the server's TLS connector. */
   public Connector listen(Server server, HttpConfiguration http, ApiSettings settings) {
     HttpConfiguration secure = new HttpConfiguration(http);
-    // Clients judge the name; a health check may ask by address.
+    // No SNI host check: clients verify the name, and a health check may connect by address.
     secure.addCustomizer(new SecureRequestCustomizer(false));
     ServerConnector connector =
         new ServerConnector(
@@ -104,7 +102,7 @@ public final class TlsConnector implements AutoCloseable {
     return connector;
   }
 
-  /** Looks for a new certificate now. */
+  /** Reloads the certificate now if its files have changed. */
   public void look() {
     files.look();
   }

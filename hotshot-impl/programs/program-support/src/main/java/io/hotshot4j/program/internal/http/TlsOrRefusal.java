@@ -7,7 +7,7 @@ import org.eclipse.jetty.server.DetectorConnectionFactory;
 import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.util.Callback;
 
-/** Speaks TLS, and tells whoever begins with anything else to do so, in plain HTTP. */
+/** Accepts TLS, and answers any other protocol with a plain HTTP error that asks for TLS. */
 final class TlsOrRefusal extends DetectorConnectionFactory {
   private static final byte[] REFUSAL =
       Errors.closingResponse(

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Reverse proxies that are believed when they say whose request they pass on. Each adds what it has
- * seen at the right end of {@code Forwarded} or {@code X-Forwarded-For}; what stands left of the
- * first address that is no trusted proxy was written by a client and counts for nothing.
+ * The reverse proxies that are trusted to name a request's client. Each appends the address that it
+ * has seen to {@code Forwarded} or {@code X-Forwarded-For}. Read from the right, the first
+ * untrusted address is the client. Anything left of it was written by that client, and is ignored.
  *
- * @param ranges their addresses
+ * @param ranges the proxies' addresses
  */
 public record TrustedProxies(List<AddressRange> ranges) {
-  /** Everybody speaks for himself. */
+  /** Trusts no proxy, so the client is always the connection's peer. */
   public static final TrustedProxies NONE = new TrustedProxies(List.of());
 
   /** Copies the list. */
@@ -39,10 +39,11 @@ public record TrustedProxies(List<AddressRange> ranges) {
   }
 
   /**
-   * Whose request it is. A proxy writes one of the two headers and passes on what a client puts in
-   * the other; so if both are there and name different clients, the request counts as the proxy's.
+   * Returns the address of a request's client. A proxy writes one of the two headers, and passes on
+   * whatever a client puts in the other. So if both are present and name different clients, the
+   * request counts as the proxy's.
    *
-   * @param peer who sent it
+   * @param peer the connection's remote address
    * @param forwarded values of {@code Forwarded}, from left to right
    * @param xForwardedFor values of {@code X-Forwarded-For}
    */
@@ -67,14 +68,17 @@ public record TrustedProxies(List<AddressRange> ranges) {
       try {
         client = address(hops.substring(comma + 1, end));
       } catch (IllegalArgumentException e) {
-        return client; // It does not say for whom: the request is its own.
+        return client; // The proxy names no valid address, so it counts as the client.
       }
       end = comma;
     }
     return client;
   }
 
-  /** The last one outside quotes, counted from the right: further left a client may have begun. */
+  /**
+   * Returns the index of the last unquoted comma before {@code end}, or -1. It scans from the
+   * right, because a client may have left an open quote further left.
+   */
   private static int lastComma(String hops, int end) {
     boolean quoted = false;
     for (int i = end - 1; i >= 0; i--) {
@@ -88,7 +92,8 @@ public record TrustedProxies(List<AddressRange> ranges) {
   }
 
   /**
-   * Of {@code for="[2001:db8::1]:4711";proto=https}, or of a mere address, with or without port.
+   * Parses the address in {@code for="[2001:db8::1]:4711";proto=https}, or a plain address with an
+   * optional port.
    */
   private static InetAddress address(String hop) {
     String node = hop.trim();

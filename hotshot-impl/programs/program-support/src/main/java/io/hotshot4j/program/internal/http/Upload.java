@@ -27,7 +27,7 @@ final class Upload implements Invocable.Task {
   private int limit;
   private boolean ended;
 
-  // Since the body began, or since it was refused.
+  // The bytes received and the start time, since the body began or since it was refused.
   private int length;
   private long begin;
 
@@ -46,7 +46,10 @@ final class Upload implements Invocable.Task {
     run();
   }
 
-  /** A client that is cut off while it still sends does not see why, so it may send a while. */
+  /**
+   * Reads and discards the rest of the body, within limits, and then sends the error. A client that
+   * is disconnected while it still sends would not see the error.
+   */
   void discard(ApiError error) {
     refuse(error);
     run();

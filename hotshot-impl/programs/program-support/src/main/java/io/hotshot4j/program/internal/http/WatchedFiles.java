@@ -16,32 +16,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Files that are used again when their content changes. A version that cannot be used is logged.
- * Content is compared, not times: who renews certificates may replace links.
+ * Reloads files when their content changes, and logs a version that cannot be used. It compares
+ * content instead of times, because certificate renewal may replace links.
  *
- * <p>Threads: one of its own looks at them.
+ * <p>Threads: its own thread polls the files.
  */
 final class WatchedFiles implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WatchedFiles.class);
   private static final int MAX_BYTES = 1 << 20;
   private static final long SECONDS_BETWEEN_LOOKS = 5;
 
-  /** Makes something of what the files say. */
+  /** Consumes the contents of the files. */
   interface Use {
     /**
-     * Takes it over, or nothing of it.
+     * Applies the contents, either completely or not at all.
      *
-     * @param contents of the files, in their order
+     * @param contents the contents of the files, in their order
      * @throws IllegalArgumentException that says what is wrong with which file
      */
     void take(List<String> contents);
 
-    /** Called if the files cannot be read or taken over. Returns the consequence, for the log. */
+    /** Called if the files cannot be read or applied. Returns the consequence, for the log. */
     default String onUnusable() {
       return "the previous version stays in use";
     }
 
-    /** Called after each look at the files, whether or not they have changed. */
+    /** Called after each poll of the files, whether or not they have changed. */
     default void afterLook() {}
   }
 
@@ -50,12 +50,12 @@ final class WatchedFiles implements AutoCloseable {
   private final ScheduledExecutorService clock =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("watched-files"));
 
-  // Guarded by this: what was read last, good or bad, and what was last found wrong.
+  // Guarded by this: the contents last read, valid or not, and the last error logged.
   private List<String> last;
   private String fault = "";
 
   /**
-   * Uses them now, and whenever they change until it is closed.
+   * Loads the files now, and again whenever they change, until this is closed.
    *
    * @throws ProgramException if they cannot be used now
    */
@@ -73,7 +73,7 @@ final class WatchedFiles implements AutoCloseable {
         this::look, SECONDS_BETWEEN_LOOKS, SECONDS_BETWEEN_LOOKS, TimeUnit.SECONDS);
   }
 
-  /** Looks whether they have changed. */
+  /** Reloads the files if they have changed. */
   synchronized void look() {
     List<String> now = List.of();
     try {

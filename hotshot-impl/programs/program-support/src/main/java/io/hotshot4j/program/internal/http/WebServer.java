@@ -65,7 +65,10 @@ public final class WebServer implements AutoCloseable {
     return new WebServer(server, guards);
   }
 
-  /** Like GET, whose body the server then leaves out; by itself the router says 200 to all. */
+  /**
+   * Registers each GET handler for HEAD too; the server omits the body. By default, the router
+   * answers every HEAD with 200.
+   */
   private static void answerHead(InternalRouter router) {
     for (ParsedEndpoint handler : List.copyOf(router.allHttpHandlers())) {
       Endpoint get = handler.endpoint;

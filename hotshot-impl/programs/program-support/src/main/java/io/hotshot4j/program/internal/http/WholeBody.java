@@ -16,7 +16,7 @@ public final class WholeBody {
 
   private WholeBody() {}
 
-  /** Whether only a length can mark the end of the body. */
+  /** Returns whether the request is HTTP/1.0, where only a length can mark the end of the body. */
   static boolean needsLength(Context context) {
     return context.protocol().equals("HTTP/1.0");
   }

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Single requests to a server on this machine, over a connection that is kept alive. The JDK's
- * clients would take a noticeable share of the processor from the servers. Not thread-safe.
+ * Sends one request at a time to a server on this machine, over a keep-alive connection. The JDK's
+ * clients would take a noticeable share of the CPU from the servers. Not thread-safe.
  */
 public final class LoopbackClient implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 60_000;
@@ -40,7 +40,7 @@ public final class LoopbackClient implements AutoCloseable {
     return ask("GET " + path + " HTTP/1.1\r\n", "");
   }
 
-  /** The same for a binary request, which must be safe to repeat. */
+  /** Like {@code get}, but posts a binary body. The request must be safe to repeat. */
   public Optional<String> post(String path, byte[] body) throws IOException {
     String fields = "Content-Type: application/octet-stream\r\nContent-Length: " + body.length;
     return ask(

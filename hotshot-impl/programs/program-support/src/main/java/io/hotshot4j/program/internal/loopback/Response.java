@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * As much of an HTTP response as the load needs. A general client would take a large part of the
- * processors that it shares with the servers.
+ * A minimally parsed HTTP response, for generating load. A general client would take a large part
+ * of the CPU that it shares with the servers.
  *
  * @param body one character for each byte
  */

@@ -53,7 +53,7 @@ public record MembersStatus(
     }
   }
 
-  /** A change that the node has taken and that no decided block has completed. */
+  /** A change that the node has accepted, and that no decided block has completed yet. */
   public record Held(long number, String hash, boolean understood, List<String> notUpgraded) {
     private static Held of(Change change, ChangeStatus state) {
       return new Held(
@@ -74,8 +74,8 @@ public record MembersStatus(
       List<String> notReady,
       @Nullable String heldBack) {
     /**
-     * Returns the members that the change waits for. It needs one that it removes only while the
-     * other current members that are ready lack a quorum.
+     * Returns the members that the change waits for. A member that is being removed counts only
+     * while the ready current members lack a quorum.
      */
     public List<String> awaited(Committee current) {
       Set<String> missing = Set.copyOf(notReady);

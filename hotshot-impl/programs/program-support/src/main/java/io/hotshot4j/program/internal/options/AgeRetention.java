@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class AgeRetention implements NodeExtension {
   private static final Logger LOG = LoggerFactory.getLogger(AgeRetention.class);
 
-  /** A search reads a few thousand blocks, so it is repeated only this often within the age. */
+  /** The searches per retention period. They are rare, as each reads a few thousand blocks. */
   private static final int SEARCHES = 30;
 
   private final Duration age;
@@ -87,7 +87,10 @@ public final class AgeRetention implements NodeExtension {
     thread.scheduleWithFixedDelay(search, 0, age.toSeconds() / SEARCHES, TimeUnit.SECONDS);
   }
 
-  /** Blocks below the log use up no age, so those that the node still fetches are kept. */
+  /**
+   * Recomputes the lowest height to keep. Blocks below the start of the log add no age, so those
+   * that the node is still fetching are kept.
+   */
   void update(long height, LongFunction<Optional<Long>> timestamps) {
     keptFrom = RetentionAgeSearch.cutoff(age, 0, height, it -> timestamps.apply(it).orElse(0L));
   }

@@ -56,7 +56,7 @@ public abstract class Arguments {
     return options.stream().flatMap(name -> Sources.whereSet(program(), name).stream()).findFirst();
   }
 
-  /** The field is only the mixin that contains this one. */
+  /** Returns the whole command's specification; {@code spec} may be only an enclosing mixin's. */
   private CommandSpec program() {
     return Objects.requireNonNull(spec).commandLine().getCommandSpec();
   }

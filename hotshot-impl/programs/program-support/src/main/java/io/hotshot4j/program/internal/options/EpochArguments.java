@@ -93,7 +93,7 @@ public final class EpochArguments extends Arguments {
         start.isFromBackups());
   }
 
-  /** Only a value that the user has set can contradict {@code --fast-finality}. */
+  /** Refuses a value that contradicts {@code --fast-finality}, if the user has set it. */
   private void refuseIf(boolean contradicts, String option, String allowed) {
     Optional<String> given = firstSet(List.of(option));
     if (contradicts && given.isPresent()) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.TypeConversionException;
 public final class NodeConverters {
   private NodeConverters() {}
 
-  /** How long a thread may stay awake. */
+  /** How long a thread may busy-wait for the next message. */
   public static final class Spin implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String value) {
@@ -120,7 +120,7 @@ public final class NodeConverters {
         return duration;
       }
     } catch (IllegalArgumentException e) {
-      // Said below.
+      // Reported below.
     }
     throw new TypeConversionException(
         "'%s' is not a duration from %s to 365d, such as 30s, 10m, 12h or 7d"

@@ -49,7 +49,7 @@ public record Retain(long blocks, Optional<Duration> age) {
           }
         }
       } catch (IllegalArgumentException e) {
-        // Said below, with all that is allowed.
+        // Reported below, with all that is allowed.
       }
       throw new TypeConversionException(
           ("'%s' is not 'all', a block count of at least %s, or a duration of at least 1h"

@@ -28,7 +28,7 @@ public final class TimingArguments {
           "--timeout-ratio",
           "--round-start-delay");
 
-  /** About 1,100 blocks per minute. */
+  /** The default block spacing, which allows about 1,100 blocks per minute. */
   private static final Duration DEFAULT_SPACING = Duration.ofMillis(55);
 
   @Option(
@@ -95,7 +95,7 @@ public final class TimingArguments {
   Duration roundStartDelay = Duration.ZERO;
 
   /**
-   * When nodes propose and time out.
+   * Returns the timing of proposals and view timeouts.
    *
    * @throws ProgramException if two of the options contradict each other
    */
@@ -120,8 +120,8 @@ public final class TimingArguments {
     Timing timing =
         new Timing(nextViewTimeout, timeoutRatio, least, most, minTransactions, roundStartDelay);
     Timing spaced = minProposeTime == null ? BlockSpacingCodec.of(timing, spacing) : timing;
-    // Logs only what the node or server cannot detect, because it does not know which options were
-    // set.
+    // Log only a warning that the node or server will not log itself, since it does not know which
+    // options were set.
     ProposeDelayCheck.warning(
             timing, blockSpacing == null ? Duration.ZERO : spacing, maxProposeTime == null)
         .filter(warning -> !ProposeDelayCheck.warning(spaced).equals(Optional.of(warning)))

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Puts a diagnosis into words.
+ * Formats a diagnosis as advice for the operator.
  *
  * @param failures the URLs that gave no report, each with the reason
- * @param possible what a node that does not report it may keep outside its directory
+ * @param possible the external state to assume for a node that reports none
  */
 record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalState possible) {
   private static final String NOTHING = "nothing.";
@@ -50,7 +50,7 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalS
     return String.join("\n", lines).strip();
   }
 
-  /** Returns the kinds of state outside the directories that may have blocks to be given up. */
+  /** Returns the kinds of external state that may hold blocks which this advice gives up. */
   private List<ExternalState> externalStates(Advice advice) {
     Stream<NodeReport> affected =
         switch (advice.situation()) {
@@ -78,7 +78,7 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalS
             node.height(),
             isMember ? ", safety record " + node.safety().name().toLowerCase(Locale.ROOT) : "",
             place.isEmpty() ? "" : ", uses " + place,
-            // The node's own hints at a recovery are guesses, which could contradict the advice.
+            // Drop the node's own recovery hints, which are guesses and may contradict the advice.
             node.detail().replaceAll("; if [^;]*--(recover-from|force-rejoin)[^;]*", ""));
   }
 
@@ -222,7 +222,10 @@ record AdviceText(Diagnosis facts, List<String> failures, Steps steps, ExternalS
             + " Resubmit their transactions, and never restore a backup that has them.");
   }
 
-  /** Returns the step that ends a hold. A restore would only bring back a mark of signed states. */
+  /**
+   * Returns the step that releases held nodes. For a node that is held by its file of signed
+   * states, it advises no restore, which would only bring that file back.
+   */
   private String release(List<String> held) {
     List<NodeReport> marked =
         facts.nodes().stream()

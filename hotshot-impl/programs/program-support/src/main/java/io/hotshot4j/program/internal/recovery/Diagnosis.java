@@ -49,7 +49,7 @@ record Diagnosis(
     return ofChain().or(() -> Optional.of(Situation.COPIED).filter(any -> isCopy && hasRecord()));
   }
 
-  /** Finds out whether active members with a third of the stake have left this node's chain. */
+  /** Returns a situation if active members with a third of the stake have left this chain. */
   private Optional<Situation> ofChain() {
     if (directory.height() == 0) {
       return Optional.empty();
@@ -59,7 +59,8 @@ record Diagnosis(
     if (stake(it -> it.isActive() && differs(it) && !stored.hasJumpedFrom(it)) >= third()) {
       return Optional.of(Situation.OTHER_CHAIN);
     }
-    // Pruning may leave no height to compare, and the new chain may have no decided block yet.
+    // Also look for a jump in views: pruning may leave no height to compare, and the new chain may
+    // have no decided block yet.
     Predicate<NodeReport> recovered = it -> it.isActive() && it.hasJumpedFrom(own);
     boolean isConfirmed =
         answers.stream().filter(recovered).anyMatch(it -> stored.decided().equals(it.asked()));
@@ -95,13 +96,13 @@ record Diagnosis(
       return Advice.about(Situation.CHAINS_DIFFER, split);
     }
     if (!runs()) {
-      // A usual start is always safe, and lets the other operators see this node.
+      // Advise a normal start: it is always safe, and lets the other operators see this node.
       return Advice.about(hasRecord() ? Situation.STOPPED : Situation.UNREACHABLE, unknown());
     }
     return unknown().isEmpty() ? jointly() : Advice.about(Situation.UNREACHABLE, unknown());
   }
 
-  /** The node needs nothing from the other operators. */
+  /** Returns the situation of a node that needs nothing from the other operators. */
   private Situation alone() {
     if (!runs()) {
       boolean hasState =
@@ -115,7 +116,10 @@ record Diagnosis(
     return own.plan() == null ? Situation.READY : Situation.RECOVERED;
   }
 
-  /** Every member has answered or is declared absent, and the intact ones are no quorum. */
+  /**
+   * Plans a joint recovery. It applies once every member has answered or is declared absent, and
+   * those with intact safety records are not a quorum.
+   */
   private Advice jointly() {
     if (stake(any -> true) < committee().quorum()) {
       return Advice.about(Situation.TOO_FEW_KEYS, silent());
@@ -135,7 +139,7 @@ record Diagnosis(
       return Advice.of(Situation.NO_BLOCKS);
     }
     if (fromBackups && stake(it -> it.safety() != Safety.LOST) >= third()) {
-      // A held member shows no floor, so only the end of its hold tells whether it is a survivor.
+      // A held member reports no signing floor, so it is not yet known whether it is a survivor.
       return Advice.about(Situation.HELD, keys(it -> it.state() == State.HELD));
     }
     Plan plan = new Plan(fromBackups, highest.decided(), silent());
@@ -169,7 +173,7 @@ record Diagnosis(
     return own().filter(it -> it.safety() != Safety.LOST).isPresent();
   }
 
-  /** Returns one report for each key. Of two, the one with the better record counts. */
+  /** Returns one report for each key. Of two, it takes the one with the better safety record. */
   List<NodeReport> nodes() {
     Map<String, NodeReport> byKey = new LinkedHashMap<>();
     answers.forEach(

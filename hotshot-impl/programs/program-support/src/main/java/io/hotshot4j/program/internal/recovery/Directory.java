@@ -73,7 +73,8 @@ record Directory(
       return readStorage(home, condition, tools.epochs().latest(), keys);
     } catch (NodeException | IOException | UncheckedIOException | DecodeException e) {
       String problem = FailureText.message(e);
-      // The storage has one type of exception, and names both ways to rejoin only for its record.
+      // Tell by the message: the storage has one exception type, and mentions a forced rejoin only
+      // if the safety record is damaged.
       boolean isRecord = problem.contains(SettingName.FORCE_REJOIN.toString());
       return unusable(isRecord ? Condition.DAMAGED_RECORD : Condition.DAMAGED, problem);
     }
@@ -109,7 +110,7 @@ record Directory(
                           ? Safety.below(it.floor(), last.view())
                           : Safety.INTACT)
               .orElse(Safety.LOST);
-      // A restored backup may be another node's.
+      // Ignore the key in a stopped node's lost record: a restored backup may be another node's.
       return of(
           condition,
           keys.apply(signed.key().filter(any -> runs || !signed.lost())),
@@ -141,7 +142,7 @@ record Directory(
         Set.of());
   }
 
-  /** Returns a copy that has been compared with the last blocks of the nodes that are lower. */
+  /** Returns a copy that lists the lower nodes whose last block differs from this chain's. */
   Directory comparedWith(NodeHome home, List<NodeReport> answers) {
     List<NodeReport> lower = answers.stream().filter(it -> it.height() < height()).toList();
     if (lower.isEmpty()) {
@@ -158,7 +159,7 @@ record Directory(
         }
       }
     } catch (IOException | UncheckedIOException | DecodeException e) {
-      // A running node may prune meanwhile. The views still show a recovery.
+      // A running node may prune meanwhile. A recovery still shows as a jump in views.
     }
     return new Directory(condition, key, stored, problem, found);
   }

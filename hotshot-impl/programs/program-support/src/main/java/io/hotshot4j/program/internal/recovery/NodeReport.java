@@ -43,10 +43,13 @@ public record NodeReport(
     @Nullable Plan plan,
     String detail) {
 
-  /** Only a forced rejoin or a recovery from backups skips this many views. */
+  /**
+   * The gap in views that indicates a forced rejoin or a recovery from backups. Nothing else skips
+   * this many.
+   */
   private static final long JUMP = 1_000_000;
 
-  /** An upper estimate for a network in which the leaders of a third of the views are offline. */
+  /** An upper estimate of the views per block, if a third of the views have offline leaders. */
   private static final long VIEWS_PER_BLOCK = 4;
 
   public NodeReport {
@@ -64,7 +67,7 @@ public record NodeReport(
   /** The state of a safety record. */
   public enum Safety {
     INTACT,
-    /** The member waits for the network to pass a view. It may be a survivor. */
+    /** The member waits for the network to pass its signing floor. It may be a survivor. */
     WAITING,
     LOST;
 

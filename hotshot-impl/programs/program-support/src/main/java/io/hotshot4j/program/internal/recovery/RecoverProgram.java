@@ -100,7 +100,7 @@ public final class RecoverProgram extends ChainProgram {
    * Creates the command of one program.
    *
    * @param run the words that start a node, up to its directory
-   * @param possible what a node may keep outside its directory, for nodes that do not report it
+   * @param possible the external state to assume for a node that reports none
    */
   public RecoverProgram(Function<Path, ChainTools> tools, String run, ExternalState possible) {
     super(tools);
@@ -143,7 +143,10 @@ public final class RecoverProgram extends ChainProgram {
     say(new AdviceText(facts, failures, steps, possible).text());
   }
 
-  /** Returns the prefix with which root starts a node whose files its service can still open. */
+  /**
+   * Returns a command prefix that runs as the home's owner if this process is root, or else "". The
+   * node's service could not open files that root has created.
+   */
   private static String asOwner(Path home) {
     try {
       Object user = Files.getAttribute(home, "unix:uid");
@@ -156,7 +159,10 @@ public final class RecoverProgram extends ChainProgram {
     }
   }
 
-  /** With a converter, picocli would report a bad optional parameter only as unmatched. */
+  /**
+   * Parses the URLs here, because with a converter picocli would report a bad optional parameter
+   * only as unmatched.
+   */
   private List<URI> parseUrls() {
     try {
       return urls.stream().map(new NodeUrl.Http()::convert).toList();
@@ -165,7 +171,10 @@ public final class RecoverProgram extends ChainProgram {
     }
   }
 
-  /** Needs the password only if the storage does not name its key. */
+  /**
+   * Returns the node's public key. It reads the key file, which may need a password, only if the
+   * storage does not name the key.
+   */
   private Optional<PublicKey> key(NodeHome home, Path file, Optional<PublicKey> known) {
     return Files.exists(file)
         ? known.or(() -> Optional.of(MemberKey.read(file, passwordFile, this).publicKey()))

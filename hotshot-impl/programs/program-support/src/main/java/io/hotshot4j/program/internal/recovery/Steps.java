@@ -28,14 +28,18 @@ record Steps(String program, String run, Path home, Path key, String asOwner) {
   }
 
   /**
-   * Moves everything but the key and the genesis to a new hidden directory, which the node ignores.
-   * It is in the home, because a service's user may not write beside that.
+   * Returns the command that moves everything but the key and the genesis to a new hidden
+   * directory, which the node ignores. That is inside the home, because a service's user may not
+   * write beside it.
    */
   String clear() {
     return aside("");
   }
 
-  /** The key is away meanwhile, so that the backup may be any node's. */
+  /**
+   * Returns the command that moves the state aside and restores a backup. The key is moved aside
+   * too during the restore, so that the backup may be any node's.
+   */
   String restore() {
     return aside(" && %s restore \"$BACKUP\" %s".formatted(program, quote(home)));
   }
@@ -45,7 +49,10 @@ record Steps(String program, String run, Path home, Path key, String asOwner) {
     return line("mv %1$s/%2$s %1$s/.old.%2$s".formatted(quote(home), name));
   }
 
-  /** If root runs the line, it ends by giving the new files to the owner of the home. */
+  /**
+   * Returns a command that moves the home's files aside, runs {@code meanwhile} and copies the key
+   * back. If root runs it, it then gives the new files to the owner of the home.
+   */
   private String aside(String meanwhile) {
     String keyBack =
         key.startsWith(home)

@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The API URLs in a stake table that are within {@link Reach} and answer, so that an absent seat
- * delays no request. Redirects are never followed. Thread-safe.
+ * Supplies the API URLs in a stake table that {@link Reach} allows and that respond, so that an
+ * offline member delays no request. Redirects are never followed. Thread-safe.
  */
 public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TableUrls.class);
@@ -99,7 +99,7 @@ public final class TableUrls implements Supplier<List<URI>>, AutoCloseable {
     } catch (IOException e) {
       report(FailureText.text(e));
     }
-    // A lookup cannot be interrupted, so an unfinished probe is kept instead of repeated.
+    // A DNS lookup cannot be interrupted, so an unfinished probe is kept instead of repeated.
     probes.entrySet().removeIf(it -> it.getValue().isDone() || !registered.contains(it.getKey()));
     registered.forEach(url -> probes.computeIfAbsent(url, any -> threads.submit(() -> probe(url))));
     long deadline = System.nanoTime() + TIMEOUT.toNanos();

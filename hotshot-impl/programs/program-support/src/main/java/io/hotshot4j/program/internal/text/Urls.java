@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public final class Urls {
   private static final String HIDDEN = "...";
 
-  /** A URL that was taken for a path has only one slash left. */
+  /** Matches a scheme. It accepts a single slash, as in a URL that was converted to a path. */
   private static final Pattern SCHEME = Pattern.compile("[A-Za-z][\\w+.:-]{1,40}:/{1,2}");
 
   private static final Pattern NEXT_URL = Pattern.compile(",(?=\\s*[A-Za-z][\\w+.-]{1,40}://)");
@@ -21,10 +21,10 @@ public final class Urls {
   private static final Pattern VALUE =
       Pattern.compile("(?<=(?:^|\\s)').*?(?='(?:[;,:)]?(?:\\s|$)))|(?!')\\S+");
 
-  /** Without a scheme, only a password or a parameter shows that a value is a URL. */
+  /** Matches a URL without a scheme, which only a password or a parameter gives away. */
   private static final Pattern BARE = Pattern.compile("^[^\\s:]*:.*@|^[^\\s?]*\\?[^\\s=]*=");
 
-  /** The parameter that messages explain, and that is not a secret. */
+  /** Matches a query with only a user name, which is no secret and which messages advise. */
   private static final Pattern USER = Pattern.compile("\\?user=\\w*[,;:.]?");
 
   private Urls() {}

@@ -28,7 +28,8 @@ final class CheckedStream extends FilterOutputStream {
   @Override
   public void write(byte[] line, int offset, int length) {
     try {
-      // System.err may be redirected, so it comes first. But it never forgets a failure.
+      // Prefer System.err, which may be redirected. Its error flag never clears, so after a failure
+      // write to the file descriptor directly.
       if (isStandardError && !System.err.checkError()) {
         System.err.write(line, offset, length);
       }

@@ -27,7 +27,7 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
-  /** JSON allows them within a string, but some programs end a line there. */
+  /** Matches characters that JSON allows unescaped, but that some programs treat as line breaks. */
   private static final Pattern RAW = Pattern.compile("[\\x7f-\\x9f\\u2028\\u2029]");
 
   @Override

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class LogOutput {
   private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(LogOutput.class);
 
-  /** So that a full file is put aside at once, not a minute later. */
+  /** The interval between size checks. Zero rotates a full file at once, not a minute later. */
   private static final Duration BETWEEN_LOOKS = Duration.buildByMilliseconds(0);
 
   /** The longest wait for each step of a program's last output. */
@@ -71,7 +71,7 @@ public final class LogOutput {
   public static void useDefaults() {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       use(context, Format.TEXT, standardError());
-      // One logs what it throws, and the other each odd Host header of a client.
+      // Javalin logs the exceptions that it also throws, and HostPort each malformed Host header.
       context.getLogger("io.javalin").setLevel(Level.OFF);
       context.getLogger("org.eclipse.jetty.util.HostPort").setLevel(Level.ERROR);
     }
@@ -147,7 +147,7 @@ public final class LogOutput {
 
   /** Sets the node name that appears in JSON log lines. */
   public static void setNode(String name) {
-    // A sequencer may run within a program that logs otherwise.
+    // A sequencer may be embedded in a program that does not use Logback.
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
         && !WarmUpThreadDetector.isCurrent()) {
       context.putProperty(JsonLines.NODE, name);
@@ -192,10 +192,10 @@ public final class LogOutput {
       throws IOException {
     Path given = file.path().toAbsolutePath();
     Directories.create(given.resolveSibling(""));
-    // Logback itself would say nothing.
+    // Fail here if the file cannot be written, because Logback would not report it.
     Files.newOutputStream(given, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
     if (!Files.isRegularFile(given)) {
-      // Rotation would rename a device such as /dev/stdout.
+      // Do not rotate a device such as /dev/stdout, because that would rename it.
       FileAppender<ILoggingEvent> device =
           new FileAppender<>() {
             @Override
@@ -206,7 +206,7 @@ public final class LogOutput {
       device.setFile(given.toString());
       return device;
     }
-    // Rotation would rename a link, and the log would go on in the link's directory.
+    // Resolve a link: rotation would rename it, and the log would continue in the link's directory.
     Path path = Files.isSymbolicLink(given) ? given.toRealPath() : given;
     ReopeningAppender appender = new ReopeningAppender();
     appender.setFile(path.toString());

@@ -21,8 +21,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Marker;
 
 /**
- * Writes log lines on its own thread, so that a stalled log stops no other. If too many lines wait,
- * the oldest are dropped. The log reports how many were dropped or failed once it works again.
+ * Writes log lines on its own thread, so that a stalled log blocks no other thread. If too many
+ * lines wait, the oldest are dropped. The log reports how many were dropped or failed once it works
+ * again.
  *
  * <p>The exception is the line that a node logs before it sends its first vote, proposal or
  * timeout. That call returns only when the line is written, because operators conclude from its
@@ -101,7 +102,7 @@ final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
     }
   }
 
-  /** Returns whether the operating system has taken the line. */
+  /** Writes a line, and returns whether the operating system has accepted it. */
   private boolean write(ILoggingEvent event) {
     synchronized (output) {
       output.doAppend(event);

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The messages of consecutive blocks, as server-sent events. */
 final class EventPage {
-  /** Below the memory that a client may always reserve on an otherwise idle server. */
+  /**
+   * The size limit of a block's message. It is below the memory that a client can always reserve on
+   * an otherwise idle server.
+   */
   private static final int MAX_MESSAGE_BYTES = 6 << 20;
 
   // A page ends with the block that reaches one of these, so that other readers get their turn.
@@ -95,7 +98,10 @@ final class EventPage {
     }
   }
 
-  /** The blocks before a failure are delivered, and the next page meets it again. */
+  /**
+   * Ends the page after a failure. Blocks already read are delivered, and the next page then hits
+   * the failure again.
+   */
   private synchronized void end(Throwable failure) {
     if (work == 0) {
       whole.completeExceptionally(failure);
@@ -104,7 +110,7 @@ final class EventPage {
     }
   }
 
-  /** Returns a block's message, which may have no bytes, unless it is too large to be built. */
+  /** Returns a block's message, which has no bytes without events, or empty if it is too large. */
   private static Optional<Bytes> message(BlockReceipt block) {
     List<Event> events = block.events();
     if (Responses.length(events) > MAX_MESSAGE_BYTES) {
@@ -122,7 +128,7 @@ final class EventPage {
             : message("id: " + height, new Message(height, Responses.events(events), messages)));
   }
 
-  /** JSON has no line breaks, so no event can forge a field. */
+  /** Encodes one server-sent event. The JSON has no line breaks, so no data can forge a field. */
   static Bytes message(String field, Object data) {
     byte[] json = Json.bytes(data);
     return new CanonicalWriter(json.length + 64)

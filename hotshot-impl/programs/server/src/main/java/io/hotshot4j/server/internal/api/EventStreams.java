@@ -32,9 +32,7 @@ final class EventStreams implements AutoCloseable {
   private static final long POLL_MILLIS = 50;
   private static final long RETRY_MILLIS = 1_000;
 
-  /**
-   * A stream and its next height. It belongs to the thread that has taken it from the idle ones.
-   */
+  /** A stream and its next height. Only the thread that took it from {@code idle} may use it. */
   private record Reader(Exchange exchange, long next, boolean hasBegun, long sentNanos) {}
 
   private final ReplicatedState<?> node;
@@ -115,7 +113,7 @@ final class EventStreams implements AutoCloseable {
     }
   }
 
-  /** Returns the height after the page, if a reader has got it. */
+  /** Sends a page to the readers at a height. Returns the next height, if any reader has got it. */
   private OptionalLong sendPage(long from, long last) {
     List<Reader> readers = take(reader -> reader.next() == from);
     if (readers.isEmpty()) {
@@ -133,7 +131,8 @@ final class EventStreams implements AutoCloseable {
     OptionalLong next = OptionalLong.empty();
     for (Reader reader : readers) {
       if (!reader.exchange().tryReserve(page.bytes().length())) {
-        // The heartbeat makes it idle again. Until then, it takes no turns from the others.
+        // No memory: retry later with a heartbeat, which makes the reader idle again. Until then,
+        // it takes no turns from the others.
         threads.schedule(
             () -> send(reader.exchange(), Bytes.EMPTY, from), RETRY_MILLIS, TimeUnit.MILLISECONDS);
         continue;

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The arguments of reads. Unlike a signed call, they may have any layout, and hex in any case. */
+/**
+ * Decodes the JSON arguments of reads. Unlike a signed call, they may have any layout, and hex in
+ * any case.
+ */
 final class LooseJson {
   private static final ObjectReader READER =
       new ObjectMapper().reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -48,7 +51,10 @@ final class LooseJson {
         : text;
   }
 
-  /** What does not fit the schema is left for the codec to refuse. */
+  /**
+   * Rewrites a value in the codec's canonical form. Parts that do not fit the schema are left for
+   * the codec to refuse.
+   */
   private static String canonical(JsonNode schema, JsonNode value) {
     if (schema.path("type").asText().equals("optional")) {
       return canonical(schema.path("item"), value);

@@ -23,7 +23,7 @@ public record MachineTypes(
     List<Class<? extends Query<?>>> queries,
     Optional<Class<?>> result,
     List<Class<? extends Record>> events) {
-  /** Those of a machine that declares nothing. */
+  /** The types of a machine that declares none. */
   public static final MachineTypes NONE =
       new MachineTypes(Optional.empty(), List.of(), List.of(), Optional.empty(), List.of());
 

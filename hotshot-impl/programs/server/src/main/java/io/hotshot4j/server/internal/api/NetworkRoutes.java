@@ -64,7 +64,7 @@ record NetworkRoutes(ReplicatedState<?> node, Optional<Bridge> bridge, ObjectNod
 
   void info(Context context) throws IOException {
     Membership members = node.engine().epochs().latest();
-    // Before the height, so that the state at that height has these messages.
+    // Read this before the height, so that the state at that height includes these messages.
     long delivered = node.l1Status().position().map(L1Position::next).orElse(0L);
     StateSummary state = node.summary();
     Map<String, JsonNode> fields = new LinkedHashMap<>();

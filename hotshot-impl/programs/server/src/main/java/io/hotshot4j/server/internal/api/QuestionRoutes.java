@@ -25,9 +25,9 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the machine's queries, tries calls, and searches past ones. Nothing blocks. */
+/** The routes for the machine's queries, simulations and searches of past calls. None blocks. */
 final class QuestionRoutes {
-  /** They have their own quota, so that a client's calls and other reads go on. */
+  /** The quota of these routes. It is separate, so that a client's calls and other reads go on. */
   static final Quota QUOTA = new Quota(256, 32);
 
   private static final int MAX_ANSWER_BYTES = 1 << 20;
@@ -151,7 +151,10 @@ final class QuestionRoutes {
             false));
   }
 
-  /** Only writing a response shows its size. Its bytes are mostly hexadecimal digits already. */
+  /**
+   * Serializes a response at once, to learn its size. Half of its length is reported, because the
+   * memory estimate assumes raw bytes, and these are mostly hexadecimal digits already.
+   */
   private static Found written(Object response) {
     Bytes json = Bytes.wrap(Json.bytes(response));
     return new Found(json.length() / 2, () -> new RawValue(json.utf8()));

@@ -32,21 +32,24 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and proves the state. No thread waits for the node or for a client. */
 final class ReadRoutes {
-  /** Reads that wait for a block. They have their own quota, so that other reads go on. */
+  /** The quota of reads that wait for a block. It is separate, so that other reads go on. */
   static final Quota WAITING = new Quota(512, 128);
 
   static final int DEFAULT_ROWS = 100;
   static final int MAX_ROWS = 1_000;
   private static final int PAGE_BYTES = 64 * 1024;
 
-  /** The memory for each byte that is read: itself, its digits and their copy in the response. */
+  /** The memory reserved per byte read: the byte, its hex digits, and the response's copy. */
   private static final long EXPANSION = 5;
 
   record Value(String height, @Nullable Object value) {}
 
   record Row(RawValue key, RawValue value) {}
 
-  /** A request without a prefix or an order gets the released form, which lacks {@code proven}. */
+  /**
+   * A page of a table. Without a prefix or an order in the request, it omits {@code proven}, to
+   * keep the released format.
+   */
   record Page(
       String height,
       List<Row> rows,
@@ -57,7 +60,7 @@ final class ReadRoutes {
 
   record Proof(String height, String proof) {}
 
-  /** Bytes that were read, and their response, which is built once there is memory for it. */
+  /** The size of a read's data, and its response, which is built once memory is reserved for it. */
   record Found(long bytes, Supplier<Object> response) {}
 
   private final ReplicatedState<?> node;

@@ -33,7 +33,7 @@ public final class RequestBodies {
     }
   }
 
-  /** Decodes requests that each follow their length. */
+  /** Decodes a batch of length-prefixed requests. */
   public static List<Request> batch(Bytes body) {
     CanonicalReader reader = new CanonicalReader(body);
     List<Request> requests = new ArrayList<>();

@@ -68,7 +68,10 @@ record RequestRoutes(ReplicatedState<?> node, MachineTypes types, Optional<Submi
         });
   }
 
-  /** Returns the type of the body. Any page may submit, because it cannot forge a signature. */
+  /**
+   * Checks the token, and returns the body's media type. Any web page may submit, because it cannot
+   * forge a signature.
+   */
   private String admit(Exchange exchange, List<String> mediaTypes) {
     exchange.setHeader("Access-Control-Allow-Origin", "*");
     tokens.ifPresent(known -> known.require(exchange));
@@ -91,7 +94,10 @@ record RequestRoutes(ReplicatedState<?> node, MachineTypes types, Optional<Submi
                     : failed(exchange, Responses.Failure.of(failure)));
   }
 
-  /** Without memory for the details, the client still learns the outcome. */
+  /**
+   * Returns the reply for an applied request. If memory for the result and events is lacking, it
+   * has only the height, so the client still learns the outcome.
+   */
   private Reply done(Exchange exchange, Applied<?> applied) {
     String height = applied.height().toString();
     if (applied.hasResult() && exchange.tryReserve(Responses.length(applied.events()))) {
@@ -118,7 +124,7 @@ record RequestRoutes(ReplicatedState<?> node, MachineTypes types, Optional<Submi
             new Responses.Failure(why.status(), why.code(), why.code(), why.inDoubt()));
   }
 
-  /** A reply is copied into the response. */
+  /** Tries to reserve twice a reply's size, because it is copied into the response. */
   private static boolean fits(Exchange exchange, Reply reply) {
     return exchange.tryReserve(2L * reply.json().length());
   }

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class Responses {
   private static final int MAX_MESSAGE_CHARS = 1024;
 
-  /** Whether a class has a type for which an undeclared result has been released as a string. */
+  /**
+   * Whether an undeclared result of a class is sent as a plain string. Released versions did that
+   * for types that contain a uint256, an instant or an optional.
+   */
   private static final ClassValue<Boolean> IS_TEXT =
       new ClassValue<>() {
         @Override
@@ -111,7 +114,10 @@ final class Responses {
     }
   }
 
-  /** A record of a sealed interface keeps its tag. */
+  /**
+   * Returns the type to encode a value as. For a record of a sealed interface that is the
+   * interface, so that the JSON keeps its tag.
+   */
   private static Class<?> typeOf(Object value) {
     for (Class<?> parent : value.getClass().getInterfaces()) {
       if (parent.isSealed() && value instanceof Record) {

@@ -34,7 +34,7 @@ import java.util.function.Consumer;
 /** The HTTP API of a state machine's node, which it serves until it is closed. Thread-safe. */
 public final class RollupApi implements AutoCloseable {
 
-  /** The page's files that are sent at once. Slow readers are cut off while others wait. */
+  /** The limit on page files sent at once. Slow readers are disconnected while others wait. */
   private static final int FILES = 8;
 
   private final ApiSettings settings;
@@ -105,7 +105,8 @@ public final class RollupApi implements AutoCloseable {
         "/v0/simulations",
         false,
         exchange -> {
-          // The answer is a read, but only a client that may submit can have the machine execute.
+          // A simulation follows the CORS rules of a read, but needs a submit token because it runs
+          // the machine.
           settings.pageOrigins().answer(true, exchange.header("Origin"), exchange::setHeader);
           guards.tokens().ifPresent(known -> known.require(exchange));
           if (!served.simulates) {
@@ -181,7 +182,10 @@ public final class RollupApi implements AutoCloseable {
         });
   }
 
-  /** The router lists a direct route and refuses other methods on it, but never serves it. */
+  /**
+   * A placeholder that makes the router list a direct route and refuse other methods on it. It is
+   * never called for the route's own method.
+   */
   private static void listed(Context context) {
     throw new NotFoundResponse();
   }
@@ -242,7 +246,7 @@ public final class RollupApi implements AutoCloseable {
       return this;
     }
 
-    /** Sets whether clients may try calls. */
+    /** Sets whether clients may simulate calls. */
     public Builder simulations(boolean allowed) {
       simulates = allowed;
       return this;

@@ -11,9 +11,12 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Serves a team's page. Files are read for each request, so edits show at once. */
+/** Serves the rollup's web page. Files are read for each request, so edits show at once. */
 record StaticPage(Source files, PageOrigins origins) {
-  /** No other kind of file is served, in case the directory also holds keys or settings. */
+  /**
+   * The content types by extension. No other file is served, in case the directory also holds keys
+   * or settings.
+   */
   private static final Map<String, String> TYPES =
       Map.of(
           "html",

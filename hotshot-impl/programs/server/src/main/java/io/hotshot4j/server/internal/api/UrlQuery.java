@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 public final class UrlQuery {
   private final Map<String, String> values = new HashMap<>();
 
-  /** Decodes a query. Other names are refused, or a misspelled consistency would read old state. */
+  /**
+   * Decodes a query string, and refuses parameters other than {@code names}. Otherwise a misspelled
+   * {@code consistency} would silently read old state.
+   */
   public UrlQuery(@Nullable String text, String... names) {
     for (String pair : text == null || text.isEmpty() ? new String[0] : text.split("&", -1)) {
       String[] parts = pair.split("=", 2);

@@ -19,12 +19,12 @@ enum Consent {
     return Stream.of(values()).filter(it -> it.toString().equals(word)).findFirst();
   }
 
-  /** Returns the highest number that this takes. */
+  /** Returns the highest version or index that this kind of consent accepts. */
   long limit() {
     return this == REFUND ? Long.MAX_VALUE : Integer.MAX_VALUE;
   }
 
-  /** Returns a token that only the key's holder can compute, and that allows nothing but this. */
+  /** Returns a token that only the key's holder can compute. It authorizes only this consent. */
   String token(KeyPair member, String nonce, long number) {
     return Bytes.wrap(member.deriveSecret("consent " + this + " " + number + " " + nonce)).toHex();
   }

@@ -30,7 +30,7 @@ record DevL1(Process process, URI url, Path log, boolean isKept) implements Auto
             "--cache-path=" + directory.resolve("anvil"),
             "--silent");
 
-    if (isKept) { // It must save only at its exit, or an outdated chain could not be recognized.
+    if (isKept) { // Save only at exit, or a stale file would look current.
       anvil.command().addAll(List.of("--state=" + chain, "--state-interval=31536000"));
     } else if (Files.exists(chain)) {
       anvil.command().add("--load-state=" + chain);
@@ -70,7 +70,7 @@ record DevL1(Process process, URI url, Path log, boolean isKept) implements Auto
     }
   }
 
-  /** The program from npm is a script, whose child is the server. */
+  /** Stops anvil and its children, because npm's anvil is a script that starts the server. */
   @Override
   public void close() {
     List<ProcessHandle> children = process.descendants().toList();

@@ -45,7 +45,7 @@ final class DevProgram extends Subcommand {
   private static final int MEMBERS = 4;
   private static final int PORTS = 1 + 2 * MEMBERS;
 
-  /** Anvil's last account, so that users have all the others. */
+  /** The index of the account that pays: anvil's last, so that users have all the others. */
   private static final int PAYER = 9;
 
   private static final long DEPOSIT_GWEI = 100_000_000_000L;

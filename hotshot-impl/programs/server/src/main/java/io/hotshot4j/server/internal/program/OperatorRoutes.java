@@ -68,7 +68,7 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
         });
   }
 
-  /** A web page could otherwise reach this port through a name that it points at loopback. */
+  /** Refuses any {@code Host} but loopback, so that no web page gets here by DNS rebinding. */
   private static void requireOwnHost(Context context) {
     if (!String.valueOf(context.header("Host"))
         .matches("(?i)(localhost|127(\\.\\d{1,3}){3}|\\[::1])(:\\d{1,5})?")) {
@@ -95,7 +95,7 @@ record OperatorRoutes(Rollup<?> rollup, KeyPair key, String nonce) implements Me
     Json.write(context, L1Report.of(status.follower().flatMap(L1Status::position), status));
   }
 
-  /** The part of a sequencer's answer that stakers read. */
+  /** Serves an epoch's committee, which is the part of a sequencer's response that stakers read. */
   private void committee(Context context) throws IOException {
     Roster roster = MemberRoutes.roster(this, Parameters.height(context, "epoch"));
     List<?> seats =

@@ -50,7 +50,7 @@ final class RollupNode implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RollupNode.class);
 
-  /** With the default journal, reads would wait for each checkpoint. */
+  /** Selects write-ahead logging, because by default reads would wait for each checkpoint. */
   private static final String SQLITE_OPTIONS = "?journal_mode=WAL&synchronous=NORMAL";
 
   private final Resources parts = new Resources();
@@ -59,7 +59,7 @@ final class RollupNode implements AutoCloseable {
   /** Starts the node, or closes what it has opened and throws. */
   RollupNode(Definition definition, RunArguments given, Program command, boolean warmsUp) {
     ApiSettings api = given.api.at(Optional.of(given.host), given.port);
-    // The servers start last, but a wrong file or port must not use up a first start.
+    // Check files and ports now: the servers start last, when a failure would waste a first start.
     Guards.open(api.access()).close();
     List<Integer> ports =
         Stream.of(given.port, given.operatorPort, given.mesh.get().port())
@@ -128,7 +128,10 @@ final class RollupNode implements AutoCloseable {
     }
   }
 
-  /** Never creates a key, so a wrong directory or a missing disk does not start another node. */
+  /**
+   * Reads the key. It never creates one, so that a wrong directory or a missing disk does not start
+   * a node with a new identity.
+   */
   private static KeyPair key(NodeHome home, RunArguments given, Program command) {
     if (given.key == null && Files.notExists(home.keyFile())) {
       throw new ProgramException(

@@ -151,7 +151,7 @@ final class RunArguments {
               + " have changed before the chain first followed the bridge. [default: none]")
   @Nullable Epoch trustedEpoch;
 
-  /** A released option that is still accepted. It asks for the default. */
+  /** Accepted for compatibility. It has no effect, because it selects the default. */
   @Option(names = "--existing-network", hidden = true)
   boolean existingNetwork;
 

@@ -14,7 +14,7 @@ import io.hotshot4j.support.internal.warmup.WarmUpWorkload;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 
-/** A machine of throwaway members, which uses typed calls, a table and events. */
+/** The state machine of the warm-up's throwaway members, with typed calls, a table and events. */
 final class SampleMachine implements TypedMachine<SampleMachine.Call, String> {
   static final Counters<Integer> TOTALS = Counters.of("totals", Integer.class);
   static final int ROWS = 500;

@@ -17,7 +17,7 @@ final class SnapshotProgram extends StateProgram {
   @Mixin private NodeUrl url = new NodeUrl();
   @Mixin private MemberKey key = new MemberKey();
 
-  /** Returns a token that only the key's holder can compute, and that allows nothing but this. */
+  /** Returns a token that only the key's holder can compute. It authorizes only a snapshot. */
   static String token(KeyPair key, String nonce) {
     return Bytes.wrap(key.deriveSecret("snapshot " + nonce)).toHex();
   }

@@ -34,7 +34,7 @@ public final class TypeScript {
         lines(members(schemas.path("tables"), pair)));
   }
 
-  /** The client ignores the name of a call if the machine has only one kind. */
+  /** Returns the type of the calls. With only one kind of call, the client ignores its name. */
   private static String calls(JsonNode schema) {
     return schema.path("type").asText().equals("union")
         ? lines(parts(schema.path("cases")))
